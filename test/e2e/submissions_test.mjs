@@ -114,6 +114,13 @@ async function aReportOutlastsAnOutageAndALostPhone() {
     ['The date is wrong.', '是左膝。'],
   );
 
+  await patient('backup', '--out', net.path('reports.backup'));
+  await net.of('restored', 'patient', 'restore', '--from', net.path('reports.backup'));
+  assert.deepEqual(
+    (await net.of('restored', 'patient', 'error', 'list', '--offline')).reports.map((one) => `${one.state}: ${one.words}`),
+    ['sent: The date is wrong.', 'sent: 是左膝。'],
+  );
+
   // The first answer goes to a mailbox that nobody reads again.
   const { identity: before } = await patient('status', '--offline');
   await h2('answer-report', '--report', first.report.slice(0, 8), '--words', 'It is right.');

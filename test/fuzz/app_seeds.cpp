@@ -90,8 +90,8 @@ void add_wallet(const Corpus& corpus) {
   add_entry(corpus, "valid_hash", pat::records_by_hash, record.htxm(), record.name());
   add_entry(corpus, "valid_number", pat::outbox_next, Byte{0}, std::uint64_t{3});
   add_entry(corpus, "valid_log_head", pat::log_heads, hospital, roles::LogHead{1, {2}});
-  add_entry(corpus, "unknown_table", roles::Table<Byte, Byte>{99}, Byte{0}, Byte{0});
-  add_entry(corpus, "value_of_another_table", roles::Table<Byte, Byte>{pat::outbox_next.id}, Byte{0}, Byte{0});
+  add_entry(corpus, "unknown_table", roles::Table<Byte, Byte>{roles::TableDeclaration{.id = 99}}, Byte{0}, Byte{0});
+  add_entry(corpus, "value_of_another_table", roles::Table<Byte, Byte>{roles::patient_table::outbox_next}, Byte{0}, Byte{0});
 }
 
 void add_sessions(const Corpus& corpus) {

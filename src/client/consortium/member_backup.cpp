@@ -66,8 +66,7 @@ Checked<Backup> open_backup(const BackupContents& contents, ByteView file, const
     return std::ranges::find(contents.files, std::string_view(one.name.value)) != contents.files.end();
   };
   const auto is_entry = [&](const BackupEntry& one) {
-    return one.table >= contents.first_table && one.table <= contents.last_table &&
-           contents.is_entry(one.table, one.key.value, one.value.value);
+    return roles::is_valid_row(contents.tables, one.table, one.key.value, one.value.value);
   };
   const bool is_whole = backup.kind.value == contents.kind && std::ranges::all_of(backup.files.items, is_file) &&
                         std::ranges::all_of(backup.entries.items, is_entry);
@@ -141,11 +140,10 @@ Result<Backup> gather(const BackupSource& source) {
     TRY(const SecretBytes bytes, read_whole(path, 1U << 20U));
     backup.files.items.push_back({{std::string(name)}, {{bytes.expose().begin(), bytes.expose().end()}}});
   }
-  for (unsigned table = source.contents.first_table; table <= source.contents.last_table; ++table) {
-    const auto id = static_cast<TableId>(table);
-    source.tables.for_each_from(id, {}, [&](ByteView key, ByteView value) {
-      if (source.contents.is_entry(id, key, value)) {
-        backup.entries.items.push_back({id, {{key.begin(), key.end()}}, {{value.begin(), value.end()}}});
+  for (const roles::RowFormat& format : source.contents.tables) {
+    source.tables.for_each_from(format.table, {}, [&](ByteView key, ByteView value) {
+      if (format.decodes(key, value)) {
+        backup.entries.items.push_back({format.table, {{key.begin(), key.end()}}, {{value.begin(), value.end()}}});
       }
       return true;
     });

@@ -8,7 +8,7 @@
 
 #include "client/consortium/member.h"
 #include "client/words/phrases.h"
-#include "core/roles/tables.h"
+#include "core/roles/row_format.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -17,9 +17,7 @@ namespace caduceus {
 struct BackupContents {
   std::string_view kind;  // stands at the beginning of the sealed part
   std::span<const std::string_view> files;  // of the folder; the last one makes the folder a member's
-  roles::TableId first_table, last_table;
-  // Says whether the member's tables may have this entry: a command that met another one would stop at a CHECK.
-  bool (*is_entry)(roles::TableId table, ByteView key, ByteView value);
+  std::span<const roles::RowFormat> tables;
 };
 
 // A member's tables, the folder they lie in, and what of them must be in every backup: hashes of the agreements that

@@ -7,13 +7,14 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus {
 namespace {
 
 // Table 58 has H(the PIN's key) that was in force when the hospital last refused an emergency as unconfirmed, or zeros if
 // there was none. Another key since then is what the hospital wanted.
-constexpr roles::Table<Byte, Bytes32> refused_keys{58};
+constexpr roles::Table<Byte, Bytes32> refused_keys{roles::doctor_table::refused_keys};
 
 Bytes32 hash_of_key(const roles::WriteSet& view) {
   const auto sealed = view.get(roles::doctor_pin_keys, Byte{0});

@@ -5,13 +5,14 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/readable_records.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus {
 namespace {
 
 constexpr std::size_t longest_draft = 512U << 10U;
 using DraftKey = std::pair<Identity, Text<1, 16>>;  // patient and form
-constexpr roles::Table<DraftKey, Blob<1, longest_draft>> doctor_drafts{231};
+constexpr roles::Table<DraftKey, Blob<1, longest_draft>> doctor_drafts{roles::doctor_table::doctor_drafts};
 
 struct DraftRow {
   std::string patient;

@@ -4,8 +4,11 @@
 
 #include "client/doctor/doctor_operations.h"
 #include "client/network/chain_reader.h"
+#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_referrals.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/runtime/system.h"
@@ -30,28 +33,12 @@ Result<SignedLicence> take_licence(const StartInvitation& invitation, const std:
   return licence;
 }
 
-using roles::TableId;
-
-constexpr TableId first_table = 40;  // a doctor's (core/roles/doctor/doctor_*.h)
-constexpr TableId last_table = roles::patient_labels.id;
-// The tables that a backup has. It has none of the secrets of requests and cases: they are erased once they were used
-// (R14), and a backup would keep them for ever.
-constexpr std::tuple kept_tables{roles::doctor_outbox,     roles::doctor_outbox_next, roles::doctor_patients,        roles::doctor_slots,
-                                 roles::doctor_deliveries, roles::doctor_agreements,  roles::doctor_questions,       roles::doctor_grants,
-                                 roles::written_digests,   roles::written_records,    roles::doctor_grant_histories, roles::patient_names,
-                                 roles::doctor_mail_read,  roles::doctor_accesses,    roles::patient_numbers,        roles::known_statuses,
-                                 roles::written_facts,     roles::named_systems,      roles::registered_births,      roles::patient_labels,
-                                 roles::registered_numbers};
+#define CADUCEUS_DOCTOR_FORMAT(id, name, retention) CADUCEUS_BACKUP_FORMAT(retention, roles::name)
+constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)};
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 
-bool is_doctors_entry(TableId table, ByteView key, ByteView value) {
-  const auto is_of = [&]<class K, class V>(const roles::Table<K, V>& one) {
-    return one.id == table && decode<K>(key).has_value() && decode<V>(value).has_value();
-  };
-  return std::apply([&](const auto&... one) { return (is_of(one) || ...); }, kept_tables);
-}
-constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, first_table, last_table, is_doctors_entry};
+constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables};
 
 struct DoctorBackup {
   std::string backup;

@@ -17,15 +17,6 @@
 namespace caduceus {
 namespace {
 
-// FormerRecord is what stays of a lost record once it, or its correction, has been signed again.
-struct FormerRecord {
-  bool is_corrected = false;
-  std::optional<TransactionHash> replaces;
-
-  static auto fields(auto& self, auto visit) { return visit(self.is_corrected, self.replaces); }
-};
-constexpr roles::Table<Bytes32, FormerRecord> former_records{227};  // by digest
-
 // Finds the newest slot of this device on MED that its mark does not account for. A folder that was put back from an old copy shows by it.
 Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& mark) {
   const Licence& licence = session.self().licence.licence;
@@ -106,7 +97,7 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   for (std::size_t i = 0; i < fresh.size(); ++i) {
     for (const TransactionHash& lost : fresh[i].lost) {
       if (const auto row = change.get(roles::written_records, {chart.patient(), lost}))
-        change.put(former_records, row->digest, {row->digest != fresh[i].digest, fresh[i].replaces});
+        change.put(roles::former_records, row->digest, {row->digest != fresh[i].digest, fresh[i].replaces});
       change.erase(roles::written_records, {chart.patient(), lost});
       roles::forget_facts(change, chart.patient(), lost);
       old_copies.push_back(written_copy(change, written_folder(session), lost));
@@ -167,11 +158,11 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
   for (PlannedRecord& one : plan) {
     const roles::Written* version = one.replaces ? index.successor_of(*one.replaces) : index.with_digest(one.digest);
     if (version != nullptr && !lost.contains(version->htxm)) continue;
-    FormerRecord former;
+    roles::FormerRecord former;
     if (version != nullptr) {
       former.is_corrected = index.successor_of(version->htxm) != nullptr;
     } else if (!one.replaces) {
-      former = session.step().get(former_records, one.digest).value_or(former);
+      former = session.step().get(roles::former_records, one.digest).value_or(former);
     }
     if (repeats == Repeats::left_out && former.is_corrected) {
       return failure("the hospital has lost {0}, which you corrected later: write the corrected version instead",

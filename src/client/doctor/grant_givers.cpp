@@ -1,6 +1,7 @@
 #include "client/doctor/grant_givers.h"
 
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus {
 namespace {
@@ -12,7 +13,7 @@ struct KnownGiver {
   static auto fields(auto& self, auto visit) { return visit(self.due, self.who); }
 };
 
-constexpr roles::Table<roles::GrantId, KnownGiver> known_givers{178};
+constexpr roles::Table<roles::GrantId, KnownGiver> known_givers{roles::doctor_table::known_givers};
 
 }  // namespace
 

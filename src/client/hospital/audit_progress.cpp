@@ -7,15 +7,30 @@
 namespace caduceus {
 namespace {
 
+// An audit without these tables starts at the first entry.
+#define CADUCEUS_AUDITOR_TABLES(X) \
+  X(218, audit_progress, cache)    \
+  X(219, audited_hashes, cache)    \
+  X(220, audited_heads, cache)     \
+  X(221, audited_requests, cache)  \
+  X(222, audited_uses, cache)
+
+namespace auditor_table {
+using enum roles::Retention;
+constexpr roles::TableOwner owner = roles::TableOwner::auditor;
+CADUCEUS_AUDITOR_TABLES(CADUCEUS_DECLARE_TABLE)
+static_assert(roles::has_unique_ids(std::array{CADUCEUS_AUDITOR_TABLES(CADUCEUS_LIST_TABLE)}));
+}  // namespace auditor_table
+
 // A value of an earlier pass counts as none.
 template <class K, class V>
 using PassTable = roles::Table<K, std::pair<std::uint64_t, V>>;
 
-constexpr roles::Table<Byte, AuditProgress> audit_progress{218};
-constexpr roles::Table<std::uint64_t, Bytes32> audited_hashes{219};
-constexpr PassTable<Identity, roles::LogHead> audited_heads{220};
-constexpr PassTable<Bytes32, std::uint64_t> audited_requests{221};
-constexpr PassTable<Bytes32, std::uint32_t> audited_uses{222};
+constexpr roles::Table<Byte, AuditProgress> audit_progress{auditor_table::audit_progress};
+constexpr roles::Table<std::uint64_t, Bytes32> audited_hashes{auditor_table::audited_hashes};
+constexpr PassTable<Identity, roles::LogHead> audited_heads{auditor_table::audited_heads};
+constexpr PassTable<Bytes32, std::uint64_t> audited_requests{auditor_table::audited_requests};
+constexpr PassTable<Bytes32, std::uint32_t> audited_uses{auditor_table::audited_uses};
 
 class ChainAudit {
  public:

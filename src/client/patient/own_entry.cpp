@@ -1,6 +1,7 @@
 #include "client/patient/own_entry.h"
 
 #include "core/base/shown_text.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus {
 namespace {
@@ -14,8 +15,8 @@ struct HeldEntry {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.asked, self.shown, self.was_answered); }
 };
 
-constexpr roles::Table<Identity, HeldEntry> held_entries{176};  // by hospital
-constexpr roles::Table<Byte, roles::SignedRepresentation> held_statement{177};  // one, under 0
+constexpr roles::Table<Identity, HeldEntry> held_entries{roles::patient_table::held_entries};  // by hospital
+constexpr roles::Table<Byte, roles::SignedRepresentation> held_statement{roles::patient_table::held_statement};  // one, under 0
 
 Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital) {
   TRY(const bool is_known, wallet.hospitals().has_protocol_3(hospital));

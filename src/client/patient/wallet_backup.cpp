@@ -3,6 +3,7 @@
 #include "client/patient/patient_operations.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
@@ -11,6 +12,7 @@
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_recovery.h"
+#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus {
 namespace {
@@ -18,48 +20,8 @@ namespace {
 namespace pat = roles::patient;
 using roles::TableId;
 
-constexpr TableId first_table = 60;  // a patient's (core/roles/patient/patient_*.h)
-constexpr TableId last_table = pat::own_names.id;
-constexpr TableId last_kept_unread = 89;
-// The tables that commands read. An entry of another one, up to last_kept_unread, does no harm.
-constexpr std::tuple wallet_tables{pat::outbox,
-                                   pat::outbox_next,
-                                   pat::visits,
-                                   pat::held_records,
-                                   pat::record_bytes,
-                                   pat::records_by_hash,
-                                   pat::batch_sizes,
-                                   pat::correspondents,
-                                   pat::doctors,
-                                   pat::questions,
-                                   pat::grants,
-                                   pat::log_letters,
-                                   pat::log_heads,
-                                   pat::found_emergencies,
-                                   pat::scanned_up_to,
-                                   pat::disputes,
-                                   pat::disputes_by_hash,
-                                   pat::seen_records,
-                                   pat::seen_emergencies,
-                                   pat::seen_answers,
-                                   pat::own_names,
-                                   pat::vaults,
-                                   pat::indexed_records,
-                                   pat::next_entry,
-                                   pat::calls,
-                                   pat::early_receipts,
-                                   pat::old_entries,
-                                   pat::other_entries,
-                                   pat::verified_requests,
-                                   pat::numbered_ids,
-                                   pat::mail_read_at,
-                                   pat::record_notes,
-                                   pat::token_slots,
-                                   pat::early_notes,
-                                   pat::recoveries,
-                                   pat::held_exclusions,
-                                   pat::reported_accesses,
-                                   pat::emergency_setups};
+#define CADUCEUS_WALLET_FORMAT(id, name, retention, ...) CADUCEUS_BACKUP_FORMAT(retention, pat::name)
+constexpr std::array wallet_tables{CADUCEUS_PATIENT_TABLES(CADUCEUS_WALLET_FORMAT)};
 // The last one makes the folder a wallet.
 constexpr std::array<std::string_view, 7> file_names{"account.keystore", "member", "genesis",        "network.json",
                                                      "light.json",       "card",   "member.keystore"};
@@ -72,19 +34,9 @@ BackupSource source_of(const Wallet& wallet) {
 
 }  // namespace
 
-constexpr BackupContents wallet_contents{"caduceus wallet 1", file_names, first_table, last_table, is_wallet_entry};
+constexpr BackupContents wallet_contents{"caduceus wallet 1", file_names, wallet_tables};
 
-bool is_wallet_entry(TableId table, ByteView key, ByteView value) {
-  // Two kinds of entries may share a table.
-  bool is_known = false, fits = false;
-  const auto look = [&]<class K, class V>(const roles::Table<K, V>& one) {
-    if (one.id != table) return;
-    is_known = true;
-    fits = fits || (decode<K>(key).has_value() && decode<V>(value).has_value());
-  };
-  std::apply([&](const auto&... one) { (look(one), ...); }, wallet_tables);
-  return table >= first_table && (fits || (!is_known && table <= last_kept_unread));
-}
+bool is_wallet_entry(TableId table, ByteView key, ByteView value) { return roles::is_valid_row(wallet_tables, table, key, value); }
 
 std::vector<PinnedAgreement> pinned_agreements(const roles::WriteSet& step) {
   std::vector<PinnedAgreement> all;

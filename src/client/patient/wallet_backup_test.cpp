@@ -1,5 +1,7 @@
 #include "client/patient/wallet_backup.h"
 
+#include "core/roles/patient/patient_devices.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "test/patient_wallet.h"
 #include "test/temporary_folder.h"
 
@@ -50,10 +52,28 @@ TEST_F(WalletBackup, takes_both_kinds_of_entries_of_a_table) {
   }
 }
 
+TEST_F(WalletBackup, has_backed_up_rows_and_no_local_ones) {
+  change([&](WriteSet& one) {
+    one.put(mail_read_at, Byte{0}, Sharing::now);
+    one.put(seen_error_answers, Bytes32{1}, Byte{1});
+    one.put(own_device, Byte{0}, DeviceId{});
+  });
+  const TemporaryFolder disk;
+  const SecretKey key(Bytes32{1});
+  const auto packed = pack_backup({wallet_contents, disk.path(), tables, {}}, {}, key, world.rng);
+  ASSERT_TRUE(packed);
+  const MemoryTables empty;
+  WriteSet restored(empty);
+  ASSERT_TRUE(take_over_backup(wallet_contents, *packed, SecretBytes(ByteView(key.expose())), restored, Language::english));
+  EXPECT_EQ(restored.get(mail_read_at, Byte{0}), Sharing::now);
+  EXPECT_TRUE(restored.get(seen_error_answers, Bytes32{1}));
+  EXPECT_FALSE(restored.get(own_device, Byte{0}));
+}
+
 TEST_F(WalletBackup, is_written_again_once_keys_were_agreed_on) {
   using State = BackupNews::State;
   constexpr std::array<std::string_view, 1> files{"member.keystore"};
-  const BackupContents contents{"caduceus wallet 1", files, 60, 89, is_wallet_entry};
+  const BackupContents contents{"caduceus wallet 1", files, wallet_contents.tables};
   const TemporaryFolder disk;
   const std::filesystem::path folder = disk.path() / "ann", stick = disk.path() / "stick";
   std::filesystem::create_directories(folder);

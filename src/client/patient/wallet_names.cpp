@@ -5,15 +5,16 @@
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
 
-constexpr roles::Table<Identity, roles::DirectoryHead> held_hospital_names{224};
-constexpr roles::Table<Bytes32, HeldDoctorName> held_doctor_names{225};  // by doctor_name_key()
-constexpr roles::Table<Byte, Bytes32> doctor_name_salt{226};  // one, under 0
+constexpr roles::Table<Identity, roles::DirectoryHead> held_hospital_names{roles::patient_table::held_hospital_names};
+constexpr roles::Table<Bytes32, HeldDoctorName> held_doctor_names{roles::patient_table::held_doctor_names};  // by doctor_name_key()
+constexpr roles::Table<Byte, Bytes32> doctor_name_salt{roles::patient_table::doctor_name_salt};  // one, under 0
 
 // The keys of tables are not encrypted.
 Bytes32 doctor_name_key(const roles::WriteSet& step, const Identity& doctor) {

@@ -1,7 +1,7 @@
 caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
           notification_request.h
-          replica.h
+          replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h directory_excerpt.h front_desk.h number_request.h representation.h
@@ -20,7 +20,7 @@ caduceus_library(hospital_roles
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/register_search.h hospital/search_index.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
-          hospital/hospital_intake.h intake_request.h
+          hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
@@ -39,7 +39,7 @@ caduceus_library(hospital_roles
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
-          doctor/patient_index.h
+          doctor/patient_index.h doctor/doctor_tables.h
           doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
           doctor/patient_index.cpp
@@ -48,7 +48,7 @@ caduceus_library(doctor_roles
 
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_succession.h patient/patient_news.h
-          patient/emergency_scan.h
+          patient/emergency_scan.h patient/patient_tables.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/patient_error_reports.h patient/lost_records.h

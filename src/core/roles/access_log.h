@@ -5,6 +5,7 @@
 
 #include "core/crypto/emergency.h"
 #include "core/crypto/grant.h"
+#include "core/roles/hospital_base_tables.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
@@ -66,17 +67,18 @@ struct SignedLogEntry {
 [[nodiscard]] Checked<void> follows_of_patient(const LogHead& head, const LogEntry& entry);
 
 // Tables 10 to 13.
-inline constexpr Table<std::uint64_t, LogEntry> log_entries{10};
-inline constexpr Table<std::pair<Identity, std::uint64_t>, std::uint64_t> log_of_patients{11};  // of the patient's n-th entry, its number
-inline constexpr Table<Byte, LogHead> log_head{12};  // by LogChain
-inline constexpr Table<Identity, LogHead> log_heads_of_patients{13};
+inline constexpr Table<std::uint64_t, LogEntry> log_entries{hospital_table::log_entries};
+// Of the patient's n-th entry, its number.
+inline constexpr Table<std::pair<Identity, std::uint64_t>, std::uint64_t> log_of_patients{hospital_table::log_of_patients};
+inline constexpr Table<Byte, LogHead> log_head{hospital_table::log_head};  // by LogChain
+inline constexpr Table<Identity, LogHead> log_heads_of_patients{hospital_table::log_heads_of_patients};
 
 enum class LogChain : Byte { accesses, to_patients };
 constexpr bool is_known(LogChain chain) { return chain <= LogChain::to_patients; }
 
 // Table 138 has the entries of LogChain::to_patients, and 139 says when a record last got one.
-inline constexpr Table<std::uint64_t, LogEntry> sent_entries{138};
-inline constexpr Table<std::pair<Identity, Bytes32>, Time> last_sent{139};
+inline constexpr Table<std::uint64_t, LogEntry> sent_entries{hospital_table::sent_entries};
+inline constexpr Table<std::pair<Identity, Bytes32>, Time> last_sent{hospital_table::last_sent};
 
 // The log in the hospital's tables.
 class AccessLog {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/roles/hospital_base_tables.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
@@ -30,8 +31,8 @@ struct LongValue {
 };
 
 using LongRow = std::pair<TableId, Blob<0, 1024>>;  // a table and an encoded key
-inline constexpr Table<LongRow, Byte> rows_to_move{180};
-inline constexpr Table<Bytes32, std::uint32_t> released_blobs{181};  // the sizes of blobs that no row refers to
+inline constexpr Table<LongRow, Byte> rows_to_move{hospital_table::rows_to_move};
+inline constexpr Table<Bytes32, std::uint32_t> released_blobs{hospital_table::released_blobs};  // the sizes of blobs that no row refers to
 
 template <class K, class Value, class Summary>
 void erase_long(WriteSet& step, const Table<K, LongValue<Value, Summary>>& table, const K& key) {

@@ -3,12 +3,14 @@
 #include <limits>
 #include <utility>
 
+#include "core/roles/hospital_base_tables.h"
+
 namespace caduceus::roles {
 namespace {
 
 std::uint64_t size_of(const Envelope& envelope) { return envelope.sealed.sealed.value.size(); }
 
-constexpr Table<Byte, MailTotal> mail_total{242};
+constexpr Table<Byte, MailTotal> mail_total{hospital_table::mail_total};
 
 void change_mail_total(WriteSet& step, const Identity& owner, std::uint64_t added, std::uint64_t removed) {
   auto total = step.get(mail_total, Byte{0});

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/crypto/sealing_key.h"
+#include "core/roles/hospital_base_tables.h"
 #include "core/roles/long_value.h"
 #include "core/roles/tables.h"
 
@@ -68,15 +69,15 @@ struct MailShare {
 };
 
 // Tables 1 to 5.
-inline constexpr Table<std::pair<Identity, std::uint64_t>, StoredMail> mail{1};
-inline constexpr Table<Identity, MailAccount> mail_accounts{2};
-inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_from{3};  // by whom an envelope was left
-inline constexpr Table<Identity, MailShare> mail_shares{4};
+inline constexpr Table<std::pair<Identity, std::uint64_t>, StoredMail> mail{hospital_table::mail};
+inline constexpr Table<Identity, MailAccount> mail_accounts{hospital_table::mail_accounts};
+inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_from{hospital_table::mail_from};  // by whom an envelope was left
+inline constexpr Table<Identity, MailShare> mail_shares{hospital_table::mail_shares};
 // No envelope for an identity arrived before this: it says without a look at a letter that none is too old. May be missing.
-inline constexpr Table<Identity, Time> mail_since{5};
+inline constexpr Table<Identity, Time> mail_since{hospital_table::mail_since};
 // The next two tables do the same as 3 and 4 for a sponsor: the hospital that admitted whoever left the envelope.
-inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_sponsors{135};
-inline constexpr Table<Identity, MailShare> sponsored_shares{136};
+inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_sponsors{hospital_table::mail_sponsors};
+inline constexpr Table<Identity, MailShare> sponsored_shares{hospital_table::sponsored_shares};
 
 // How many envelopes all mailboxes have, or those that were counted so far. Every change of these keeps it right.
 struct MailTotal {

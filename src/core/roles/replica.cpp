@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "core/crypto/hash.h"
+#include "core/roles/hospital_base_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -15,9 +16,9 @@ struct ReplicaHead {
   static auto fields(auto& self, auto visit) { return visit(self.cursor, self.bytes); }
 };
 
-constexpr Table<Identity, ReplicaHead> replica_heads{150};
-constexpr Table<std::pair<Identity, std::uint64_t>, ReplicaRow> replica_rows{151};
-constexpr Table<std::pair<Identity, Bytes32>, std::uint64_t> replica_numbers{152};  // by the row's name
+constexpr Table<Identity, ReplicaHead> replica_heads{hospital_table::replica_heads};
+constexpr Table<std::pair<Identity, std::uint64_t>, ReplicaRow> replica_rows{hospital_table::replica_rows};
+constexpr Table<std::pair<Identity, Bytes32>, std::uint64_t> replica_numbers{hospital_table::replica_numbers};  // by the row's name
 
 std::uint64_t stored_size(const ReplicaRow& row) {
   constexpr std::size_t keys_and_index = 200;

@@ -9,10 +9,9 @@
 
 #include "core/base/check.h"
 #include "core/base/secret.h"
+#include "core/roles/table_declaration.h"
 
 namespace caduceus::roles {
-
-using TableId = Byte;
 
 // As they are on disk. Keys are ordered byte by byte. Values are secrets of the role's owner; keys are not.
 class Tables {
@@ -28,9 +27,12 @@ class Tables {
   virtual void for_each_from(TableId table, ByteView first, const Visit& visit) const = 0;
 };
 
-// One table of values of a type under keys of a type: constexpr Table<Identity, Visit> visits{1}. Numbers in keys are big-endian, so they are in order.
+// One table of values of a type under keys of a type: constexpr Table<Identity, Visit> visits{hospital_table::visits}.
+// Numbers in keys are big-endian, so they are in order.
 template <class K, class V>
 struct Table {
+  constexpr explicit Table(const TableDeclaration& declaration) : id(declaration.id) {}
+
   TableId id;
 };
 

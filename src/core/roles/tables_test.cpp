@@ -2,18 +2,17 @@
 
 #include <gtest/gtest.h>
 
-#include <filesystem>
-#include <fstream>
-#include <regex>
 #include <set>
 
 #include "core/base/identity.h"
+#include "core/roles/doctor/doctor_tables.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<std::uint32_t, std::uint64_t> numbers{7};
-constexpr Table<std::uint32_t, std::uint64_t> others{8};
+constexpr Table<std::uint32_t, std::uint64_t> numbers{TableDeclaration{.id = 7}};
+constexpr Table<std::uint32_t, std::uint64_t> others{TableDeclaration{.id = 8}};
 
 std::vector<std::pair<std::uint32_t, std::uint64_t>> all(const WriteSet& step, ByteView prefix = {}) {
   std::vector<std::pair<std::uint32_t, std::uint64_t>> found;
@@ -66,33 +65,40 @@ TEST(tables, a_visit_ends_where_it_wants) {
   EXPECT_EQ(seen, 3U);
 }
 
-// Returns the names of all tables that the sources define, by their ids.
-std::map<int, std::set<std::string>> defined_tables() {
-  const std::regex definition(R"(Table<.*> (\w+)\{(\d+)\})");
-  std::map<int, std::set<std::string>> found;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(CADUCEUS_SOURCES)) {
-    const std::string path = entry.path().string();
-    if (!entry.is_regular_file() || path.ends_with("_test.cpp")) continue;
-    std::ifstream file(path);
-    for (std::string line; std::getline(file, line);) {
-      std::smatch parts;
-      if (line.find("Table<") == std::string::npos || line.starts_with("//") || !std::regex_search(line, parts, definition)) continue;
-      found[std::stoi(parts[2])].insert(parts[1]);
+TEST(tables, an_id_cannot_be_declared_twice) {
+  const TableDeclaration first{.id = 1}, last{.id = 255}, retired{.id = 1, .retention = Retention::retired};
+  EXPECT_TRUE(has_unique_ids(std::array{first, last}));
+  EXPECT_FALSE(has_unique_ids(std::array{first, last, retired}));
+  EXPECT_TRUE(has_unique_ids(std::array{first, first}, {1}));
+  EXPECT_FALSE(has_unique_ids(std::array{first, first, first}, {1}));
+}
+
+// A backup with a table that is no longer backed up would be refused.
+TEST(tables, those_of_released_backups_are_still_backed_up) {
+  const auto missing = [](std::span<const TableDeclaration> declared, std::set<int> released) {
+    for (const TableDeclaration& table : declared) {
+      if (table.retention == Retention::backed_up) released.erase(table.id);
     }
+    return released;
+  };
+  const std::set<int> of_doctors{40, 41, 42, 43, 44, 45, 46, 47, 52, 53, 54, 55, 56, 90, 91, 99, 100, 101, 102, 124, 230};
+  EXPECT_EQ(missing(doctor_table::all, of_doctors), std::set<int>());
+  std::set<int> of_wallets{103, 140, 148, 220, 221, 222, 223};
+  for (int id = 60; id <= 89; ++id) of_wallets.insert(id);
+  EXPECT_EQ(missing(patient_table::all, of_wallets), std::set<int>());
+}
+
+TEST(tables, a_recovery_backup_has_only_what_released_wallets_read) {
+  std::set<int> ranked;
+  for (const TableDeclaration& table : patient_table::all) {
+    if (table.recovery_rank > 0) ranked.insert(table.id);
   }
-  return found;
+  EXPECT_EQ(ranked, (std::set<int>{62, 67, 68, 69, 70, 75, 76, 77, 78, 79, 80, 82, 85, 103, 148}));
 }
 
 // What a table has one of stands under a single byte, 0 or 1. No identity begins with either, so it may share the id of
 // a table whose keys do.
 TEST(tables, share_an_id_only_where_their_keys_never_meet) {
-  std::map<int, std::set<std::string>> shared = defined_tables();
-  EXPECT_GT(shared.size(), 80U) << "tables are defined in another way now";
-  std::erase_if(shared, [](const auto& one) { return one.second.size() == 1; });
-  EXPECT_EQ(shared, (std::map<int, std::set<std::string>>{{31, {"batches_before_restore", "hospital_restores"}},
-                                                          {35, {"confirmation_rule", "doctor_backings"}},
-                                                          {89, {"early_notes", "mail_read_at"}}}))
-      << "give a new table an id of its own";
   for (const Role role : {Role::hospital, Role::doctor, Role::patient, Role::patient_med, Role::miner}) {
     EXPECT_GT(encode(Identity{role, {"a"}, 1}).front(), 0) << name(role);
   }

@@ -6,16 +6,18 @@
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/mailbox.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
 namespace {
 
-constexpr roles::Table<std::pair<Time, Bytes32>, std::uint32_t> retired_blobs{182};  // sizes, by the time of release
-constexpr roles::Table<Byte, std::uint64_t> retired_bytes{183};                      // their sum, under 0
+// Sizes, by the time of release.
+constexpr roles::Table<std::pair<Time, Bytes32>, std::uint32_t> retired_blobs{roles::hospital_table::retired_blobs};
+constexpr roles::Table<Byte, std::uint64_t> retired_bytes{roles::hospital_table::retired_bytes};  // their sum, under 0
 // Has the key at which the search for rows of earlier releases goes on, and no key once it has ended.
-constexpr roles::Table<roles::TableId, std::optional<Blob<0, 1024>>> older_rows_from{184};
+constexpr roles::Table<roles::TableId, std::optional<Blob<0, 1024>>> older_rows_from{roles::hospital_table::older_rows_from};
 
 struct LongTable {
   roles::TableId id = 0;

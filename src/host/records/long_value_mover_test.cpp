@@ -123,7 +123,7 @@ TEST_F(long_values, a_page_of_lost_and_damaged_messages_hides_no_others) {
 }
 
 TEST_F(long_values, rows_of_earlier_releases_move_and_go_wherever_the_node_is_killed) {
-  constexpr roles::Table<std::pair<Identity, std::uint64_t>, roles::Mail> older_mail{1};
+  constexpr roles::Table<std::pair<Identity, std::uint64_t>, roles::Mail> older_mail{roles::hospital_table::mail};
   constexpr roles::TableId search_for_older_rows = 184;
   for (std::size_t jobs = 1; jobs <= 18; ++jobs) {
     const auto kill_after = [&](std::uint64_t ms) {

@@ -2,12 +2,13 @@
 // authority's TLS key, can make a certificate for any name.
 #pragma once
 
+#include "core/roles/hospital/hospital_tables.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {
 
 // Table 113 has the TLS key that a member has signed for under its registered L.
-inline constexpr roles::Table<Identity, Bytes32> bound_keys{113};
+inline constexpr roles::Table<Identity, Bytes32> bound_keys{roles::hospital_table::bound_keys};
 
 // Says whether nothing that the node knows at once speaks against this key. Every port asks that of a new connection.
 [[nodiscard]] bool may_be_genuine(const sup::SupState& sup, const Identity& self, const Identity& caller, const CallerKey& key);

@@ -9,8 +9,8 @@
 namespace caduceus {
 namespace {
 
-constexpr roles::Table<std::uint32_t, std::uint64_t> numbers{7};
-constexpr roles::Table<std::uint32_t, std::uint64_t> others{8};
+constexpr roles::Table<std::uint32_t, std::uint64_t> numbers{roles::TableDeclaration{.id = 7}};
+constexpr roles::Table<std::uint32_t, std::uint64_t> others{roles::TableDeclaration{.id = 8}};
 constexpr store::Column column{0};
 
 class sealed_tables : public testing::Test {

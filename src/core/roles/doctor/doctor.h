@@ -14,6 +14,7 @@
 
 #include "core/base/refusal.h"
 #include "core/crypto/registration.h"
+#include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/letter.h"
 
 namespace caduceus::roles {
@@ -39,11 +40,11 @@ struct DoctorLetter {
 };
 
 // Tables 40 to 42. Numbers of letters ascend, and none is used again. The card of each patient whom the doctor met is kept: her L is pinned.
-inline constexpr Table<std::uint64_t, DoctorLetter> doctor_outbox{40};
-inline constexpr Table<Byte, std::uint64_t> doctor_outbox_next{41};  // one, under 0
-inline constexpr Table<Identity, Card> doctor_patients{42};
+inline constexpr Table<std::uint64_t, DoctorLetter> doctor_outbox{doctor_table::doctor_outbox};
+inline constexpr Table<Byte, std::uint64_t> doctor_outbox_next{doctor_table::doctor_outbox_next};  // one, under 0
+inline constexpr Table<Identity, Card> doctor_patients{doctor_table::doctor_patients};
 // Table 57 has accounts of hospitals as SUP proved them: keys, and the hospital itself.
-inline constexpr Table<Identity, Party> proven_accounts{57};
+inline constexpr Table<Identity, Party> proven_accounts{doctor_table::proven_accounts};
 
 // Verifies a patient's card and keeps it. Her relay may change, her key may not.
 // Errors: signature_other_key, and those of verify() of a card.

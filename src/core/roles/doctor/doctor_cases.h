@@ -11,6 +11,7 @@
 #include "core/crypto/keystore.h"
 #include "core/crypto/vault.h"
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus::roles {
@@ -71,9 +72,9 @@ struct AskedReading {
 };
 
 // Tables 49 to 51.
-inline constexpr Table<TransactionHash, EmergencyCase> doctor_cases{49};
-inline constexpr Table<TransactionHash, EmergencyReading> doctor_readings{50};
-inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{51};
+inline constexpr Table<TransactionHash, EmergencyCase> doctor_cases{doctor_table::doctor_cases};
+inline constexpr Table<TransactionHash, EmergencyReading> doctor_readings{doctor_table::doctor_readings};
+inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{doctor_table::doctor_asked_readings};
 
 // Begins to open a patient's index. It is on disk before it is backed.
 [[nodiscard]] EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account,
@@ -151,7 +152,7 @@ void expire_cases(WriteSet& step, Time now);
 constexpr std::size_t least_pin = 6;  // characters
 
 // Table 59: the key in force under 0; under 1 a key that the hospital has not accepted yet.
-inline constexpr Table<Byte, Blob<1, 1024>> doctor_pin_keys{59};
+inline constexpr Table<Byte, Blob<1, 1024>> doctor_pin_keys{doctor_table::doctor_pin_keys};
 
 // Makes a key for a new PIN, to be on disk before the hospital is told of it. After an interruption the same PIN gives
 // the same key.

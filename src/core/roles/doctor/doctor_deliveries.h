@@ -5,6 +5,7 @@
 
 #include "core/crypto/one_time_string.h"
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus::roles {
@@ -37,8 +38,8 @@ struct PendingDelivery {
 };
 
 // Tables 43 and 44.
-inline constexpr Table<Byte, SlotMark> doctor_slots{43};  // one, under 0
-inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{44};  // by what was signed
+inline constexpr Table<Byte, SlotMark> doctor_slots{doctor_table::doctor_slots};  // one, under 0
+inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{doctor_table::doctor_deliveries};  // by what was signed
 
 // Draws an upload's id and a salt for a record, whose bytes hash() hashes under that salt.
 [[nodiscard]] RecordDraft draft_record(const std::function<Bytes32(const Bytes32& salt)>& hash, Rng& rng);
@@ -84,8 +85,18 @@ struct WrittenRecord {
 };
 
 // Tables 53 and 55.
-inline constexpr Table<Bytes32, TransactionHash> written_digests{53};
-inline constexpr Table<std::pair<Identity, TransactionHash>, WrittenRecord> written_records{55};  // by patient and htxM
+inline constexpr Table<Bytes32, TransactionHash> written_digests{doctor_table::written_digests};
+// By patient and htxM.
+inline constexpr Table<std::pair<Identity, TransactionHash>, WrittenRecord> written_records{doctor_table::written_records};
+
+// FormerRecord is what stays of a lost record once it, or its correction, has been signed again.
+struct FormerRecord {
+  bool is_corrected = false;
+  std::optional<TransactionHash> replaces;
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_corrected, self.replaces); }
+};
+inline constexpr Table<Bytes32, FormerRecord> former_records{doctor_table::former_records};  // by digest
 
 // The salt under which the bytes of this patient's records are hashed for table 53. Keys of tables are not sealed, so the hash must tell
 // nothing to whoever has no `agent`, the key of the agent's tables: many records can be guessed.

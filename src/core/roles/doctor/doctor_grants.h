@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/notification_request.h"
 #include "core/roles/record_request.h"
 
@@ -86,12 +87,13 @@ struct GrantHistory {
 };
 
 // Tables 45 to 48, 52 and 56.
-inline constexpr Table<Identity, Initiator> doctor_agreements{45};
-inline constexpr Table<QuestionId, AskedQuestion> doctor_questions{46};
-inline constexpr Table<GrantId, ReceivedGrant> doctor_grants{47};
-inline constexpr Table<GrantId, GrantFetch> doctor_fetches{48};
-inline constexpr Table<GrantId, GrantHistory> doctor_grant_histories{52};
-inline constexpr Table<Byte, Time> doctor_mail_read{56};  // when the relay was last asked for letters; one, under 0
+inline constexpr Table<Identity, Initiator> doctor_agreements{doctor_table::doctor_agreements};
+inline constexpr Table<QuestionId, AskedQuestion> doctor_questions{doctor_table::doctor_questions};
+inline constexpr Table<GrantId, ReceivedGrant> doctor_grants{doctor_table::doctor_grants};
+inline constexpr Table<GrantId, GrantFetch> doctor_fetches{doctor_table::doctor_fetches};
+inline constexpr Table<GrantId, GrantHistory> doctor_grant_histories{doctor_table::doctor_grant_histories};
+// When the relay was last asked for letters; one, under 0.
+inline constexpr Table<Byte, Time> doctor_mail_read{doctor_table::doctor_mail_read};
 
 // An open request whose deposit asks the patient's mailbox host for a notification.
 struct AnnouncedRequest {
@@ -102,7 +104,8 @@ struct AnnouncedRequest {
 
   static auto fields(auto& self, auto visit) { return visit(self.question, self.host, self.state, self.next_check); }
 };
-inline constexpr Table<std::uint64_t, AnnouncedRequest> announced_requests{192};  // by the message's number in the outbox
+// By the message's number in the outbox.
+inline constexpr Table<std::uint64_t, AnnouncedRequest> announced_requests{doctor_table::announced_requests};
 
 // Writes to the patient: the agreement's Hello, as long as she has not answered it, and the question, whose id is drawn
 // here.
@@ -190,7 +193,7 @@ struct DoctorAccess {
 };
 
 // By when it was. No two accesses have one time.
-inline constexpr Table<Time, DoctorAccess> doctor_accesses{90};
+inline constexpr Table<Time, DoctorAccess> doctor_accesses{doctor_table::doctor_accesses};
 
 void note_access(WriteSet& step, Time when, const DoctorAccess& access);
 // Returns what was read since then, in its order.

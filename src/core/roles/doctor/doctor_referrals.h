@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus::roles {
 
@@ -14,9 +15,9 @@ struct SentReferral {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.colleague, self.request, self.is_taken); }
 };
-inline constexpr Table<QuestionId, SentReferral> sent_referrals{170};
+inline constexpr Table<QuestionId, SentReferral> sent_referrals{doctor_table::sent_referrals};
 // Letters with a Referral, by their hashes. They are not verified yet, since that takes SUP.
-inline constexpr Table<Bytes32, Letter> unchecked_referrals{171};
+inline constexpr Table<Bytes32, Letter> unchecked_referrals{doctor_table::unchecked_referrals};
 
 // Signs the request and sends it to the colleague. Errors: letter_parties (no other doctor), and as meet().
 [[nodiscard]] Checked<void> pass_on(WriteSet& step, const DoctorSelf& self, const Card& card, const Party& colleague,

@@ -6,12 +6,14 @@
 #include <set>
 
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus::roles {
 
 // By the hospital that kept the record, and its htxM.
-inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> known_erasures{141};
-inline constexpr Table<Byte, Byte> known_dismissal{142};  // one, under 0, while the doctor is on the revocation list
+inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> known_erasures{doctor_table::known_erasures};
+// One, under 0, while the doctor is on the revocation list.
+inline constexpr Table<Byte, Byte> known_dismissal{doctor_table::known_dismissal};
 
 using HeldRights = std::map<Identity, std::set<std::pair<Identity, Bytes32>>>;  // by hospital, as AskEnded names them
 

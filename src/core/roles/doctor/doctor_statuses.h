@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus::roles {
 
@@ -13,9 +14,9 @@ struct KnownStatus {
 };
 
 // Table 99, by the hospital that keeps the record, and its htxM: no hospital has a say in another one's records.
-inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{99};
+inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{doctor_table::known_statuses};
 // The records that a hospital left out of its last answer about them, as it does after a restore. No correction reaches them.
-inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> unconfirmed_records{250};
+inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> unconfirmed_records{doctor_table::unconfirmed_records};
 
 // Takes a hospital's word. A record that has ended never becomes current again, whatever arrives late.
 // REQUIRES: the hospital's signature was verified, or the word came under the keys of its answer.

@@ -3,17 +3,18 @@
 #pragma once
 
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_tables.h"
 
 namespace caduceus::roles {
 
 // Keys are not encrypted, so patient numbers appear in them only as hashes with this salt. There is one, under 0.
-inline constexpr Table<Byte, Bytes32> patient_index_salt{246};
+inline constexpr Table<Byte, Bytes32> patient_index_salt{doctor_table::patient_index_salt};
 // By the patient and the id of a table, followed by a key in that table.
 template <class K>
-inline constexpr Table<std::pair<std::pair<Identity, TableId>, K>, Byte> rows_by_patient{247};
-inline constexpr Table<std::pair<Bytes32, Identity>, Byte> patients_by_number{248};
+inline constexpr Table<std::pair<std::pair<Identity, TableId>, K>, Byte> rows_by_patient{doctor_table::rows_by_patient};
+inline constexpr Table<std::pair<Bytes32, Identity>, Byte> patients_by_number{doctor_table::patients_by_number};
 // The ending of the file with the doctor's copy of a record, unless it is ".json".
-inline constexpr Table<TransactionHash, Blob<0, 255>> copy_endings{249};
+inline constexpr Table<TransactionHash, Blob<0, 255>> copy_endings{doctor_table::copy_endings};
 
 [[nodiscard]] bool has_patient_index(const WriteSet& view);
 // Adds whatever the index lacks of the grants, requests, accesses, numbers and records.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/identity.h"
+#include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/history_request.h"
 #include "core/roles/tables.h"
 
@@ -9,7 +10,7 @@ namespace caduceus::roles {
 
 // Whose card it is, in words: a card has no human name, so the agent remembers the one that came with her first
 // records.
-inline constexpr Table<Identity, Text<1, 256>> patient_names{54};
+inline constexpr Table<Identity, Text<1, 256>> patient_names{doctor_table::patient_names};
 
 // An identifier as FHIR has it. Two systems may both have a patient 123.
 struct PatientNumber {
@@ -23,7 +24,7 @@ inline constexpr std::size_t most_numbers = 64;  // of one patient
 using PatientNumbers = List<PatientNumber, most_numbers>;
 
 // The numbers under which other systems know a patient, such as a hospital's own: so that their records find her chart.
-inline constexpr Table<Identity, PatientNumbers> patient_numbers{91};
+inline constexpr Table<Identity, PatientNumbers> patient_numbers{doctor_table::patient_numbers};
 
 // Returns whose number it is. Nothing: nobody's that is known.
 [[nodiscard]] std::optional<Identity> patient_of(const WriteSet& step, const PatientNumber& number);
@@ -41,11 +42,12 @@ struct PatientFacts {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.sex, self.numbers, self.gave_name); }
 };
 // Tables 100 to 102. The last two hold what the doctor's hospital has said (AskRegister).
-inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{100};  // by patient and htxM
-inline constexpr Table<Byte, IdentifierSystems> named_systems{101};  // one, under 0
-inline constexpr Table<Identity, Text<0, 10>> registered_births{102};
+// By patient and htxM.
+inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{doctor_table::written_facts};
+inline constexpr Table<Byte, IdentifierSystems> named_systems{doctor_table::named_systems};  // one, under 0
+inline constexpr Table<Identity, Text<0, 10>> registered_births{doctor_table::registered_births};
 // The numbers that the hospital has bound. They overrule what records say in the same system.
-inline constexpr Table<Identity, MedicalRecordNumbers> registered_numbers{124};
+inline constexpr Table<Identity, MedicalRecordNumbers> registered_numbers{doctor_table::registered_numbers};
 
 [[nodiscard]] std::vector<PatientFacts> facts_of(const WriteSet& step, const Identity& patient);
 // Remembers what a record says, and takes its name if the patient has none yet.
@@ -62,7 +64,7 @@ struct PatientLabel {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.is_from_records); }
   friend bool operator==(const PatientLabel&, const PatientLabel&) = default;
 };
-inline constexpr Table<Identity, PatientLabel> patient_labels{230};
+inline constexpr Table<Identity, PatientLabel> patient_labels{doctor_table::patient_labels};
 
 [[nodiscard]] std::optional<std::string> shown_name(const WriteSet& view, const Identity& patient);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/logged_entry.h"
 #include "core/roles/lookup.h"
 
@@ -23,8 +24,8 @@ struct SkimmedEntry {
 using AuditList = std::pair<LogChain, std::optional<Identity>>;  // nobody's has all entries
 using AuditKey = std::pair<AuditList, std::pair<std::uint64_t, std::uint64_t>>;  // with time and number inverted
 
-constexpr Table<AuditKey, AuditEntry> audit_entries{201};
-constexpr Table<Identity, Byte> audited_names{202};
+constexpr Table<AuditKey, AuditEntry> audit_entries{hospital_table::audit_entries};
+constexpr Table<Identity, Byte> audited_names{hospital_table::audited_names};
 
 Identity first_version(const Identity& who) { return {who.role, who.name, 1}; }
 
@@ -80,7 +81,9 @@ AuditEntry audit_entry(const LogEntry& entry) {
 }
 
 AuditEntry index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number) {
-  const auto logged = step.get(Table<std::uint64_t, SkimmedEntry>{chain == LogChain::accesses ? log_entries.id : sent_entries.id}, number);
+  const Table<std::uint64_t, SkimmedEntry> skimmed{chain == LogChain::accesses ? hospital_table::log_entries
+                                                                               : hospital_table::sent_entries};
+  const auto logged = step.get(skimmed, number);
   CHECK(logged.has_value());
   AuditEntry entry = without_proofs(*logged);
   const auto list_under = [&](const std::optional<Identity>& who) {

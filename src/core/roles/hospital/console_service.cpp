@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/search_index.h"
 
@@ -23,8 +24,8 @@ struct ConsoleProgress {
   }
 };
 
-constexpr Table<Byte, ConsoleProgress> console_progress{200};
-constexpr Table<Identity, Time> pending_invitations{206};
+constexpr Table<Byte, ConsoleProgress> console_progress{hospital_table::console_progress};
+constexpr Table<Identity, Time> pending_invitations{hospital_table::pending_invitations};
 
 class ConsoleService {
  public:

@@ -56,7 +56,7 @@ struct ConsoleWorld final : Tables {
     if (terms.kind == EmergencyKind::read) asked.scope.records.items = {{1, 1}};
     asked.licence.licence = {terms.hospital, terms.doctor, 0, clock, clock + one_day};
     const std::uint64_t number = WriteSet(stored).get(log_head, Byte{0}).value_or(LogHead()).number + 1;
-    put(Table<std::uint64_t, LoggedEntry>{log_entries.id}, number, {number, 0, {}, {}, clock, patient(name), asked});
+    put(Table<std::uint64_t, LoggedEntry>{hospital_table::log_entries}, number, {number, 0, {}, {}, clock, patient(name), asked});
     put(log_head, Byte{0}, {number, {}});
   }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/hospital_tables.h"
+
 namespace caduceus::roles {
 namespace {
 
@@ -10,9 +12,10 @@ constexpr std::uint64_t longest_episode = 86'400'000;  // as long as a doctor's 
 using EpisodeList = std::pair<std::optional<Identity>, bool>;  // a doctor's or everybody's; only the open ones
 using EpisodeKey = std::pair<EpisodeList, std::pair<std::uint64_t, Bytes32>>;  // with the inverted time, and the id
 
-constexpr Table<Bytes32, EmergencyEpisode> emergency_episodes{203};
-constexpr Table<EpisodeKey, Byte> episode_lists{204};
-constexpr Table<std::pair<Bytes32, std::uint64_t>, EmergencyReview> emergency_reviews{205};  // by htxU and number
+constexpr Table<Bytes32, EmergencyEpisode> emergency_episodes{hospital_table::emergency_episodes};
+constexpr Table<EpisodeKey, Byte> episode_lists{hospital_table::episode_lists};
+// By htxU and number.
+constexpr Table<std::pair<Bytes32, std::uint64_t>, EmergencyReview> emergency_reviews{hospital_table::emergency_reviews};
 
 std::vector<EpisodeKey> list_keys(const EmergencyEpisode& episode) {
   const std::pair place(~episode.began().value(), episode.id());

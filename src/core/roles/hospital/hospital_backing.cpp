@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -26,9 +27,10 @@ struct SkimmedDispute {
     return visit(self.dispute, self.patient, self.reply_to, self.points, self.relay, self.words, self.htxu, self.answer, self.is_answered);
   }
 };
-constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{held_disputes.id};
-constexpr Table<TransactionHash, Byte> unanswered_disputes{245};
-constexpr Table<Byte, Byte> disputes_indexed{228};  // has a row once table 245 covers the disputes that earlier releases took
+constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{hospital_table::held_disputes};
+constexpr Table<TransactionHash, Byte> unanswered_disputes{hospital_table::unanswered_disputes};
+// Has a row once table 245 covers the disputes that earlier releases took.
+constexpr Table<Byte, Byte> disputes_indexed{hospital_table::disputes_indexed};
 
 std::vector<TransactionHash> unindexed_open_disputes(const WriteSet& step) {
   std::vector<TransactionHash> all;

@@ -11,6 +11,7 @@
 
 #include "core/chain/sup_transaction.h"
 #include "core/crypto/multi_signature.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
 
@@ -30,8 +31,8 @@ struct DoctorBackings {
 
 // Table 35: a doctor's entry under his identity. Under 0, which no identity begins with, stands whether emergencies
 // have to be confirmed.
-inline constexpr Table<Identity, DoctorBackings> doctor_backings{35};
-inline constexpr Table<Byte, bool> confirmation_rule{35};
+inline constexpr Table<Identity, DoctorBackings> doctor_backings{hospital_table::doctor_backings};
+inline constexpr Table<Byte, bool> confirmation_rule{hospital_table::confirmation_rule};
 
 // Says whether the hospital backs unconfirmed emergencies. One that was never told does.
 void require_confirmations(WriteSet& step, bool are_required);
@@ -67,8 +68,8 @@ struct HeldDispute {
 };
 
 // Tables 30 and 36: by the dispute's hash.
-inline constexpr Table<TransactionHash, HeldDispute> held_disputes{30};
-inline constexpr Table<TransactionHash, DisputedRecords> disputed_records{36};
+inline constexpr Table<TransactionHash, HeldDispute> held_disputes{hospital_table::held_disputes};
+inline constexpr Table<TransactionHash, DisputedRecords> disputed_records{hospital_table::disputed_records};
 
 // Keeps a patient's words; the same ones again change nothing. `dispute` and `emergency` are as SUP has them, `account` is the account on MED
 // of the patient that the words name.

@@ -127,8 +127,8 @@ TEST_F(dispute_context, answered_disputes_never_crowd_out_an_open_one) {
 
   // Earlier releases have neither of these tables.
   step([&](WriteSet& writes) {
-    writes.erase(Table<TransactionHash, Byte>{245}, id);
-    writes.erase(Table<Byte, Byte>{228}, Byte{0});
+    writes.erase(Table<TransactionHash, Byte>{hospital_table::unanswered_disputes}, id);
+    writes.erase(Table<Byte, Byte>{hospital_table::disputes_indexed}, Byte{0});
   });
   EXPECT_EQ(disputes_of(read()).back().dispute, id);
   take({2});

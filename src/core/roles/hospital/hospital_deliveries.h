@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
@@ -23,13 +24,13 @@ struct TakenDelivery {
   static auto fields(auto& self, auto visit) { return visit(self.delivery, self.answer); }
 };
 
-inline constexpr Table<std::pair<Identity, Slot>, TakenDelivery> taken_deliveries{18};  // by doctor and slot
-inline constexpr Table<Identity, std::uint32_t> batches_of_patients{19};  // the newest one's number
+inline constexpr Table<std::pair<Identity, Slot>, TakenDelivery> taken_deliveries{hospital_table::taken_deliveries};  // by doctor and slot
+inline constexpr Table<Identity, std::uint32_t> batches_of_patients{hospital_table::batches_of_patients};  // the newest one's number
 // Holds one number, under 0: up to it, batches of any patient may have been given out before the hospital was restored from a backup.
-inline constexpr Table<Byte, std::uint32_t> batches_before_restore{31};
+inline constexpr Table<Byte, std::uint32_t> batches_before_restore{hospital_table::batches_before_restore};
 // Holds bodies that a delivery is about to make its own, and bodies that are being erased on order. A crash in between, or blobs whose
 // service does not answer, leaves them here to be erased.
-inline constexpr Table<Bytes32, Byte> bodies_in_doubt{20};
+inline constexpr Table<Bytes32, Byte> bodies_in_doubt{hospital_table::bodies_in_doubt};
 struct Doubt {
   static constexpr Byte delivery = 1, erasure = 2;  // what was under way
 };
@@ -89,10 +90,10 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
                                                std::uint32_t batch, std::vector<Secret<Scalar>> factors);
 
 // Table 93 has the hospitals whose records this one has agreed to keep.
-inline constexpr Table<Identity, Byte> taken_over{93};
+inline constexpr Table<Identity, Byte> taken_over{hospital_table::taken_over};
 // Table 94 has the records that wait. Their places and factors mean nothing. Table 95 has them by patient.
-inline constexpr Table<TransactionHash, HeldRecord> inherited_records{94};
-inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> inherited_by_patient{95};
+inline constexpr Table<TransactionHash, HeldRecord> inherited_records{hospital_table::inherited_records};
+inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> inherited_by_patient{hospital_table::inherited_by_patient};
 
 // Says whether the record is here: it waits, or is its patient's already.
 [[nodiscard]] bool has_inherited(const WriteSet& step, const HandedRecord& record);

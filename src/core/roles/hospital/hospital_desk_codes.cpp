@@ -6,14 +6,15 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<Identity, Bytes32> codes_by_newcomer{173};
-constexpr Table<Identity, Bytes32> codes_by_patient{174};  // the newest one
-constexpr Table<std::pair<Time, Identity>, Byte> invited_by_expiry{235};
+constexpr Table<Identity, Bytes32> codes_by_newcomer{hospital_table::codes_by_newcomer};
+constexpr Table<Identity, Bytes32> codes_by_patient{hospital_table::codes_by_patient};  // the newest one
+constexpr Table<std::pair<Time, Identity>, Byte> invited_by_expiry{hospital_table::invited_by_expiry};
 
 std::optional<DeskCode> indexed_code(const WriteSet& step, const Table<Identity, Bytes32>& index, const Identity& who) {
   const auto locator = step.get(index, who);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/front_desk.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
 
@@ -22,7 +23,7 @@ struct DeskCode {
   }
   [[nodiscard]] bool is_returning() const { return patient != newcomer; }
 };
-inline constexpr Table<Bytes32, DeskCode> desk_codes{172};  // by locator
+inline constexpr Table<Bytes32, DeskCode> desk_codes{hospital_table::desk_codes};  // by locator
 
 // Says whether the patient has a name or a link here, and has not been replaced.
 [[nodiscard]] bool is_in_register(const WriteSet& step, const Identity& patient);

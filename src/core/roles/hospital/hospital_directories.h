@@ -2,12 +2,14 @@
 #pragma once
 
 #include "core/roles/directory_excerpt.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
 
-constexpr Table<Identity, SignedDirectory> directories{186};
-constexpr Table<Identity, Time> directory_versions{187};  // so that a caller who is up to date costs no directory's decoding
+constexpr Table<Identity, SignedDirectory> directories{hospital_table::directories};
+// So that a caller who is up to date costs no directory's decoding.
+constexpr Table<Identity, Time> directory_versions{hospital_table::directory_versions};
 
 // Signs and stores the hospital's next directory, unless the update changes nothing. Errors: Reject::too_long; as verify().
 [[nodiscard]] Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update,

@@ -9,6 +9,7 @@
 
 #include "core/roles/access_log.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/long_value.h"
 #include "core/roles/vault_request.h"
 
@@ -29,10 +30,10 @@ struct OpeningsKey {
 };
 
 // Tables 26, 28, 33 and 34. In table 27 stand counts of before R21, which nobody reads.
-inline constexpr Table<TransactionHash, EmergencyMemory> emergency_memories{26};  // by htxU
-inline constexpr Table<Identity, Keyslot> keyslots{28};
-inline constexpr Table<OpeningsKey, std::uint32_t> openings{33};
-inline constexpr Table<Identity, RetireTokens> retired_tokens{34};  // by patient, her newest word
+inline constexpr Table<TransactionHash, EmergencyMemory> emergency_memories{hospital_table::emergency_memories};  // by htxU
+inline constexpr Table<Identity, Keyslot> keyslots{hospital_table::keyslots};
+inline constexpr Table<OpeningsKey, std::uint32_t> openings{hospital_table::openings};
+inline constexpr Table<Identity, RetireTokens> retired_tokens{hospital_table::retired_tokens};  // by patient, her newest word
 
 struct EmergencyRead {
   EmergencyMemory memory;
@@ -78,9 +79,10 @@ using StoredSlot = LongValue<EncodedSlot, SlotSummary>;
 // Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which
 // MED is yet to name.
 // Tables 105 to 107, all by patient.
-inline constexpr Table<std::pair<Identity, Bytes32>, StoredSlot> matching_slots{105};  // with H(slot); each was verified
-inline constexpr Table<Identity, Card> slot_cards{106};                                 // where she is told of an opening
-inline constexpr Table<Identity, AwaitedSlot> awaited_slots{107};
+// With H(slot); each was verified.
+inline constexpr Table<std::pair<Identity, Bytes32>, StoredSlot> matching_slots{hospital_table::matching_slots};
+inline constexpr Table<Identity, Card> slot_cards{hospital_table::slot_cards};  // where she is told of an opening
+inline constexpr Table<Identity, AwaitedSlot> awaited_slots{hospital_table::awaited_slots};
 
 // Lists the hashes of the patient's slots.
 [[nodiscard]] std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient);
@@ -94,7 +96,7 @@ enum class SlotSource : std::uint8_t { patient, doctor };
 void settle_slots(WriteSet& step, const Identity& patient, const AwaitedSlot& awaited, std::span<const Bytes32> named);
 
 // Table 108 counts the attempts that this holder has begun, by htxU.
-inline constexpr Table<TransactionHash, std::uint16_t> comparison_attempts{108};
+inline constexpr Table<TransactionHash, std::uint16_t> comparison_attempts{hospital_table::comparison_attempts};
 
 // Checks that SUP has committed this request as an opening, and that the holder may take part today. Nothing of the
 // patient is looked at before (R22). Errors: Reject::emergency_kind, emergency_limit; as check_committed().

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/sup/endings.h"
 
 namespace caduceus::roles {
@@ -54,10 +55,10 @@ struct JournalPosition {
   static auto fields(auto& self, auto visit) { return visit(self.queued, self.read, self.is_restored); }
 };
 
-inline constexpr Table<Byte, JournalPosition> journal_position{130};  // one, under 0
-inline constexpr Table<std::uint64_t, Ending> queued_endings{131};  // until the journal has them
+inline constexpr Table<Byte, JournalPosition> journal_position{hospital_table::journal_position};  // one, under 0
+inline constexpr Table<std::uint64_t, Ending> queued_endings{hospital_table::queued_endings};  // until the journal has them
 // Has the patients whose agreement in the tables is one that was replaced after the backup. It gives no right.
-inline constexpr Table<Identity, Byte> ended_agreements{132};
+inline constexpr Table<Identity, Byte> ended_agreements{hospital_table::ended_agreements};
 
 [[nodiscard]] JournalPosition position_in_journal(const WriteSet& step);
 void set_restored(WriteSet& step, bool is_restored);

@@ -2,6 +2,7 @@
 // good for, and to whom it issues parts of keys.
 #pragma once
 
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/newcomer.h"
 #include "core/roles/tables.h"
 #include "core/sup/state.h"
@@ -16,7 +17,7 @@ struct KeptToken {
   static auto fields(auto& self, auto visit) { return visit(self.newcomer, self.account, self.expires); }
 };
 // Has the tokens that the hospital gave out, by their names.
-inline constexpr Table<Bytes32, KeptToken> kept_tokens{98};
+inline constexpr Table<Bytes32, KeptToken> kept_tokens{hospital_table::kept_tokens};
 
 constexpr std::uint64_t token_life = 7 * std::uint64_t{86'400'000};
 // A token is kept for this long after it has expired: who was admitted in time may still go on by it.

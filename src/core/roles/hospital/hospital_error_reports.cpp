@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -18,10 +19,11 @@ struct WorkListKey {
   }
 };
 
-constexpr Table<Bytes32, HeldErrorReport> held_error_reports{210};
-constexpr Table<std::pair<Identity, Bytes32>, bool> error_reports_of_patients{211};  // whether it is answered
-constexpr Table<WorkListKey, Byte> error_work_list{212};
-constexpr Table<Byte, std::uint64_t> error_report_changes{213};  // one, under 0
+constexpr Table<Bytes32, HeldErrorReport> held_error_reports{hospital_table::held_error_reports};
+// Whether it is answered.
+constexpr Table<std::pair<Identity, Bytes32>, bool> error_reports_of_patients{hospital_table::error_reports_of_patients};
+constexpr Table<WorkListKey, Byte> error_work_list{hospital_table::error_work_list};
+constexpr Table<Byte, std::uint64_t> error_report_changes{hospital_table::error_report_changes};  // one, under 0
 
 std::map<Bytes32, bool> report_states_of(const WriteSet& step, const Identity& patient) {
   std::map<Bytes32, bool> all;

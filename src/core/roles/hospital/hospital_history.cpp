@@ -18,7 +18,7 @@ namespace {
 // Returns who has asked for each of the patient's records, by the access log: when first in an emergency, or 0 if with consent.
 using Readings = std::map<RecordPlace, std::map<Identity, Time>>;
 Readings readings_of(const WriteSet& step, const Identity& patient) {
-  constexpr Table<std::uint64_t, LoggedEntry> unverified_entries{log_entries.id};
+  constexpr Table<std::uint64_t, LoggedEntry> unverified_entries{hospital_table::log_entries};
   std::vector<std::uint64_t> numbers;
   step.for_each_under(log_of_patients, encode(patient), [&](const auto& /*key*/, std::uint64_t number) {
     numbers.push_back(number);

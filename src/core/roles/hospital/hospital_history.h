@@ -6,14 +6,16 @@
 
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
 // Tables 114 to 117.
-inline constexpr Table<std::pair<Identity, Bytes32>, Exclusion> excluded_subjects{114};  // by patient and subject
-inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> erased_records{115};
-inline constexpr Table<TransactionHash, Byte> listed_emergencies{116};  // by htxU
-inline constexpr Table<Byte, IdentifierSystems> identifier_systems{117};  // one, under 0
+// By patient and subject.
+inline constexpr Table<std::pair<Identity, Bytes32>, Exclusion> excluded_subjects{hospital_table::excluded_subjects};
+inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> erased_records{hospital_table::erased_records};
+inline constexpr Table<TransactionHash, Byte> listed_emergencies{hospital_table::listed_emergencies};  // by htxU
+inline constexpr Table<Byte, IdentifierSystems> identifier_systems{hospital_table::identifier_systems};  // one, under 0
 
 // A patient's records at this hospital, with what they say of each other and what the patient has excluded.
 class PatientFile {

@@ -4,11 +4,12 @@
 
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<TransactionHash, Bytes32> noted_intake_records{234};
+constexpr Table<TransactionHash, Bytes32> noted_intake_records{hospital_table::noted_intake_records};
 
 std::optional<HeldRecord> record_of_row(const WriteSet& step, const IntakeRow& row) {
   auto held = row.record ? step.get(held_records, *row.record) : std::nullopt;

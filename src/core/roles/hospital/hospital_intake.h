@@ -1,6 +1,7 @@
 // Keeps the rows by which a hospital recognises what its systems have sent before (docs/protocol.md §5, "Intake").
 #pragma once
 
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/service_records.h"
 #include "core/roles/intake_request.h"
 
@@ -14,8 +15,8 @@ struct IntakeRow {
   static auto fields(auto& self, auto visit) { return visit(self.revision, self.note, self.record); }
 };
 
-inline constexpr Table<Bytes32, IntakeRow> intake_rows{232};
-inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{233};
+inline constexpr Table<Bytes32, IntakeRow> intake_rows{hospital_table::intake_rows};
+inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{hospital_table::intake_counts};
 
 [[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);
 // Returns where the record's bytes are. Errors: Reject::intake_conflict if the row has changed, or has no record.

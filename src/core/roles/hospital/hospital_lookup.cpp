@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -16,11 +17,12 @@ struct Findable {
   static auto fields(auto& self, auto visit) { return visit(self.sought, self.since, self.patient); }
 };
 
-constexpr Table<Identity, EmergencyChoices> emergency_choices{143};
-constexpr Table<Findable, Byte> findable{144};
-constexpr Table<std::pair<Identity, Handle>, Time> findable_since{145};
-constexpr Table<std::pair<std::uint64_t, Identity>, std::uint32_t> lookup_counts{146};  // by day, and doctor or hospital
-constexpr Table<TransactionHash, Candidates> answered_lookups{147};
+constexpr Table<Identity, EmergencyChoices> emergency_choices{hospital_table::emergency_choices};
+constexpr Table<Findable, Byte> findable{hospital_table::findable};
+constexpr Table<std::pair<Identity, Handle>, Time> findable_since{hospital_table::findable_since};
+// By day, and doctor or hospital.
+constexpr Table<std::pair<std::uint64_t, Identity>, std::uint32_t> lookup_counts{hospital_table::lookup_counts};
+constexpr Table<TransactionHash, Candidates> answered_lookups{hospital_table::answered_lookups};
 
 bool has_handle(const EmergencyChoices& choices, const Handle& handle) { return choices.by_number == handle || choices.by_name == handle; }
 

@@ -3,6 +3,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -64,9 +65,9 @@ struct NotificationTurn {
   static auto fields(auto& self, auto visit) { return visit(self.lane, self.due, self.key); }
 };
 
-constexpr Table<Identity, NotifiedPatient> notified_patients{189};
-constexpr Table<NotificationKey, QueuedNotification> queued_notifications{190};
-constexpr Table<NotificationTurn, Byte> notification_turns{191};  // orders table 190
+constexpr Table<Identity, NotifiedPatient> notified_patients{hospital_table::notified_patients};
+constexpr Table<NotificationKey, QueuedNotification> queued_notifications{hospital_table::queued_notifications};
+constexpr Table<NotificationTurn, Byte> notification_turns{hospital_table::notification_turns};  // orders table 190
 
 void dequeue_notification(WriteSet& step, const NotificationKey& key) {
   const auto queued = step.get(queued_notifications, key);

@@ -4,12 +4,13 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/notification_addresses.h"
 
 namespace caduceus::roles {
 
 // At the hospital that writes a message: the notices, by number, whose deposit asks for a notification.
-inline constexpr Table<std::uint64_t, NotificationKind> announced_notices{188};
+inline constexpr Table<std::uint64_t, NotificationKind> announced_notices{hospital_table::announced_notices};
 // Does notify(), and has the patient's mailbox host send a notification.
 void announce(WriteSet& step, const Notice& notice, NotificationKind kind);
 

@@ -5,14 +5,15 @@
 #include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
 
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<RefusedMerge::Id, RefusedMerge> refused_merges{123};
-constexpr Table<Byte, ConsoleCursor> next_swept_merge{244};
+constexpr Table<RefusedMerge::Id, RefusedMerge> refused_merges{hospital_table::refused_merges};
+constexpr Table<Byte, ConsoleCursor> next_swept_merge{hospital_table::next_swept_merge};
 constexpr std::size_t holders_forgotten_at_once = 1000;
 
 // The table is asked first, since decoding a visit takes as long as a pairing.

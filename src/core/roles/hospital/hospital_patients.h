@@ -2,6 +2,7 @@
 // §4), their names, and what they are still to be told.
 #pragma once
 
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/letter.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
@@ -16,9 +17,9 @@ struct Visit {
 };
 
 // Table 14.
-inline constexpr Table<Identity, Visit> visits{14};
+inline constexpr Table<Identity, Visit> visits{hospital_table::visits};
 // Table 38 has patients' accounts on MED: each takes a tenth of a second to compute, and never changes.
-inline constexpr Table<Identity, Identity> med_accounts{38};
+inline constexpr Table<Identity, Identity> med_accounts{hospital_table::med_accounts};
 
 // Of a card that verifies, and its owner's (letter.h). Whether a Responder has to be made: not for a Hello that was answered before, nor when
 // it is refused. Reject::signature_other_key: the card is under another L than the Hello. Reject::agreement_pinned: she confirmed another
@@ -34,9 +35,9 @@ inline constexpr Table<Identity, Identity> med_accounts{38};
 
 // As whom a hospital's desk knows its patients. Their identities are random, so no list would tell the clerk of whom it
 // speaks (docs/protocol.md §1).
-inline constexpr Table<Identity, PatientName> names_of_patients{39};
+inline constexpr Table<Identity, PatientName> names_of_patients{hospital_table::names_of_patients};
 // Their birth dates. console_service.h adds the patients of earlier releases.
-inline constexpr Table<std::pair<Text<0, 10>, Identity>, Byte> patients_by_birth{207};
+inline constexpr Table<std::pair<Text<0, 10>, Identity>, Byte> patients_by_birth{hospital_table::patients_by_birth};
 
 // Judges a name before anything is done with it.
 // Errors: Reject::patient_name, if it is empty or too long, or the date of birth is none, or later than today.
@@ -79,7 +80,7 @@ struct Notice {
 };
 
 // Table 21: by number, in the order in which they are to arrive.
-inline constexpr Table<std::uint64_t, Notice> notices{21};
+inline constexpr Table<std::uint64_t, Notice> notices{hospital_table::notices};
 
 void notify(WriteSet& step, const Notice& notice);
 // Anew: of each of her records here that it came, or that it was erased. Not what she will be told anyhow: `waiting` are the numbers of her notices.

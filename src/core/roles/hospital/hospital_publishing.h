@@ -5,6 +5,7 @@
 
 #include "core/med/signing.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
@@ -17,15 +18,15 @@ struct OpenBundle {
 };
 
 // Tables 22 to 24.
-inline constexpr Table<std::uint64_t, med::SignedGroup> waiting_groups{22};
-inline constexpr Table<std::uint64_t, OpenBundle> open_bundles{23};
-inline constexpr Table<Byte, SlotMark> hospital_slots{24};  // one, under 0
+inline constexpr Table<std::uint64_t, med::SignedGroup> waiting_groups{hospital_table::waiting_groups};
+inline constexpr Table<std::uint64_t, OpenBundle> open_bundles{hospital_table::open_bundles};
+inline constexpr Table<Byte, SlotMark> hospital_slots{hospital_table::hospital_slots};  // one, under 0
 // Table 32 has groups that need a new signature, because their slot was spent, or its epoch was over before they got
 // there. The hospital holds their records all the same.
-inline constexpr Table<std::uint64_t, med::SignedGroup> lost_groups{32};
+inline constexpr Table<std::uint64_t, med::SignedGroup> lost_groups{hospital_table::lost_groups};
 
 // Table 31 has single numbers. Under 1: how often the hospital was restored from a backup.
-inline constexpr Table<Byte, std::uint32_t> hospital_restores{31};
+inline constexpr Table<Byte, std::uint32_t> hospital_restores{hospital_table::hospital_restores};
 // Returns the device (R5) as which the hospital signs: its number of restores mod 16. A restored hospital and its old
 // machine, should that still run, never sign one slot.
 [[nodiscard]] std::uint8_t hospital_device(const WriteSet& step);

@@ -13,13 +13,14 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
 
 // Lists every order under the new name and the old one. An earlier release's orders are added with the next order.
-constexpr Table<std::pair<Identity, Identity>, Byte> readmissions_by_patient{243};
+constexpr Table<std::pair<Identity, Identity>, Byte> readmissions_by_patient{hospital_table::readmissions_by_patient};
 
 std::vector<std::pair<Identity, Identity>> unindexed_readmissions(const WriteSet& step) {
   std::vector<std::pair<Identity, Identity>> keys;

@@ -12,6 +12,7 @@
 
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
@@ -27,15 +28,15 @@ struct Readmission {
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.reason, self.until, self.visit); }
 };
 // Table 37: by who she was.
-inline constexpr Table<Identity, Readmission> readmissions{37};
+inline constexpr Table<Identity, Readmission> readmissions{hospital_table::readmissions};
 // Only these two change that table, since they keep its index.
 void put_readmission(WriteSet& step, const Identity& before, const Readmission& order);
 void erase_readmission(WriteSet& step, const Identity& before);
 // Table 96 has the patients whose records went to another name, with that name. No record is written for them any more:
 // whoever has their keys would read it.
-inline constexpr Table<Identity, Identity> replaced_patients{96};
+inline constexpr Table<Identity, Identity> replaced_patients{hospital_table::replaced_patients};
 // Table 97 says by a patient's new name whose records she wants: nobody can push his own into her chart.
-inline constexpr Table<Identity, Identity> wanted_records{97};
+inline constexpr Table<Identity, Identity> wanted_records{hospital_table::wanted_records};
 
 // A record has a doctor. The desk's notices have this name there, which no hospital hires.
 [[nodiscard]] Identity desk();

@@ -2,6 +2,7 @@
 // own (host/records/record_store.h).
 #pragma once
 
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
 
@@ -35,8 +36,8 @@ struct InBundle {
 };
 
 // Tables 16 and 17.
-inline constexpr Table<TransactionHash, HeldRecord> held_records{16};
-inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> records_by_place{17};
+inline constexpr Table<TransactionHash, HeldRecord> held_records{hospital_table::held_records};
+inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> records_by_place{hospital_table::records_by_place};
 
 // Returns a patient's record with its htxM. Errors: record_unknown, record_erased.
 [[nodiscard]] Checked<std::pair<TransactionHash, HeldRecord>> record_at(const WriteSet& step, const Identity& patient,
@@ -66,7 +67,7 @@ struct HospitalCounts {
 };
 
 // Table 15: one, under 0.
-inline constexpr Table<Byte, HospitalCounts> hospital_counts{15};
+inline constexpr Table<Byte, HospitalCounts> hospital_counts{hospital_table::hospital_counts};
 
 inline HospitalCounts counts_of(const WriteSet& step) { return step.get(hospital_counts, Byte{0}).value_or(HospitalCounts{}); }
 // Changed by `how`, which may return a number that was given.
@@ -87,7 +88,7 @@ auto count(WriteSet& step, const auto& how) {
 [[nodiscard]] RecordList list_records(const WriteSet& step, const AskRecordList& ask);
 
 // Table 29.
-inline constexpr Table<TransactionHash, ErasureReceipt> erasure_receipts{29};
+inline constexpr Table<TransactionHash, ErasureReceipt> erasure_receipts{hospital_table::erasure_receipts};
 
 // A record is destroyed on order (docs/protocol.md §5, R9): its key and salt first, by whoever keeps its bytes; then
 // what else is known of it.

@@ -3,10 +3,12 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
-inline constexpr Table<std::pair<Identity, std::uint8_t>, SignedLicence> offered_licences{137};  // by doctor and device
+// By doctor and device.
+inline constexpr Table<std::pair<Identity, std::uint8_t>, SignedLicence> offered_licences{hospital_table::offered_licences};
 
 [[nodiscard]] Renewals renewals_for(const WriteSet& step, const Identity& doctor, const AskRenewals& ask);
 

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "core/roles/front_desk.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/tables.h"
 #include "core/roles/upkeep_request.h"
 
 namespace caduceus::roles {
 
-inline constexpr Table<Identity, Representation> representations{175};
+inline constexpr Table<Identity, Representation> representations{hospital_table::representations};
 
 // Says whether the patient's keys are those of somebody who no longer acts for the patient.
 [[nodiscard]] bool has_representation_ended(const WriteSet& step, const Identity& patient, Time now);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/base/identity.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/long_value.h"
 #include "core/roles/sealed_backup.h"
 #include "core/roles/tables.h"
@@ -34,11 +35,11 @@ struct BackupSummary {
 using StoredBackup = LongValue<HeldBackup, BackupSummary>;
 
 // Tables 6 and 8. Table 7 has the days of backups that earlier releases kept, and nobody reads it.
-inline constexpr Table<Bytes32, StoredBackup> sealed_backups{6};                          // by locator
-inline constexpr Table<Byte, std::uint64_t> sealed_backup_bytes{8};                     // one, under 0: of all together
+inline constexpr Table<Bytes32, StoredBackup> sealed_backups{hospital_table::sealed_backups};                          // by locator
+inline constexpr Table<Byte, std::uint64_t> sealed_backup_bytes{hospital_table::sealed_backup_bytes};  // one, under 0: of all together
 
-inline constexpr Table<Bytes32, Byte> reserved_backups{133};  // by locator
-inline constexpr Table<Identity, std::uint32_t> backup_reservations{134};  // by patient, and by sponsor
+inline constexpr Table<Bytes32, Byte> reserved_backups{hospital_table::reserved_backups};  // by locator
+inline constexpr Table<Identity, std::uint32_t> backup_reservations{hospital_table::backup_reservations};  // by patient, and by sponsor
 
 // Keeps a backup in the place of an older one. The same one again replaces only a blob, which may be lost.
 // REQUIRES: verify(backup).

@@ -13,12 +13,13 @@
 #include "core/crypto/registration.h"
 #include "core/roles/access_log.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
 using PolicyKey = std::pair<Identity, Bytes32>;  // ID_C, H(policy)
 // Table 25.
-inline constexpr Table<PolicyKey, GrantMemory> grant_memories{25};
+inline constexpr Table<PolicyKey, GrantMemory> grant_memories{hospital_table::grant_memories};
 
 struct SharingRead {
   GrantMemory memory;

@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -12,7 +13,8 @@ struct SuccessorCount {
 
   static auto fields(auto& self, auto visit) { return visit(self.day, self.tokens); }
 };
-constexpr Table<Identity, SuccessorCount> successor_counts{162};  // by patient; the total is under the hospital
+// By patient; the total is under the hospital.
+constexpr Table<Identity, SuccessorCount> successor_counts{hospital_table::successor_counts};
 
 std::uint32_t successors_today(const WriteSet& step, const Identity& of, Time now) {
   const auto counted = step.get(successor_counts, of);

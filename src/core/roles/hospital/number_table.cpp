@@ -4,6 +4,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -14,12 +15,12 @@ struct NumberTableState {
   static auto fields(auto& self, auto visit) { return visit(self.secret, self.revision); }
 };
 
-constexpr Table<Identity, HeldNumbers> numbers_by_holder{118};
+constexpr Table<Identity, HeldNumbers> numbers_by_holder{hospital_table::numbers_by_holder};
 // The digest is of the value alone, so that declaring the systems anew moves no row.
-constexpr Table<std::pair<Bytes32, Identity>, Byte> holders_by_number{119};
-constexpr Table<std::uint64_t, Identity> holders_by_cursor{120};
-constexpr Table<std::pair<Time, Identity>, Byte> holders_by_expiry{121};
-constexpr Table<Byte, NumberTableState> number_table_state{122};
+constexpr Table<std::pair<Bytes32, Identity>, Byte> holders_by_number{hospital_table::holders_by_number};
+constexpr Table<std::uint64_t, Identity> holders_by_cursor{hospital_table::holders_by_cursor};
+constexpr Table<std::pair<Time, Identity>, Byte> holders_by_expiry{hospital_table::holders_by_expiry};
+constexpr Table<Byte, NumberTableState> number_table_state{hospital_table::number_table_state};
 
 NumberTableState state_of_numbers(const WriteSet& step) { return step.get(number_table_state, Byte{0}).value_or(NumberTableState{}); }
 

@@ -145,7 +145,7 @@ TEST(register_search, finds_names_as_they_are_typed_and_forgets_them) {
   EXPECT_EQ(h.named("zoe ad"), std::set{zoe});
   for (const Identity& one : {zoe, wang}) h.run([&](WriteSet& step) { set_registered_name(step, one, std::nullopt); });
   for (const TableId id : {indexed_people, patients_by_newest.id, patient_lists.id, patient_list_sizes.id}) {
-    EXPECT_FALSE(WriteSet(h.tables).has_under(Table<Byte, Byte>{id}, {}));
+    EXPECT_FALSE(WriteSet(h.tables).has_under(Table<Byte, Byte>{TableDeclaration{.id = id}}, {}));
   }
 }
 

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -21,7 +22,7 @@ struct SearchIndexState {
 
   static auto fields(auto& self, auto visit) { return visit(self.key, self.source, self.next); }
 };
-constexpr Table<Byte, SearchIndexState> search_index_state{236};
+constexpr Table<Byte, SearchIndexState> search_index_state{hospital_table::search_index_state};
 
 constexpr std::size_t longest_indexed_word = 10;  // a date
 

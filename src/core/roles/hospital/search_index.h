@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
 
@@ -27,13 +28,14 @@ struct IndexedPerson {
   static auto fields(auto& self, auto visit) { return visit(self.who, self.records, self.newest); }
 };
 
-inline constexpr Table<std::pair<ListTag, RecordPosition>, TransactionHash> record_lists{237};
-inline constexpr TableId indexed_people = 238;  // under the bare text of to_string(), so that a prefix is a range
-inline constexpr Table<std::pair<std::uint64_t, Identity>, Identity> patients_by_newest{239};
+inline constexpr Table<std::pair<ListTag, RecordPosition>, TransactionHash> record_lists{hospital_table::record_lists};
+// The key is the bare text of to_string(), so that a prefix is a range.
+inline constexpr TableId indexed_people = hospital_table::indexed_people.id;
+inline constexpr Table<std::pair<std::uint64_t, Identity>, Identity> patients_by_newest{hospital_table::patients_by_newest};
 [[nodiscard]] inline Bytes bare_key(std::string_view text) { return {text.begin(), text.end()}; }
 // The second tag differs for each list and patient, so the keys do not show which words make up one name.
-inline constexpr Table<std::pair<ListTag, ListTag>, Identity> patient_lists{240};
-inline constexpr Table<ListTag, std::uint64_t> patient_list_sizes{241};
+inline constexpr Table<std::pair<ListTag, ListTag>, Identity> patient_lists{hospital_table::patient_lists};
+inline constexpr Table<ListTag, std::uint64_t> patient_list_sizes{hospital_table::patient_list_sizes};
 
 class ListTags {
  public:

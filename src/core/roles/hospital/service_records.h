@@ -4,14 +4,15 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 
 // Holds one key for each origin that was ever needed.
-inline constexpr Table<Identity, AggregateKey> service_keys{208};
+inline constexpr Table<Identity, AggregateKey> service_keys{hospital_table::service_keys};
 // Holds the records that wait for a bundle, the oldest first.
-inline constexpr Table<std::pair<Time, TransactionHash>, RecordTerms> unsigned_records{209};
+inline constexpr Table<std::pair<Time, TransactionHash>, RecordTerms> unsigned_records{hospital_table::unsigned_records};
 
 [[nodiscard]] std::optional<Identity> find_service_signer(const WriteSet& step, RecordOrigin origin);
 

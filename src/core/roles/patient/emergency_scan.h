@@ -6,6 +6,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_accesses.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -18,9 +19,11 @@ struct ScanState {
   static auto fields(auto& self, auto visit) { return visit(self.first, self.keyslots, self.sought, self.sought_from); }
 };
 // Each device has its own. No backup has these tables, so a restored wallet scans again.
-inline constexpr Table<Byte, ScanState> scan_states{163};  // one, under 0
-inline constexpr Table<Identity, Height> records_known_below{164};  // no earlier block can mark a further record of this hospital
-inline constexpr Table<TransactionHash, Height> records_scanned_from{165};  // by htxM, until the record is final on MED
+inline constexpr Table<Byte, ScanState> scan_states{patient_table::scan_states};  // one, under 0
+// No earlier block can mark a further record of this hospital.
+inline constexpr Table<Identity, Height> records_known_below{patient_table::records_known_below};
+// By htxM, until the record is final on MED.
+inline constexpr Table<TransactionHash, Height> records_scanned_from{patient_table::records_scanned_from};
 
 [[nodiscard]] bool has_begun_scan(const WriteSet& step);
 void begin_scan(WriteSet& step, Height account_opened);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -10,7 +11,7 @@ struct RecordLoss {
 
   static auto fields(auto& self, auto visit) { return visit(self.resent_as); }
 };
-inline constexpr Table<RecordName, RecordLoss> record_losses{229};
+inline constexpr Table<RecordName, RecordLoss> record_losses{patient_table::record_losses};
 
 // Asks for a history that overlaps the cursor by one record. A restore loses the newest records, so that one shows any loss.
 [[nodiscard]] AskHistory overlapping_ask(const WriteSet& step, const Identity& hospital);

@@ -5,6 +5,7 @@
 
 #include "core/base/identity.h"
 #include "core/roles/letter.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
 
@@ -34,9 +35,9 @@ inline constexpr Byte only{0};
 
 // Tables 60, 61 and 89, which has early notes, too: no hospital's key begins with 0. Letters have ascending
 // numbers, none of which is used again.
-inline constexpr Table<std::uint64_t, OutgoingLetter> outbox{60};
-inline constexpr Table<Byte, std::uint64_t> outbox_next{61};  // one, under 0
-inline constexpr Table<Byte, Time> mail_read_at{89};          // one, under 0: when her mailbox was last read to its end
+inline constexpr Table<std::uint64_t, OutgoingLetter> outbox{patient_table::outbox};
+inline constexpr Table<Byte, std::uint64_t> outbox_next{patient_table::outbox_next};  // one, under 0
+inline constexpr Table<Byte, Time> mail_read_at{patient_table::mail_read_at};  // one, under 0: when her mailbox was last read to its end
 
 void send_letter(WriteSet& step, const PatientSelf& self, const Party& to, LetterContent content, Time now, Rng& rng);
 [[nodiscard]] std::vector<std::pair<std::uint64_t, OutgoingLetter>> letters_to_send(const WriteSet& step);
@@ -46,13 +47,13 @@ void letter_sent(WriteSet& step, std::uint64_t number);
 // Remembers which hospitals have gone, and who keeps their records (docs/protocol.md §14, "A hospital closes").
 struct Departure {
   std::optional<Identity> successor;
-  bool had_mail = false;     // the hospital was her relay, so the others have to learn of her new card
+  bool had_mail = false;  // the hospital was her relay, so the others have to learn of her new card
   bool is_followed = false;  // all is done that the wallet has to do about it
 
   static auto fields(auto& self, auto visit) { return visit(self.successor, self.had_mail, self.is_followed); }
 };
 // Table 92 has each hospital that has gone. No backup has it: SUP says it again.
-inline constexpr Table<Identity, Departure> departures{92};
+inline constexpr Table<Identity, Departure> departures{patient_table::departures};
 
 // Says whether `keeper` has the records of this hospital: as that hospital, its successor, or that one's.
 [[nodiscard]] inline bool keeps_records_of(const WriteSet& step, const Identity& keeper, Identity hospital) {
@@ -65,7 +66,7 @@ inline constexpr Table<Identity, Departure> departures{92};
 }
 
 // Table 62, by hospital. The agreement itself says whether it is pending or active.
-inline constexpr Table<Identity, Initiator> visits{62};
+inline constexpr Table<Identity, Initiator> visits{patient_table::visits};
 
 // At a first visit (docs/protocol.md §4) the patient begins, and the hospital answers on the spot. A visit that was
 // interrupted goes on with the same call and the same bytes.

@@ -12,8 +12,8 @@ namespace caduceus::roles::patient {
 namespace {
 
 // The same tables, read in another way.
-constexpr Table<std::pair<Identity, std::uint64_t>, LoggedAccess> shown_letters{log_letters.id};
-constexpr Table<std::pair<Identity, Bytes32>, LoggedAccess> shown_others{other_entries.id};
+constexpr Table<std::pair<Identity, std::uint64_t>, LoggedAccess> shown_letters{patient_table::log_letters};
+constexpr Table<std::pair<Identity, Bytes32>, LoggedAccess> shown_others{patient_table::other_entries};
 
 std::vector<RecordName> names(const Identity& hospital, std::span<const RecordPlace> places) {
   std::vector<RecordName> all;

@@ -7,6 +7,7 @@
 
 #include "core/chain/sup_signing.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/sup/state_entries.h"
 
 namespace caduceus::roles::patient {
@@ -20,12 +21,15 @@ struct FoundEmergency {
 };
 
 // Tables 71 to 74, 83 and 84.
-inline constexpr Table<std::pair<Identity, std::uint64_t>, SignedLogEntry> log_letters{71};  // a hospital's, by her own count
-inline constexpr Table<Identity, LogHead> log_heads{72};  // of a hospital's, as far as nothing is missing
-inline constexpr Table<TransactionHash, FoundEmergency> found_emergencies{73};
-inline constexpr Table<Byte, Height> scanned_up_to{74};  // one, under 0: SUP's blocks below it
-inline constexpr Table<std::pair<Identity, Bytes32>, SignedLogEntry> other_entries{83};  // by H(entry): those that are not of the same log
-inline constexpr Table<Bytes32, bool> verified_requests{84};  // by H(entry): whether the doctor signed the request in it
+// A hospital's, by her own count.
+inline constexpr Table<std::pair<Identity, std::uint64_t>, SignedLogEntry> log_letters{patient_table::log_letters};
+inline constexpr Table<Identity, LogHead> log_heads{patient_table::log_heads};  // of a hospital's, as far as nothing is missing
+inline constexpr Table<TransactionHash, FoundEmergency> found_emergencies{patient_table::found_emergencies};
+inline constexpr Table<Byte, Height> scanned_up_to{patient_table::scanned_up_to};  // one, under 0: SUP's blocks below it
+// By H(entry): those that are not of the same log.
+inline constexpr Table<std::pair<Identity, Bytes32>, SignedLogEntry> other_entries{patient_table::other_entries};
+// By H(entry): whether the doctor signed the request in it.
+inline constexpr Table<Bytes32, bool> verified_requests{patient_table::verified_requests};
 
 // An access that a doctor's agent has reported.
 struct ReportedAccess {
@@ -36,7 +40,8 @@ struct ReportedAccess {
 
   static auto fields(auto& self, auto visit) { return visit(self.doctor, self.hospital, self.report, self.is_compared); }
 };
-inline constexpr Table<std::pair<ByteArray<16>, Bytes32>, ReportedAccess> reported_accesses{140};  // by grant and H(request)
+// By grant and H(request).
+inline constexpr Table<std::pair<ByteArray<16>, Bytes32>, ReportedAccess> reported_accesses{patient_table::reported_accesses};
 
 // Keeps a doctor's report. One about a grant that another device made is passed over. Errors: Reject::letter_parties for
 // another doctor's grant; grant_used_up for far more reports than a grant has uses.
@@ -81,8 +86,8 @@ struct HeldDispute {
 };
 
 // Tables 75 and 76.
-inline constexpr Table<TransactionHash, HeldDispute> disputes{75};  // by htxU
-inline constexpr Table<TransactionHash, TransactionHash> disputes_by_hash{76};
+inline constexpr Table<TransactionHash, HeldDispute> disputes{patient_table::disputes};  // by htxU
+inline constexpr Table<TransactionHash, TransactionHash> disputes_by_hash{patient_table::disputes_by_hash};
 
 // Begins a dispute, or returns the one that was begun before, whatever the words. Errors: dispute_request (she has not
 // found such a request), too_short, too_long.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/patient/patient.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -22,8 +23,8 @@ struct Device {
 };
 
 // No backup has these tables, so a restored wallet is a new device.
-inline constexpr Table<DeviceId, Device> devices{153};
-inline constexpr Table<Byte, DeviceId> own_device{154};  // one, under 0
+inline constexpr Table<DeviceId, Device> devices{patient_table::devices};
+inline constexpr Table<Byte, DeviceId> own_device{patient_table::own_device};  // one, under 0
 
 // Brings this device's row up to date, and writes nothing if it is. An empty name keeps the present one.
 void note_device_use(WriteSet& step, const Text<0, 128>& name, Time now, Rng& rng);

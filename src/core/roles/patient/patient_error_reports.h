@@ -4,14 +4,15 @@
 
 #include "core/base/refusal.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
-inline constexpr Table<Bytes32, std::pair<ReportError, Time>> own_error_reports{214};
+inline constexpr Table<Bytes32, std::pair<ReportError, Time>> own_error_reports{patient_table::own_error_reports};
 // Says that the hospital has the report, or why it refused. A report without a row waits to be sent.
-inline constexpr Table<Bytes32, std::optional<Refusal>> error_report_outcomes{215};
-inline constexpr Table<Bytes32, ErrorAnswer> error_answers{216};
-inline constexpr Table<Bytes32, Byte> seen_error_answers{217};
+inline constexpr Table<Bytes32, std::optional<Refusal>> error_report_outcomes{patient_table::error_report_outcomes};
+inline constexpr Table<Bytes32, ErrorAnswer> error_answers{patient_table::error_answers};
+inline constexpr Table<Bytes32, Byte> seen_error_answers{patient_table::seen_error_answers};
 
 enum class ReportState : std::uint8_t { unsent, refused, sent, answered };
 

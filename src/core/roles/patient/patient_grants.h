@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_letters.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -18,7 +19,7 @@ struct HeldGrant {
 using PolicyId = ByteArray<16>;
 
 // Table 70.
-inline constexpr Table<PolicyId, HeldGrant> grants{70};
+inline constexpr Table<PolicyId, HeldGrant> grants{patient_table::grants};
 
 struct Consent {
   Identity doctor;
@@ -57,7 +58,7 @@ enum class GrantStanding : std::uint8_t { in_force, used_up, ended, being_revoke
 // Questions and grants have numbers in the lists that she sees, so that she need not copy an id. Table 88.
 enum class NumberedList : Byte { asked = 0, given = 1 };
 using NumberedIds = List<ByteArray<16>, 1U << 18U>;
-inline constexpr Table<Byte, NumberedIds> numbered_ids{88};
+inline constexpr Table<Byte, NumberedIds> numbered_ids{patient_table::numbered_ids};
 
 // Gives each of these ids its number, from 1 on. An id keeps its number as long as the list shows any that had one
 // before: "grant 2" does not change its meaning when 1 was answered. A list of new ids alone begins at 1.

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -24,8 +25,8 @@ struct HeldExclusion {
 };
 
 // Table 103 is in backups. Table 111 is not: a restored wallet compares everything anew.
-inline constexpr Table<Bytes32, HeldExclusion> held_exclusions{103};  // by subject
-inline constexpr Table<Identity, HospitalCursor> hospital_cursors{111};
+inline constexpr Table<Bytes32, HeldExclusion> held_exclusions{patient_table::held_exclusions};  // by subject
+inline constexpr Table<Identity, HospitalCursor> hospital_cursors{patient_table::hospital_cursors};
 
 [[nodiscard]] HospitalCursor cursor_at(const WriteSet& step, const Identity& hospital);
 // Says whether it is time to ask a hospital again: after ten minutes, or after one if something is left to do.

@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/med/emr_index.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus::roles::patient {
@@ -75,15 +76,15 @@ struct IndexedRecord {
 };
 
 // Tables 77 to 80, and 82.
-inline constexpr Table<Byte, Vault> vaults{77};  // one, under 0
-inline constexpr Table<TransactionHash, IndexedRecord> indexed_records{78};
-inline constexpr Table<Byte, std::uint32_t> next_entry{79};  // one, under 0
-inline constexpr Table<std::uint64_t, med::SignedCall> calls{80};  // by number, until a final block has them
-inline constexpr Table<EntryId, TransactionHash> old_entries{82};  // that are to go, each with its record
+inline constexpr Table<Byte, Vault> vaults{patient_table::vaults};  // one, under 0
+inline constexpr Table<TransactionHash, IndexedRecord> indexed_records{patient_table::indexed_records};
+inline constexpr Table<Byte, std::uint32_t> next_entry{patient_table::next_entry};  // one, under 0
+inline constexpr Table<std::uint64_t, med::SignedCall> calls{patient_table::calls};  // by number, until a final block has them
+inline constexpr Table<EntryId, TransactionHash> old_entries{patient_table::old_entries};  // that are to go, each with its record
 
 // Table 112: names the list token that a final block was seen to have in a hospital's entry (docs/protocol.md §7). No backup has
 // it: MED says it again.
-inline constexpr Table<Identity, Bytes32> hospital_entries{112};
+inline constexpr Table<Identity, Bytes32> hospital_entries{patient_table::hospital_entries};
 
 // Her account on MED.
 struct MedAccount {

@@ -233,7 +233,7 @@ struct UpkeepTest : IndexTest {
 };
 
 TEST_F(UpkeepTest, a_wallet_of_release_0_1_0_moves_by_itself) {
-  constexpr Table<TransactionHash, EntryBefore> before{indexed_records.id};
+  constexpr Table<TransactionHash, EntryBefore> before{patient_table::indexed_records};
   change([&](WriteSet& one) {
     for (std::uint32_t i = 1; i <= 3; ++i) one.put(before, htxm(i), EntryBefore{i - 1, i, true});
   });

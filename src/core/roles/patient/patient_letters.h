@@ -4,6 +4,7 @@
 
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -29,12 +30,12 @@ struct HeldQuestion {
 using QuestionId = ByteArray<16>;
 
 // Tables 67 to 69.
-inline constexpr Table<Identity, Party> correspondents{67};  // as SUP has them: an account's keys are for ever
-inline constexpr Table<Identity, Responder> doctors{68};  // agreements with doctors
-inline constexpr Table<QuestionId, HeldQuestion> questions{69};
+inline constexpr Table<Identity, Party> correspondents{patient_table::correspondents};  // as SUP has them: an account's keys are for ever
+inline constexpr Table<Identity, Responder> doctors{patient_table::doctors};  // agreements with doctors
+inline constexpr Table<QuestionId, HeldQuestion> questions{patient_table::questions};
 // Table 89, under keys that begin with a hospital: notes that overtook the letter of their record, or of the record that
 // it replaces. Only what stands in record_notes counts.
-inline constexpr Table<std::pair<Identity, TransactionHash>, RecordNote> early_notes{89};
+inline constexpr Table<std::pair<Identity, TransactionHash>, RecordNote> early_notes{patient_table::early_notes};
 
 // What a letter came to. same_opening is a further holder's entry of an opening that she knows of.
 enum class LetterOutcome : std::uint8_t {

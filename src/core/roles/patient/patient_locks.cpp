@@ -1,5 +1,7 @@
 #include "core/roles/patient/patient_locks.h"
 
+#include "core/roles/patient/patient_tables.h"
+
 namespace caduceus::roles::patient {
 namespace {
 
@@ -13,7 +15,7 @@ struct SentChoices {
 
   static auto fields(auto& self, auto visit) { return visit(self.sent, self.taken, self.next); }
 };
-constexpr Table<Identity, SentChoices> sent_choices{149};  // by hospital
+constexpr Table<Identity, SentChoices> sent_choices{patient_table::sent_choices};  // by hospital
 
 }  // namespace
 

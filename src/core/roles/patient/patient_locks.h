@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/scan_codes.h"
 
 namespace caduceus::roles::patient {
@@ -16,7 +17,7 @@ struct EmergencySetup {
 
   static auto fields(auto& self, auto visit) { return visit(self.slot, self.locks, self.card, self.choices, self.changed); }
 };
-inline constexpr Table<Byte, EmergencySetup> emergency_setups{148};  // one, under 0; backups have it
+inline constexpr Table<Byte, EmergencySetup> emergency_setups{patient_table::emergency_setups};  // one, under 0; backups have it
 
 [[nodiscard]] EmergencySetup setup_of(const WriteSet& step);
 // Lists what opens the wallet's keyslot, of whatever version, and is not cancelled.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus::roles::patient {
@@ -23,9 +24,9 @@ struct SlotUpkeep {
 };
 
 // Tables 104, 109 and 110 have one entry each, under 0.
-inline constexpr Table<Byte, EncodedSlot> own_slots{104};
-inline constexpr Table<Byte, SlotUpkeep> slot_upkeeps{109};
-inline constexpr Table<Byte, bool> custody_seen{110};  // once SUP has shown that the hospitals hold the vault's key
+inline constexpr Table<Byte, EncodedSlot> own_slots{patient_table::own_slots};
+inline constexpr Table<Byte, SlotUpkeep> slot_upkeeps{patient_table::slot_upkeeps};
+inline constexpr Table<Byte, bool> custody_seen{patient_table::custody_seen};  // once SUP has shown that the hospitals hold the vault's key
 
 [[nodiscard]] bool has_matching_slot(const WriteSet& step);
 // Says whether her slot is of version 1 or 2, although the hospitals can do better.

@@ -2,14 +2,16 @@
 #pragma once
 
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
 using SeenTable = Table<TransactionHash, bool>;
-inline constexpr SeenTable seen_records{220};      // by htxM
-inline constexpr SeenTable seen_emergencies{221};  // by htxU
-inline constexpr SeenTable seen_answers{222};      // by the htxU that was disputed
-inline constexpr Table<Byte, Text<0, 256>> own_names{223};  // one, under 0: for printing, if no hospital registered a name
+inline constexpr SeenTable seen_records{patient_table::seen_records};      // by htxM
+inline constexpr SeenTable seen_emergencies{patient_table::seen_emergencies};  // by htxU
+inline constexpr SeenTable seen_answers{patient_table::seen_answers};      // by the htxU that was disputed
+// One, under 0: for printing, if no hospital registered a name.
+inline constexpr Table<Byte, Text<0, 256>> own_names{patient_table::own_names};
 
 // A record stops being new after this long, so that a wallet without marks does not call its whole history new. An
 // emergency never does.

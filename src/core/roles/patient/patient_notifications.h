@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/notification_request.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles::patient {
@@ -14,7 +15,7 @@ struct EmailChoice {
 };
 
 // Each has one row, under 0.
-inline constexpr Table<Byte, SendEmailCode> email_codes{193};  // the address that waits for its code
-inline constexpr Table<Byte, EmailChoice> email_choices{194};
+inline constexpr Table<Byte, SendEmailCode> email_codes{patient_table::email_codes};  // the address that waits for its code
+inline constexpr Table<Byte, EmailChoice> email_choices{patient_table::email_choices};
 
 }  // namespace caduceus::roles::patient

@@ -6,6 +6,7 @@
 #include "core/crypto/vault.h"
 #include "core/roles/letter.h"
 #include "core/roles/patient/patient.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -41,13 +42,15 @@ struct HeldRecord {
 using RecordBytes = Blob<0, RecordNotice::most_inline>;
 
 // Tables 63 to 66, 81 and 85.
-inline constexpr Table<RecordName, HeldRecord> held_records{63};
-inline constexpr Table<TransactionHash, RecordBytes> record_bytes{64};
-inline constexpr Table<TransactionHash, RecordName> records_by_hash{65};
-inline constexpr Table<std::pair<Identity, std::uint32_t>, std::uint32_t> batch_sizes{66};  // of a hospital's batch, n: once told, for ever
-inline constexpr Table<std::pair<Identity, TransactionHash>, ErasureReceipt> early_receipts{
-    81};  // that overtook the letter about their record
-inline constexpr Table<std::uint32_t, Bytes32> token_slots{85};  // H(Keyslot), counted from 0: all whose tokens stood in her index
+inline constexpr Table<RecordName, HeldRecord> held_records{patient_table::held_records};
+inline constexpr Table<TransactionHash, RecordBytes> record_bytes{patient_table::record_bytes};
+inline constexpr Table<TransactionHash, RecordName> records_by_hash{patient_table::records_by_hash};
+// Of a hospital's batch, n: once told, for ever.
+inline constexpr Table<std::pair<Identity, std::uint32_t>, std::uint32_t> batch_sizes{patient_table::batch_sizes};
+// That overtook the letter about their record.
+inline constexpr Table<std::pair<Identity, TransactionHash>, ErasureReceipt> early_receipts{patient_table::early_receipts};
+// H(Keyslot), counted from 0: all whose tokens stood in her index.
+inline constexpr Table<std::uint32_t, Bytes32> token_slots{patient_table::token_slots};
 
 // Takes a hospital's word of a record, whose letter was verified. True: the record is new. Told again, nothing changes. Errors:
 // Reject::letter_parties (the record of a hospital that this one has not taken over), visit_unknown, record_place (outside its batch, another n than before, or another record
@@ -78,7 +81,7 @@ struct RecordToken {
 // What the writers of the patient's records say of them (core/roles/letter.h, RecordNote): keywords for her index, and
 // which earlier record one corrects or withdraws.
 // Table 86, by the htxM of the record that the note came with.
-inline constexpr Table<TransactionHash, RecordNote> record_notes{86};
+inline constexpr Table<TransactionHash, RecordNote> record_notes{patient_table::record_notes};
 
 [[nodiscard]] std::optional<RecordNote> note_of(const WriteSet& step, const TransactionHash& htxm);
 // Whether another record of the same hospital corrects or withdraws this one.

@@ -14,9 +14,19 @@ namespace {
 constexpr std::uint64_t hour = 3'600'000;  // ms
 
 // What a sealed backup has, the most important first. Records and access logs come again from the hospitals.
-constexpr std::array backed_up{visits.id, doctors.id,        vaults.id,           emergency_setups.id, held_exclusions.id,
-                               grants.id, disputes.id,       disputes_by_hash.id, token_slots.id,      next_entry.id,
-                               calls.id,  correspondents.id, questions.id,        old_entries.id,      indexed_records.id};
+constexpr auto backed_up = [] {
+  std::array<TableId, std::ranges::max(patient_table::all, {}, &TableDeclaration::recovery_rank).recovery_rank> ids{};
+  for (const TableDeclaration& table : patient_table::all) {
+    if (table.recovery_rank > 0) ids.at(table.recovery_rank - 1U) = table.id;
+  }
+  return ids;
+}();
+static_assert(std::ranges::all_of(patient_table::all,
+                                  [](const TableDeclaration& table) {
+                                    return table.recovery_rank == 0 ||
+                                           (table.retention == Retention::backed_up && backed_up.at(table.recovery_rank - 1U) == table.id);
+                                  }),
+              "a recovery rank belongs to one table, which is backed up");
 
 // Returns what an entry of a table takes in a backup.
 std::size_t cost_of(ByteView key, ByteView value) { return 9 + key.size() + value.size(); }

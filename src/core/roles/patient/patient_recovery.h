@@ -6,6 +6,7 @@
 
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/sealed_backup.h"
 
 namespace caduceus::roles::patient {
@@ -40,7 +41,7 @@ struct Recovery {
 };
 
 // Table 87.
-inline constexpr Table<Byte, Recovery> recoveries{87};  // one, under 0, once she has a code
+inline constexpr Table<Byte, Recovery> recoveries{patient_table::recoveries};  // one, under 0, once she has a code
 
 [[nodiscard]] inline std::optional<Recovery> recovery_of(const WriteSet& step) { return step.get(recoveries, only); }
 
@@ -50,7 +51,7 @@ struct NewestCode {
   Time drawn;
   static auto fields(auto& self, auto visit) { return visit(self.code, self.drawn); }
 };
-inline constexpr Table<Byte, NewestCode> newest_code{157};  // one, under 0
+inline constexpr Table<Byte, NewestCode> newest_code{patient_table::newest_code};  // one, under 0
 
 // Makes this the wallet's code, and the newest.
 void keep_new_code(WriteSet& step, const Recovery& recovery, Time now);

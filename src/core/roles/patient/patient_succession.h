@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -22,7 +23,8 @@ struct EarlierAccess {
                  one.concern, one.lock, one.is_lookup, self.records, self.purpose, self.employer, self.is_signed);
   }
 };
-inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_accesses{160};  // by that identity and H(value)
+// By that identity and H(value).
+inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_accesses{patient_table::earlier_accesses};
 
 // How far a replacement is, and what ends with it.
 struct KeyReplacement {
@@ -36,7 +38,8 @@ struct KeyReplacement {
     return visit(self.waiting, self.moved, self.unread, self.doctors, self.had_card, self.had_fingers);
   }
 };
-inline constexpr Table<Identity, KeyReplacement> key_replacements{161};  // by the old identity; only on the device that does it
+// By the old identity; only on the device that does it.
+inline constexpr Table<Identity, KeyReplacement> key_replacements{patient_table::key_replacements};
 
 // Adds the grants and emergency locks that end if this wallet's keys are replaced.
 void note_what_ends(KeyReplacement& replacement, const WriteSet& old, Time now);

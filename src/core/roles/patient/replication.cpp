@@ -6,6 +6,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_tables.h"
 #include "core/roles/patient/shared_tables.h"
 
 namespace caduceus::roles::patient {
@@ -34,8 +35,8 @@ struct HostedRow {
   static auto fields(auto& self, auto visit) { return visit(self.version, self.value, self.stored, self.is_lost); }
 };
 
-constexpr Table<RowPlace, HostedRow> hosted_rows{155};
-constexpr Table<Byte, ReplicaCursor> replica_cursor{156};  // one, under 0
+constexpr Table<RowPlace, HostedRow> hosted_rows{patient_table::hosted_rows};
+constexpr Table<Byte, ReplicaCursor> replica_cursor{patient_table::replica_cursor};  // one, under 0
 
 std::optional<Bytes32> hash_of_value(const RowValue& value) { return value ? std::optional(sha256(value->expose())) : std::nullopt; }
 

@@ -53,29 +53,10 @@ constexpr SharedTable shared(Table<K, V> table) {
   return {table.id, [](ByteView key) { return decode<K>(key).has_value(); }, rank, !is_ranked};
 }
 
-constexpr std::array all_shared_tables{
-    shared(seen_records),
-    shared(seen_emergencies),
-    shared(seen_answers),
-    shared(own_names),
-    shared(visits),
-    shared(correspondents),
-    shared(doctors),
-    shared(questions),
-    shared(grants),
-    shared(reported_accesses),
-    shared(disputes),
-    shared(disputes_by_hash),
-    shared(held_exclusions),
-    shared(devices),
-    shared(newest_code),
-    shared(email_choices),
-    shared(earlier_accesses),
-    shared(own_error_reports),
-    shared(error_report_outcomes),
-    shared(error_answers),
-    shared(seen_error_answers),
-};
+#define CADUCEUS_SHARED_TABLE(id, name, retention, scope, ...) CADUCEUS_SHARED_TABLE_##scope(name)
+#define CADUCEUS_SHARED_TABLE_shared(name) shared(name),
+#define CADUCEUS_SHARED_TABLE_per_device(name)
+constexpr std::array all_shared_tables{CADUCEUS_PATIENT_TABLES(CADUCEUS_SHARED_TABLE)};
 
 }  // namespace
 
