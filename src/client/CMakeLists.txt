@@ -124,7 +124,7 @@ caduceus_test(import SOURCES import/folder_import_test.cpp import/spool_test.cpp
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
-          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
+          doctor/doctor_folder_test.cpp doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp

@@ -1,10 +1,12 @@
 // A hospital that asks for PINs backs its doctor's emergencies only with his; the operator lets him choose another one, lists her doctors, and revokes
 // one for as long as his last licence lasts (docs/protocol.md R23, R24). No log names a patient.
 //   node confirmation_test.mjs BUILD
-import { writeFileSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { rmSync, writeFileSync } from 'node:fs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, patients } from '../../tools/devnet/world.mjs';
+import { Agent, resourcesOf } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('confirmation'));
@@ -55,6 +57,51 @@ async function revokes() {
   expect(!(await doctors())[0].revoked, 'he is not reinstated');
 }
 
+function restore(who, backup) {
+  rmSync(net.path(who), { recursive: true });
+  return net.of(who, 'doctor', 'restore', '--from', net.path(backup));
+}
+
+async function restoresWithoutPin() {
+  const warnings = async () => (await net.of(newcomer.folder, 'doctor', 'status', '--offline')).warnings.join();
+  assert.match((await restore(newcomer.folder, 'no-pin.backup')).warnings.join(), /reset-pin --doctor dr-new\.h1/);
+  assert.match(await warnings(), /reset-pin --doctor dr-new\.h1/);
+  await net.of(newcomer.hospital, 'hospital', 'reset-pin', '--doctor', newcomer.name);
+  await succeeds(choose('975310'));
+  assert.doesNotMatch(await warnings(), /PIN/);
+}
+
+async function allergiesByFhir(who) {
+  const agent = await Agent.start(net, who, net.port + 44);
+  try {
+    const token = await agent.token('ward', 'read');
+    const get = async (path) => (await agent.must(200, path, { token, connection: 'close' })).body;
+    const [patient] = resourcesOf(await get('Patient'));
+    return resourcesOf(await get(`AllergyIntolerance?patient=${patient.id}`), 'AllergyIntolerance').map((one) => one.code.text);
+  } finally {
+    await agent.stop();
+  }
+}
+
+async function restoresPinAndOwnRecords() {
+  const author = (...args) => net.of('dr-chen', 'doctor', ...args);
+  const card = ['--patient', net.path('pat-a', 'card')];
+  const chart = async () => (await author('chart', ...card, '--offline')).summary;
+  for (const substance of ['Penicillin', 'Latex']) await author('allergy', ...card, '--substance', substance);
+  await author('backup', '--out', net.path('doctor.backup'));
+  const latex = (await author('written', ...card)).records.at(-1);
+  await author('withdraw', ...card, '--record', latex.place, '--reason', 'of another patient');
+
+  assert.deepEqual((await restore('dr-chen', 'doctor.backup')).warnings, []);
+  assert.match(JSON.stringify(await chart()), /not confirmed as current: 2/);
+  await author('sync');
+  assert.deepEqual(await allergiesByFhir('dr-chen'), ['Penicillin']);
+  const checked = await chart();
+  assert.equal(checked.allergies.map((one) => one.name).join(), 'Penicillin');
+  assert.doesNotMatch(JSON.stringify(checked), /not confirmed as current/);
+  await author('emergency', 'open', ...card, '--scan', net.path('scan'), '--reason', '1', ...net.withPin);
+}
+
 async function main() {
   await net.up();
   expect((await run(net.lab, ['scan', '--new', '--out', net.path('scan')])).status === 0, 'no scan');
@@ -64,8 +111,11 @@ async function main() {
   await net.of(newcomer.folder, 'doctor', 'start', invitation);
   const [account] = (await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
   await until('MED names the keyslot', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).slot === slot);
+  await net.of(newcomer.folder, 'doctor', 'backup', '--out', net.path('no-pin.backup'));
   await confirms();
   await revokes();
+  await restoresWithoutPin();
+  await restoresPinAndOwnRecords();
   const logs = ['authority', ...net.servers].map((server) => net.daemon(server).errors).join('\n');
   for (const patient of patients) {
     const { identity } = await net.of(patient, 'patient', 'init', ...net.where, '--relay', 'h1');

@@ -57,9 +57,12 @@ struct DoctorChangeOptions : DoctorFolderOptions {
 
 Result<void> restore_doctors_folder(const DoctorRestoreOptions& options) {
   TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::backup_passphrase)));
-  TRY(const BackedUp done, restore_doctor(options.from, words, options.directory, language_of(options.language)));
-  show(options.json,
-       {{"restored", options.say(Phrase::restored), options.directory.string()}, {"entries", options.say(Phrase::entries), done.entries}});
+  TRY(const RestoredDoctor done, restore_doctor(options.from, words, options.directory, language_of(options.language)));
+  std::vector<Shown> shown{{"restored", options.say(Phrase::restored), options.directory.string()},
+                           {"entries", options.say(Phrase::entries), done.entries},
+                           {"warnings", "", done.warnings}};
+  for (const std::string& warning : done.warnings) shown.push_back({"", "", warning});
+  show(options.json, shown);
   return {};
 }
 

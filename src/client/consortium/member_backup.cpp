@@ -25,11 +25,22 @@ struct BackupEntry {
   Blob<0, 4U << 20U> value;
   static auto fields(auto& self, auto visit) { return visit(self.table, self.key, self.value); }
 };
+struct BackupCopy {
+  Blob<1, 255> name;
+  Blob<0, most_backup_copy_bytes> bytes;
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.bytes); }
+
+  // Says whether the name cannot lead out of the folder of copies.
+  [[nodiscard]] bool has_plain_name() const {
+    return name.value.front() != '.' && std::ranges::none_of(name.value, [](Byte one) { return one == '/' || one == 0; });
+  }
+};
 struct Backup {
   Text<1, 32> kind;
   List<BackupFile, 16> files;
   List<BackupEntry, 1U << 24U> entries;
-  static auto fields(auto& self, auto visit) { return visit(self.kind, self.files, self.entries); }
+  Tail<List<BackupCopy, 1U << 24U>> copies;
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.files, self.entries, self.copies); }
 
   Backup() = default;
   Backup(const Backup&) = delete;
@@ -70,7 +81,9 @@ Checked<Backup> open_backup(const BackupContents& contents, ByteView file, const
   };
   const bool is_whole = backup.kind.value == contents.kind && std::ranges::all_of(backup.files.items, is_file) &&
                         std::ranges::all_of(backup.entries.items, is_entry);
-  if (!is_whole) return reject(Reject::wallet_backup);
+  const auto& copies = backup.copies.value;
+  const bool copies_fit = !copies || (!contents.copies_folder.empty() && std::ranges::all_of(copies->items, &BackupCopy::has_plain_name));
+  if (!is_whole || !copies_fit) return reject(Reject::wallet_backup);
   return backup;
 }
 
@@ -107,6 +120,12 @@ Result<void> restore_file(const Backup& backup, std::string_view name, const std
   for (const BackupFile& file : backup.files.items) {
     if (file.name.value == name) TRY_VOID(write_durably(folder / name, file.bytes.value, IfExists::replace));
   }
+  return {};
+}
+
+Result<void> restore_copies(std::span<const BackupCopy> copies, const std::filesystem::path& folder) {
+  TRY_VOID(make_folder(folder));
+  for (const BackupCopy& copy : copies) TRY_VOID(write_durably(folder / as_text(copy.name.value), copy.bytes.value, IfExists::replace));
   return {};
 }
 
@@ -148,6 +167,11 @@ Result<Backup> gather(const BackupSource& source) {
       return true;
     });
   }
+  if (!source.copies.empty()) backup.copies.value.emplace();
+  for (const std::string& name : source.copies) {
+    TRY(const SecretBytes bytes, read_whole(source.folder / source.contents.copies_folder / name, most_backup_copy_bytes));
+    backup.copies.value->items.push_back({{Bytes(name.begin(), name.end())}, {Bytes(bytes.expose().begin(), bytes.expose().end())}});
+  }
   return backup;
 }
 
@@ -167,6 +191,7 @@ Result<void> restore(const BackupContents& contents, const Backup& backup, const
   TRY(const MemberSecrets member, member_of(backup, passphrase, language));
   TRY_VOID(make_folder(folder));
   for (const std::string_view name : contents.files.first(contents.files.size() - 1)) TRY_VOID(restore_file(backup, name, folder));
+  if (backup.copies.value) TRY_VOID(restore_copies(backup.copies.value->items, folder / contents.copies_folder));
   {
     SystemRandom random;
     TRY(const auto tables, TableFolder::open(folder, member.table_key(), random));

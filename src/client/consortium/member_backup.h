@@ -13,11 +13,15 @@
 
 namespace caduceus {
 
+// Limits the copies of records in one backup, which is built in memory.
+constexpr std::size_t most_backup_copy_bytes = 256U << 20U;
+
 // What the backups of one kind of member have.
 struct BackupContents {
   std::string_view kind;  // stands at the beginning of the sealed part
   std::span<const std::string_view> files;  // of the folder; the last one makes the folder a member's
   std::span<const roles::RowFormat> tables;
+  std::string_view copies_folder{};  // in the member's folder; empty if backups have no copies of records
 };
 
 // A member's tables, the folder they lie in, and what of them must be in every backup: hashes of the agreements that
@@ -27,6 +31,7 @@ struct BackupSource {
   const std::filesystem::path& folder;
   const roles::Tables& tables;
   std::vector<Bytes32> agreements;
+  std::vector<std::string> copies{};  // names of files in contents.copies_folder
 };
 
 struct BackedUp {

@@ -2,12 +2,16 @@
 // files it has, and what a restored folder waits for.
 #include "client/doctor/doctor_folder.h"
 
+#include <set>
+
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/readable_records.h"
 #include "client/network/chain_reader.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_referrals.h"
+#include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_names.h"
@@ -38,7 +42,8 @@ constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)}
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 
-constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables};
+// An author cannot fetch their own records, so backups have those copies. A fetched copy must end with the right to it.
+constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables, "received/written"};
 
 struct DoctorBackup {
   std::string backup;
@@ -66,21 +71,21 @@ std::vector<Bytes32> agreements_of(const roles::WriteSet& step) {
 }
 
 Result<Reported<DoctorBackup>> back_up(DoctorSession& session, const BackupInput& input) {
-  const BackupSource source{doctors_contents, session.folder(), session.tables(), agreements_of(session.step())};
+  const CopiesForBackup copies = copies_for_backup(written_folder(session), most_backup_copy_bytes);
+  const BackupSource source{doctors_contents, session.folder(), session.tables(), agreements_of(session.step()), copies.names};
   TRY(const BackedUp done,
       write_backup(source, session.passphrase(), input.out, IfExists::fail, session.now(), session.random(), session.language()));
   Reported report(DoctorBackup{input.out.string(), done.entries, done.bytes});
   report.say(session.say(Phrase::backup), input.out.string())
       .say(session.say(Phrase::entries), done.entries)
       .say(session.say(Phrase::bytes), done.bytes);
+  if (copies.left_out > 0) report.troubles.push_back(session.say(Phrase::backup_omits_copies, {std::to_string(copies.left_out)}));
   return report;
 }
 
 // What the doctor signed since the backup is unknown: the restored folder signs again from the second epoch after now
 // (R5).
-Result<void> wait_for_slots(const std::filesystem::path& folder, roles::WriteSet& step) {
-  if (!std::filesystem::exists(folder / "licence")) return {};  // a doctor without a licence has signed nothing
-  TRY(const SignedLicence licence, load<SignedLicence>(folder / "licence", "a licence"));
+Result<void> wait_for_slots(const std::filesystem::path& folder, const SignedLicence& licence, roles::WriteSet& step) {
   TRY(const sup::Genesis genesis, load<sup::Genesis>(folder / "genesis", "a genesis"));
   const SlotRules rules{.net = genesis.network(), .epoch_length = genesis.med.epoch_length, .run = 1};
   SlotLedger ledger(rules, licence.licence.device, step.get(roles::doctor_slots, Byte{0}).value_or(SlotMark{}));
@@ -103,9 +108,39 @@ Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, co
   return report;
 }
 
-Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase, const std::filesystem::path& folder,
-                                Language language) {
-  return restore_backup(doctors_contents, from, passphrase, folder, language, wait_for_slots);
+CopiesForBackup copies_for_backup(const std::filesystem::path& written, std::uintmax_t room) {
+  std::set<std::pair<std::uintmax_t, std::string>> by_size;
+  for (const auto& [id, file] : written_copies(written)) {
+    if (!decode<TransactionHash>(from_hex(id).value_or(Bytes()))) continue;
+    std::error_code unreadable;  // gives the largest size, so that the copy counts as left out
+    by_size.emplace(std::filesystem::file_size(file, unreadable), file.filename().string());
+  }
+  CopiesForBackup copies;
+  for (const auto& [size, file] : by_size) {
+    if (size > room) break;
+    room -= size;
+    copies.names.push_back(file);
+  }
+  copies.left_out = by_size.size() - copies.names.size();
+  return copies;
+}
+
+Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase, const std::filesystem::path& folder,
+                                      Language language) {
+  std::vector<std::string> warnings;
+  const auto adapt = [&](const std::filesystem::path& restored, roles::WriteSet& step) -> Result<void> {
+    if (!std::filesystem::exists(restored / "licence")) return {};  // a doctor without a licence has signed nothing
+    TRY(const SignedLicence held, load<SignedLicence>(restored / "licence", "a licence"));
+    const Licence& licence = held.licence;
+    roles::note_restored_records(step, licence.hospital);
+    roles::note_restored_pin(step);
+    if (roles::is_restored_without_pin(step)) {
+      warnings.push_back(say(language, Phrase::warns_pin_not_restored, {licence.hospital.name.value, licence.doctor.name.value}));
+    }
+    return wait_for_slots(restored, held, step);
+  };
+  TRY(const BackedUp done, restore_backup(doctors_contents, from, passphrase, folder, language, adapt));
+  return RestoredDoctor{done.entries, std::move(warnings)};
 }
 
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {

@@ -14,8 +14,20 @@ namespace caduceus {
 [[nodiscard]] Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder,
                                                          SecretBytes passphrase, const Speaker& speaker);
 
+struct CopiesForBackup {
+  std::vector<std::string> names;
+  std::size_t left_out = 0;
+};
+// Chooses up to `room` bytes of the copies in written_folder(). The smallest come first, so that images do not displace
+// allergies and prescriptions.
+[[nodiscard]] CopiesForBackup copies_for_backup(const std::filesystem::path& written, std::uintmax_t room);
+
+struct RestoredDoctor {
+  std::size_t entries = 0;
+  std::vector<std::string> warnings;
+};
 // Restores a doctor into a folder in which nobody has enrolled. Errors: as restore_backup().
-[[nodiscard]] Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase,
-                                              const std::filesystem::path& folder, Language language);
+[[nodiscard]] Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase,
+                                                    const std::filesystem::path& folder, Language language);
 
 }  // namespace caduceus

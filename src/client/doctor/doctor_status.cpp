@@ -14,6 +14,7 @@
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
 
 namespace caduceus {
@@ -100,6 +101,7 @@ Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput
   DoctorStanding standing;
   standing.licence = session.self().licence.licence;
   standing.wants_pin = is_pin_wanted(view);
+  standing.is_restored_without_pin = roles::is_restored_without_pin(view);
   standing.deliveries = roles::pending_deliveries(view).size();
   standing.letters = roles::doctor_letters(view).size();
   report.output.identity = to_string(standing.licence.doctor);
@@ -120,6 +122,17 @@ Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput
   return report;
 }
 
+// Asks which of the doctor's own records were corrected or withdrawn after the backup that was restored.
+void check_restored_records(DoctorSession& session, std::vector<std::string>& troubles) {
+  const Identity& hospital = session.self().hospital();
+  for (const auto& [patient, records] : roles::unchecked_restored_records(session.step(), hospital)) {
+    if (const auto asked = ask_statuses(session, hospital, patient, records); !asked) {
+      troubles.push_back(session.say(Phrase::statuses_not_asked, {hospital.name.value, session.say(asked.error())}));
+      return;
+    }
+  }
+}
+
 // Asks for what no letter brings, and makes up for letters about corrections that were lost, or expired while the agent
 // was off.
 std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_there) {
@@ -134,6 +147,7 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
     const TokenTerms everybody;
     troubles =
         refresh_statuses(session, records_under_rights(session.step(), ReaderTerms::of(session, everybody)), Time(now.value() - a_day));
+    if (is_hospital_there) check_restored_records(session, troubles);
     check_all_copies(session, troubles);
   }
   if (const auto renewed = is_hospital_there ? take_renewals(session) : Result<void>(); !renewed)
@@ -163,7 +177,11 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   } else if (distance(now, end) < renewal_time) {
     warn(Phrase::warns_licence_ends, {to_text(end), hospital});
   }
-  if (standing.wants_pin) warn(Phrase::warns_pin, {hospital});
+  if (standing.is_restored_without_pin) {
+    warn(Phrase::warns_pin_not_restored, {hospital, standing.licence.doctor.name.value});
+  } else if (standing.wants_pin) {
+    warn(Phrase::warns_pin, {hospital});
+  }
   if (standing.deliveries > 0) warn(Phrase::warns_deliveries, {std::to_string(standing.deliveries)});
   if (standing.letters > 0) warn(Phrase::warns_letters, {std::to_string(standing.letters)});
   return all;

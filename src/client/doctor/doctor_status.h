@@ -13,6 +13,7 @@ struct DoctorStanding {
   bool is_revoked = false;  // SUP has his hospital's word
   bool has_hospital_gone = false;
   bool wants_pin = false;  // his hospital backs no emergency of his until he has one
+  bool is_restored_without_pin = false;
   std::size_t deliveries = 0;  // of records that were signed, and are not in the chart
   std::size_t letters = 0;  // that were not sent
 };

@@ -97,10 +97,13 @@ class Shelf {
 
   std::vector<ReadableRecord> finish() && {
     std::erase_if(all_, [&](const ReadableRecord& one) { return erased_.contains(one.id) || (one.htxm && is_erased(one, *one.htxm)); });
+    const bool has_restored = view_.has_under(roles::restored_records, {});
     for (ReadableRecord& record : all_) {
       take_status(record);
       record.is_unconfirmed = record.htxm && view_.get(roles::unconfirmed_records, {record.hospital, *record.htxm});
-      if (record.is_unconfirmed && record.status == clinical::RecordStatus::current) record.status = clinical::RecordStatus::unknown;
+      const bool is_restored = has_restored && record.is_own && view_.get(roles::restored_records, {record.hospital, *record.htxm});
+      if ((record.is_unconfirmed || is_restored) && record.status == clinical::RecordStatus::current)
+        record.status = clinical::RecordStatus::unknown;
       record.key = terms_.key;
     }
     std::ranges::stable_sort(all_, {}, [](const ReadableRecord& one) { return std::pair(one.since, one.id); });

@@ -37,6 +37,10 @@
   X(warns_licence_ended, "your licence ended {0}: no hospital will release records to you until {1} renews it")                                                                                      \
   X(warns_licence_ends, "your licence ends {0}: ask {1} for a new one")                                                                                                                              \
   X(warns_pin, "you have no PIN registered with {0}, which requires one for emergency access: choose one now (caduceus doctor pin)")                                                                 \
+  X(warns_pin_not_restored,                                                                                                                                                                          \
+    "your backup had no PIN for emergency access. If you had set one, {0} must reset it (caduceus hospital reset-pin --doctor {1}). Then choose a PIN (caduceus doctor pin)")                        \
+  X(backup_omits_copies,                                                                                                                                                                             \
+    "the backup has no room for the largest records that you wrote (left out: {0}). After a restore, reading them needs the patient's consent")                                                      \
   X(warns_deliveries,                                                                                                                                                                                \
     "records that you signed are not in the chart yet (deliveries: {0}). They will be sent with the next sync: do not write them again")                                                             \
   X(warns_letters, "messages not sent yet: {0}. They will be sent with the next sync")                                                                                                               \

@@ -21,6 +21,7 @@ void note_unconfirmed(WriteSet& step, const Identity& hospital, std::span<const 
     for (const StatedStatus& status : answer.records.items) stated.insert(hash_of(status.terms));
   }
   for (const TransactionHash& htxm : asked) {
+    if (step.get(restored_records, {hospital, htxm})) step.erase(restored_records, {hospital, htxm});
     if (!stated.contains(htxm)) {
       step.put(unconfirmed_records, {hospital, htxm}, Byte{1});
     } else if (step.get(unconfirmed_records, {hospital, htxm})) {

@@ -17,6 +17,8 @@ struct KnownStatus {
 inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{doctor_table::known_statuses};
 // The records that a hospital left out of its last answer about them, as it does after a restore. No correction reaches them.
 inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> unconfirmed_records{doctor_table::unconfirmed_records};
+// The doctor's own records that came from a backup, until the hospital has been asked about them. Their status is unknown.
+inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> restored_records{doctor_table::restored_records};
 
 // Takes a hospital's word. A record that has ended never becomes current again, whatever arrives late.
 // REQUIRES: the hospital's signature was verified, or the word came under the keys of its answer.

@@ -51,8 +51,9 @@
   X(171, unchecked_referrals, local)                                                    \
   /* A restored draft may have been signed or discarded since. */                       \
   X(231, doctor_drafts, local)                                                          \
-  /* Each restore decides this anew. */                                                 \
-  X(60, restored_without_pin, local)
+  /* Each restore decides these anew. */                                                \
+  X(60, restored_without_pin, local)                                                    \
+  X(61, restored_records, local)
 
 namespace caduceus::roles::doctor_table {
 
