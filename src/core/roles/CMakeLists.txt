@@ -79,5 +79,5 @@ caduceus_test(roles
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp
-  USES hospital_roles doctor_roles patient_roles attacks
-  DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")
+          doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp
+  USES hospital_roles doctor_roles patient_roles attacks)

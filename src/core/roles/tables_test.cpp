@@ -2,11 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include <set>
-
 #include "core/base/identity.h"
-#include "core/roles/doctor/doctor_tables.h"
-#include "core/roles/patient/patient_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -71,29 +67,6 @@ TEST(tables, an_id_cannot_be_declared_twice) {
   EXPECT_FALSE(has_unique_ids(std::array{first, last, retired}));
   EXPECT_TRUE(has_unique_ids(std::array{first, first}, {1}));
   EXPECT_FALSE(has_unique_ids(std::array{first, first, first}, {1}));
-}
-
-// A backup with a table that is no longer backed up would be refused.
-TEST(tables, those_of_released_backups_are_still_backed_up) {
-  const auto missing = [](std::span<const TableDeclaration> declared, std::set<int> released) {
-    for (const TableDeclaration& table : declared) {
-      if (table.retention == Retention::backed_up) released.erase(table.id);
-    }
-    return released;
-  };
-  const std::set<int> of_doctors{40, 41, 42, 43, 44, 45, 46, 47, 52, 53, 54, 55, 56, 90, 91, 99, 100, 101, 102, 124, 230};
-  EXPECT_EQ(missing(doctor_table::all, of_doctors), std::set<int>());
-  std::set<int> of_wallets{103, 140, 148, 220, 221, 222, 223};
-  for (int id = 60; id <= 89; ++id) of_wallets.insert(id);
-  EXPECT_EQ(missing(patient_table::all, of_wallets), std::set<int>());
-}
-
-TEST(tables, a_recovery_backup_has_only_what_released_wallets_read) {
-  std::set<int> ranked;
-  for (const TableDeclaration& table : patient_table::all) {
-    if (table.recovery_rank > 0) ranked.insert(table.id);
-  }
-  EXPECT_EQ(ranked, (std::set<int>{62, 67, 68, 69, 70, 75, 76, 77, 78, 79, 80, 82, 85, 103, 148}));
 }
 
 // What a table has one of stands under a single byte, 0 or 1. No identity begins with either, so it may share the id of
