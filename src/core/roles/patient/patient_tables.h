@@ -21,15 +21,16 @@
   X(75, disputes, backed_up, shared, 7)                                                       \
   X(76, disputes_by_hash, backed_up, shared, 8)                                               \
   X(103, held_exclusions, backed_up, shared, 5)                                               \
+  /* A backup would bring back a removed device, a cancelled code or an abandoned address. */ \
+  X(153, devices, local, shared)                                                              \
+  X(157, newest_code, local, shared)                                                          \
+  X(194, email_choices, local, shared)                                                        \
+  /* Accesses under earlier keys, and error reports. */                                       \
   X(160, earlier_accesses, backed_up, shared)                                                 \
   X(214, own_error_reports, backed_up, shared)                                                \
   X(215, error_report_outcomes, backed_up, shared)                                            \
   X(216, error_answers, backed_up, shared)                                                    \
   X(217, seen_error_answers, backed_up, shared)                                               \
-  /* A backup would bring back a removed device, a cancelled code or an abandoned address. */ \
-  X(153, devices, local, shared)                                                              \
-  X(157, newest_code, local, shared)                                                          \
-  X(194, email_choices, local, shared)                                                        \
   /* Each device fetches or computes its own rows of these. */                                \
   X(60, outbox, backed_up, per_device)                                                        \
   X(61, outbox_next, backed_up, per_device)                                                   \
