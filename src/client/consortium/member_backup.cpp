@@ -49,6 +49,9 @@ struct Backup {
   Backup& operator=(Backup&&) = default;
   ~Backup() {
     for (BackupEntry& entry : entries.items) wipe(entry.value.value.data(), entry.value.value.size());
+    if (!copies.value) return;
+    // Copies of earlier releases are not encrypted until the first sync.
+    for (BackupCopy& copy : copies.value->items) wipe(copy.bytes.value.data(), copy.bytes.value.size());
   }
 };
 
