@@ -25,11 +25,22 @@ struct BackupEntry {
   Blob<0, 4U << 20U> value;
   static auto fields(auto& self, auto visit) { return visit(self.table, self.key, self.value); }
 };
+struct BackupCopy {
+  Blob<1, 255> name;
+  Blob<0, most_backup_copy_bytes> bytes;
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.bytes); }
+
+  // Says whether the name cannot lead out of the folder of copies.
+  [[nodiscard]] bool has_plain_name() const {
+    return name.value.front() != '.' && std::ranges::none_of(name.value, [](Byte one) { return one == '/' || one == 0; });
+  }
+};
 struct Backup {
   Text<1, 32> kind;
   List<BackupFile, 16> files;
   List<BackupEntry, 1U << 24U> entries;
-  static auto fields(auto& self, auto visit) { return visit(self.kind, self.files, self.entries); }
+  Tail<List<BackupCopy, 1U << 24U>> copies;
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.files, self.entries, self.copies); }
 
   Backup() = default;
   Backup(const Backup&) = delete;
@@ -38,6 +49,9 @@ struct Backup {
   Backup& operator=(Backup&&) = default;
   ~Backup() {
     for (BackupEntry& entry : entries.items) wipe(entry.value.value.data(), entry.value.value.size());
+    if (!copies.value) return;
+    // Copies of earlier releases are not encrypted until the first sync.
+    for (BackupCopy& copy : copies.value->items) wipe(copy.bytes.value.data(), copy.bytes.value.size());
   }
 };
 
@@ -66,12 +80,13 @@ Checked<Backup> open_backup(const BackupContents& contents, ByteView file, const
     return std::ranges::find(contents.files, std::string_view(one.name.value)) != contents.files.end();
   };
   const auto is_entry = [&](const BackupEntry& one) {
-    return one.table >= contents.first_table && one.table <= contents.last_table &&
-           contents.is_entry(one.table, one.key.value, one.value.value);
+    return roles::is_valid_row(contents.tables, one.table, one.key.value, one.value.value);
   };
   const bool is_whole = backup.kind.value == contents.kind && std::ranges::all_of(backup.files.items, is_file) &&
                         std::ranges::all_of(backup.entries.items, is_entry);
-  if (!is_whole) return reject(Reject::wallet_backup);
+  const auto& copies = backup.copies.value;
+  const bool copies_fit = !copies || (!contents.copies_folder.empty() && std::ranges::all_of(copies->items, &BackupCopy::has_plain_name));
+  if (!is_whole || !copies_fit) return reject(Reject::wallet_backup);
   return backup;
 }
 
@@ -111,6 +126,12 @@ Result<void> restore_file(const Backup& backup, std::string_view name, const std
   return {};
 }
 
+Result<void> restore_copies(std::span<const BackupCopy> copies, const std::filesystem::path& folder) {
+  TRY_VOID(make_folder(folder));
+  for (const BackupCopy& copy : copies) TRY_VOID(write_durably(folder / as_text(copy.name.value), copy.bytes.value, IfExists::replace));
+  return {};
+}
+
 // What a page asked for lies here until the person saves it elsewhere.
 bool is_for_page(const std::filesystem::path& file, const std::filesystem::path& folder) {
   return file.parent_path() == std::filesystem::absolute(folder / "received").lexically_normal();
@@ -141,14 +162,18 @@ Result<Backup> gather(const BackupSource& source) {
     TRY(const SecretBytes bytes, read_whole(path, 1U << 20U));
     backup.files.items.push_back({{std::string(name)}, {{bytes.expose().begin(), bytes.expose().end()}}});
   }
-  for (unsigned table = source.contents.first_table; table <= source.contents.last_table; ++table) {
-    const auto id = static_cast<TableId>(table);
-    source.tables.for_each_from(id, {}, [&](ByteView key, ByteView value) {
-      if (source.contents.is_entry(id, key, value)) {
-        backup.entries.items.push_back({id, {{key.begin(), key.end()}}, {{value.begin(), value.end()}}});
+  for (const roles::RowFormat& format : source.contents.tables) {
+    source.tables.for_each_from(format.table, {}, [&](ByteView key, ByteView value) {
+      if (format.decodes(key, value)) {
+        backup.entries.items.push_back({format.table, {{key.begin(), key.end()}}, {{value.begin(), value.end()}}});
       }
       return true;
     });
+  }
+  if (!source.copies.empty()) backup.copies.value.emplace();
+  for (const std::string& name : source.copies) {
+    TRY(const SecretBytes bytes, read_whole(source.folder / source.contents.copies_folder / name, most_backup_copy_bytes));
+    backup.copies.value->items.push_back({{Bytes(name.begin(), name.end())}, {Bytes(bytes.expose().begin(), bytes.expose().end())}});
   }
   return backup;
 }
@@ -169,6 +194,7 @@ Result<void> restore(const BackupContents& contents, const Backup& backup, const
   TRY(const MemberSecrets member, member_of(backup, passphrase, language));
   TRY_VOID(make_folder(folder));
   for (const std::string_view name : contents.files.first(contents.files.size() - 1)) TRY_VOID(restore_file(backup, name, folder));
+  if (backup.copies.value) TRY_VOID(restore_copies(backup.copies.value->items, folder / contents.copies_folder));
   {
     SystemRandom random;
     TRY(const auto tables, TableFolder::open(folder, member.table_key(), random));
