@@ -68,6 +68,7 @@ TEST_F(FhirAgent, a_grant_gives_records_until_it_ends) {
   const AgentView view = seen();
   ASSERT_EQ(view.records.size(), 3U);
   EXPECT_EQ(view.records[0].fetch_by, policy.id);
+  EXPECT_EQ(view.records[0].first_granted, policy.not_before + request_window);
   const json document = valid(document_reference(view, view.records[0]));
   EXPECT_EQ(document["content"][0]["attachment"]["url"], "http://a/fhir/R4/Binary/" + view.records[0].id);
   EXPECT_FALSE(provenance(view, view.records[0])) << "nothing is proved of what nobody has seen";

@@ -189,7 +189,8 @@ DoctorChart FhirChart::chart_of(const std::string& patient) const {
     return true;
   });
   if (newest) return caduceus::chart_of(std::move(records), tables_, *newest, request_.language, view_.now);
-  return caduceus::chart_of(std::move(records), request_.language, view_.now, {{say(request_.language, Phrase::chart_by_consent), false}});
+  auto coverage = consent_coverage(records, request_.language);
+  return caduceus::chart_of(std::move(records), request_.language, view_.now, std::move(coverage));
 }
 
 std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) {

@@ -128,8 +128,26 @@ async function readAll(agent, name, id) {
   const file = net.path(`${name}.everything.json`);
   writeFileSync(file, JSON.stringify(everything));
   const checked = await net.call('emr', 'import', file);
-  expect(checked.refused.length === 0 && checked.warnings.length === 0, JSON.stringify([checked.refused, checked.warnings]).slice(0, 2000));
+  const warned = checked.warnings.map(({ text }) => text).join(); // of the outcome that has the cutoff
+  expect(checked.refused.length === 0 && warned === "the server's remarks on the search were not imported",
+    JSON.stringify([checked.refused, checked.warnings]).slice(0, 2000));
   return { id, token, count: there.length };
+}
+
+// Every answer that stands for the chart names the time of the newest shared record.
+async function cutoff(agent, { id, token }) {
+  const { records } = await net.of(agent.doctor, 'doctor', 'timeline', '--patient', net.path('pat-a', 'card'), '--offline');
+  const date = `${new Date(Math.max(...records.map(({ written }) => written))).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  for (const [language, sentence] of [['en', `Records after ${date} are not included.`], ['zh', `不含 ${date} 之后的病历。`]]) {
+    const entries = async (path) => (await agent.must(200, path, { token, 'accept-language': language })).body.entry;
+    for (const path of [`Patient/${id}/$everything?_count=1`, `AllergyIntolerance?patient=${id}`, `Patient/${id}/Flag?_summary=count`]) {
+      const { issue } = (await entries(path)).find(({ search }) => search.mode === 'outcome').resource;
+      const said = issue.filter(({ diagnostics }) => diagnostics === sentence).map(({ severity, code }) => `${severity} ${code}`);
+      expect(said.join() === 'warning incomplete', `${path} lacks "${sentence}": ${JSON.stringify(issue)}`);
+    }
+    const [{ resource: { text } }] = await entries(`Patient/${id}/$summary`);
+    expect(text.div.includes(sentence), text.div);
+  }
 }
 
 // Pages, versions, files and what is proved.
@@ -277,6 +295,7 @@ async function main() {
     const her = await readAll(reader, 'pat-a', ids['pat-a']);
     await readAll(reader, 'pat-b', ids['pat-b']);
     await details(reader, her);
+    await cutoff(reader, her);
   });
   await step('clients of others', () => clients(net, writer, token, ids['pat-a']));
   await step('a hospital that does not answer', () => silence(net, writer, reader, token, ids['pat-b']));

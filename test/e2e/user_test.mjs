@@ -190,6 +190,12 @@ async function main() {
     const fetched = await fetch();
     expect(fetched.status === 0 && !fetched.json.records[0].file.endsWith('.bin'), `${fetched.err} ${about(fetched.json)}`);
     expect((await fetch()).status === 0, 'looking again');
+    for (const view of ['chart', 'results', 'timeline']) {
+      const command = ['dr-okafor', 'doctor', view, '--patient', net.path('pat-a', 'card'), '--offline'];
+      const json = await net.of(...command), { cutoff } = json.summary ?? json;
+      expect(/^Records after .* UTC are not included/.test(cutoff?.text) && !json.summary?.is_complete, `${view}: ${about(json)}`);
+      expect((await shown(...command)).out.includes(`! ${cutoff.text}`), `${view} does not print its cutoff`);
+    }
     const { accesses } = await net.of('pat-a', 'patient', 'accesses');
     expect(accesses.filter((one) => one.kind === 'consented').length === 1, 'looking again cost a use');
     expect(/used 1 of 2/.test((await shown('pat-a', 'patient', 'grants')).out), 'her list does not say that it was used');

@@ -67,6 +67,7 @@ export const chart = {
   completeness: ["h1 answered at 08:10 UTC.", "h3 did not answer."],
   gaps: ["h3 did not answer."],
   is_complete: false,
+  cutoff: null,
   unread_allergies: [],
   left_out: [
     { text: "2026-03-05 Discharge letter", date: "2026-03-05", record: "h1:1.2", reason: "document" },

@@ -7,6 +7,7 @@
 
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
+#include "client/doctor/consent_cutoff.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_patients.h"
@@ -69,10 +70,17 @@ void add_case_entries(std::vector<ReadableRecord>& records, const roles::WriteSe
   }
 }
 
-std::vector<clinical::Coverage> coverage_in(const std::vector<HospitalStanding>& standings) {
+std::vector<clinical::Coverage> emergency_coverage(std::span<const ReadableRecord> records, const roles::EmergencyCase& opened,
+                                                   Language language, const Session* names = nullptr) {
+  std::set<Identity> listed;
+  if (opened.hospitals.value) {
+    for (const roles::CaseHospital& one : opened.hospitals.value->items) {
+      if (one.state == roles::ListState::answered) listed.insert(one.hospital);
+    }
+  }
   std::vector<clinical::Coverage> all;
-  all.reserve(standings.size());
-  for (const HospitalStanding& one : standings) all.push_back(one.coverage);
+  if (auto cutoff = consent_cutoff(records, language, listed)) all.push_back(*std::move(cutoff));
+  for (const HospitalStanding& one : standings_of(opened, language, names)) all.push_back(one.coverage);
   return all;
 }
 
@@ -186,6 +194,13 @@ std::string cache_key(const ReadableRecord& one) {
          (one.is_unconfirmed ? "?\n" : "\n");
 }
 
+std::vector<clinical::Coverage> consent_coverage(std::span<const ReadableRecord> records, Language language) {
+  std::vector<clinical::Coverage> all;
+  if (auto cutoff = consent_cutoff(records, language)) all.push_back(*std::move(cutoff));
+  all.push_back({say(language, Phrase::chart_by_consent), false});
+  return all;
+}
+
 std::string DoctorChart::json_of(std::size_t source) const {
   const auto bytes = read_unchanged(records[source]);
   return bytes ? std::string(as_text(bytes->expose())) : std::string();
@@ -222,12 +237,14 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
 }
 
 std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient) {
-  return cached_chart(session, patient, to_string(patient), readable_records(session, patient),
-                      {{session.say(Phrase::chart_by_consent), false}});
+  std::vector<ReadableRecord> records = readable_records(session, patient);
+  auto coverage = consent_coverage(records, session.language());
+  return cached_chart(session, patient, to_string(patient), std::move(records), std::move(coverage));
 }
 
 std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles::EmergencyCase& opened) {
   std::vector<ReadableRecord> held = readable_records(session, opened.patient);
+  auto coverage = emergency_coverage(held, opened, session.language(), &session);
   std::set<std::pair<Identity, RecordPlace>> listed;
   for (const IndexEntry& entry : opened.entries.items) listed.emplace(entry.hospital, entry.place);
   // What an earlier emergency brought may have been excluded since.
@@ -236,14 +253,14 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles:
     return one.file.empty() || !(is_listed || one.is_own || one.is_granted);
   });
   add_case_entries(held, session.step(), opened);
-  return cached_chart(session, opened.patient, to_hex(opened.htxu()), std::move(held),
-                      coverage_in(standings_of(opened, session.language(), &session)));
+  return cached_chart(session, opened.patient, to_hex(opened.htxu()), std::move(held), std::move(coverage));
 }
 
 DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
                      Language language, Time now) {
   add_case_entries(records, view, opened);
-  return chart_of(std::move(records), language, now, coverage_in(standings_of(opened, language)));
+  auto coverage = emergency_coverage(records, opened, language);
+  return chart_of(std::move(records), language, now, std::move(coverage));
 }
 
 void ChartScopeInput::declare(const Command& command) {

@@ -22,6 +22,9 @@ struct DoctorChart {
 // Describes all that a chart takes from a record, without reading its file.
 [[nodiscard]] std::string cache_key(const ReadableRecord& one);
 
+// Returns what a chart of these records says about its coverage outside an emergency.
+[[nodiscard]] std::vector<clinical::Coverage> consent_coverage(std::span<const ReadableRecord> records, Language language);
+
 // Files that an `earlier` chart has read are not read again. REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
                                    std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);

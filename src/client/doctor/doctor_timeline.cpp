@@ -33,7 +33,8 @@ struct TimelineRecord {
 struct Timeline {
   std::vector<TimelineRecord> records;
   std::uint64_t not_searched = 0;  // records that do not match, but could not be searched whole
-  CADUCEUS_KEYS(Timeline, records, not_searched);
+  std::optional<ChartCutoff> cutoff;
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff);
 };
 
 struct TimelineInput : ChartScopeInput {
@@ -87,6 +88,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
 }
 
 void say_timeline(const Session& session, Reported<Timeline>& report) {
+  if (report.output.cutoff) report.say("! " + report.output.cutoff->text);
   std::vector<std::vector<std::string>> rows;
   for (const TimelineRecord& one : report.output.records) {
     rows.push_back({one.date, one.record, one_line(one.title)});
@@ -128,6 +130,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   }
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
+  report.output.cutoff = chart_cutoff(chart->chart);
   say_timeline(session, report);
   return report;
 }

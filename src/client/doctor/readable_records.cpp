@@ -161,9 +161,12 @@ class Shelf {
     const Policy& policy = grant.content.grant.policy;
     const roles::GrantHistory history = view_.get(roles::doctor_grant_histories, policy.id).value_or(roles::GrantHistory{});
     const bool has_uses = roles::standing_of(view_, policy, terms_.now).uses_left > 0;
+    // A wallet backdates a policy by the request window, to allow for slow clocks.
+    const Time given = policy.not_before + request_window;
     for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
       const RecordPlace& place = policy.records.items[i];
       ReadableRecord& record = at({policy.patient, policy.hospital, place}, grant.received);
+      record.first_granted = record.is_granted ? std::min(record.first_granted, given) : given;
       record.is_granted = true;
       if (!history.files.items.empty()) in_use_.emplace(Key{policy.patient, policy.hospital, place}, record.title);
       if (record.title.empty()) record.title = grant.content.titles.items.at(i).value;

@@ -47,6 +47,7 @@ struct ReadableRecord {
   std::optional<roles::GrantId> fetch_by;  // the grant by which its hospital can be asked for the bytes
   bool is_own = false;  // he wrote it
   bool is_granted = false;
+  Time first_granted;  // when the patient gave the oldest grant in force that lists it
   std::vector<std::string> keywords;  // of its entry in an emergency index; or its title, if a grant did not bring it
   clinical::RecordStatus status = clinical::RecordStatus::unknown;  // as its hospital has signed it, or as its author knows it
   Time status_as_of;                                                // 0 if no hospital has said it

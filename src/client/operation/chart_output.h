@@ -121,18 +121,26 @@ struct ChartLines {
                 procedures, documents, other_entries);
 };
 
+// The warning of a chart that rests on consent: records after this time are not included.
+struct ChartCutoff {
+  Time time;
+  std::string text;
+  CADUCEUS_KEYS(ChartCutoff, time, text);
+};
+
 struct ChartSummary {
   ChartPatient patient;
   std::vector<std::string> completeness;
   std::vector<std::string> gaps;
   bool is_complete = false;
+  std::optional<ChartCutoff> cutoff;
   std::vector<std::string> unread_allergies, unread_keywords;
   std::vector<SetAsideEntries> set_aside;
   std::vector<LeftOutRecord> left_out;
   std::vector<ChartSection> sections;
   Flattened<ChartLines> lines;
-  CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, unread_allergies, unread_keywords, set_aside, left_out, sections,
-                lines);
+  CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, cutoff, unread_allergies, unread_keywords, set_aside, left_out,
+                sections, lines);
 };
 
 struct ViewAttachment {

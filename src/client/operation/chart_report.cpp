@@ -168,6 +168,13 @@ void say_entry(const clinical::Formatter& format, const Entry& entry, const Rema
 
 }  // namespace
 
+std::optional<ChartCutoff> chart_cutoff(const clinical::Chart& chart) {
+  for (const clinical::Coverage& one : chart.coverage) {
+    if (one.cutoff) return ChartCutoff{Time(static_cast<std::uint64_t>(*one.cutoff) * 1000), one.text};
+  }
+  return std::nullopt;
+}
+
 ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) {
   static_assert(SectionKey::choices.size() == clinical::section_count);
   const auto lines = [&]<std::size_t... i>(std::index_sequence<i...>) {
@@ -177,6 +184,7 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
                    presenter.completeness(),
                    presenter.gaps(),
                    presenter.is_complete(),
+                   chart_cutoff(presenter.chart()),
                    presenter.unread_allergies(),
                    presenter.unread_keywords(),
                    {},
@@ -203,7 +211,9 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
 void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent extent) {
   report.say(one_line(presenter.patient_line()));
   for (const std::string& warning : presenter.patient_warnings()) report.say("! " + one_line(warning));
-  for (const std::string& sentence : presenter.completeness()) report.say("  " + one_line(sentence));
+  const auto cutoff = chart_cutoff(presenter.chart());
+  for (const std::string& sentence : presenter.completeness())
+    report.say((cutoff && sentence == cutoff->text ? "! " : "  ") + one_line(sentence));
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
     const auto section = static_cast<Section>(i);
     const std::vector<clinical::Line>& lines = presenter.chart().lines(section);

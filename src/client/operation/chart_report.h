@@ -20,6 +20,9 @@ void say_chart(const clinical::ChartPresenter& presenter, Report& report, ChartE
 [[nodiscard]] Reported<ViewedRecord> record_report(const clinical::Resources& record, const clinical::Source& source,
                                                    const clinical::Chart& chart);
 
+// Returns nothing for a chart that does not rest on consent.
+[[nodiscard]] std::optional<ChartCutoff> chart_cutoff(const clinical::Chart& chart);
+
 [[nodiscard]] constexpr clinical::Seconds seconds_at(Time time) { return static_cast<clinical::Seconds>(time.value() / 1000); }
 
 }  // namespace caduceus

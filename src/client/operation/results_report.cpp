@@ -58,7 +58,7 @@ ResultSeries series_of(const clinical::ChartPresenter& presenter, const clinical
 }  // namespace
 
 ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report) {
-  ChartResults all;
+  ChartResults all{{}, chart_cutoff(presenter.chart())};
   const std::u32string wanted = clinical::folded_text(test);
   std::map<std::string, std::size_t> namesakes;
   report.say(one_line(presenter.patient_line()));

@@ -42,7 +42,8 @@ struct ResultSeries {
 };
 struct ChartResults {
   std::vector<ResultSeries> series;
-  CADUCEUS_KEYS(ChartResults, series);
+  std::optional<ChartCutoff> cutoff{};
+  CADUCEUS_KEYS(ChartResults, series, cutoff);
 };
 
 // Adds the tests that have `test` in a name as lines for people, and returns them.

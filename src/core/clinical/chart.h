@@ -5,6 +5,7 @@
 
 #include <array>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,7 @@ struct Source {
 struct Coverage {
   std::string text;  // "h2 answered at …"
   bool is_gap = false;
+  std::optional<Seconds> cutoff{};  // set if the text says that records after this time are not included
 };
 
 // In the order in which they are shown.

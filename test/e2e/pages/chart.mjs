@@ -1,5 +1,6 @@
 // A chart says whose it is, a withdrawn record says so and feeds no chart, and a patient hides records from emergencies.
 import { expect } from '../../../tools/demo/story.mjs';
+import { until } from '../newcomers.mjs';
 import { examples } from './town.mjs';
 
 export const withdrawnAllergy = 'Latex';
@@ -7,6 +8,20 @@ export const hiddenTitle = 'Diabetes found';
 
 export const chartSection = (person, key) => person.page.locator(`.chart [data-section=${key}]`);
 export const seesBanner = (person) => person.page.locator('.patient-banner', { hasText: /Rosa Lindqvist.*1953/ }).waitFor();
+
+// A chart by consent is dated in its banner, on screen and on paper, and at the top of every printed page.
+export async function seesCutoff({ page }) {
+  const sentence = /Records after [\d :-]{19} UTC are not included|不含 [\d :-]{19} UTC 之后的病历/;
+  for (const media of ['print', null]) {
+    await page.emulateMedia({ media });
+    await page.locator('.patient-banner').getByText(sentence).waitFor();
+  }
+  const pageHeading = () => {
+    for (const event of ['beforeprint', 'afterprint']) dispatchEvent(new Event(event));
+    return document.documentElement.style.getPropertyValue('--sheet');
+  };
+  await until('the printed heading has the cutoff', async () => sentence.test(await page.evaluate(pageHeading)), 30_000);
+}
 
 // Goes from an allergy's line to its source record, and back.
 export async function openSource(person) {

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import encodeQR from '../../../web/node_modules/qr/index.js';
-import { chartSection, openSource, seesBanner } from './chart.mjs';
+import { chartSection, openSource, seesBanner, seesCutoff } from './chart.mjs';
 import { formula, long, markup, rightToLeft } from './person.mjs';
 import { doctor, patient } from './town.mjs';
 
@@ -146,6 +146,7 @@ async function read(he) {
   await he.look();
   await he.press('Read now');
   await seesBanner(he);
+  await seesCutoff(he);
   await he.follow('Timeline');
   await he.follow(markup);
   await he.sees('She sleeps badly.');

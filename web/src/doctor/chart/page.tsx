@@ -92,6 +92,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
   const listed = usePatient(scope.patient);
   const name = chart?.patient.name || listed.name;
   const born = chart?.patient.birth_date || listed.born;
+  const cutoff = chart?.cutoff?.text;
   const banner = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     scrollBack();
@@ -107,14 +108,14 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     const headSheets = () =>
       document.documentElement.style.setProperty(
         "--sheet",
-        JSON.stringify([name, born || scope.patient, say("printed", { time: formatTime(Date.now()) })].filter(Boolean).join(" · ")),
+        JSON.stringify([name, born || scope.patient, say("printed", { time: formatTime(Date.now()) }), cutoff].filter(Boolean).join(" · ")),
       );
     addEventListener("beforeprint", headSheets);
     return () => {
       removeEventListener("beforeprint", headSheets);
       document.documentElement.style.removeProperty("--sheet");
     };
-  }, [name, born, say("chart")]);
+  }, [name, born, cutoff, say("chart")]);
   // What an open emergency brought is in the chart by consent, too.
   const cases = useReport("emergency-cases", { offline: true }).report?.cases;
   const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);
@@ -133,6 +134,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
         )}
         {isEmergency && <span class="label danger">{say("emergency_access")}</span>}
       </div>
+      {cutoff && <p class="caution">{cutoff}</p>}
       {chart && <Warnings of={chart.patient.warnings} />}
       {chart && chart.read > 0 && chart.read === chart.own && <p class="caution">{say("only_own")}</p>}
       {chart &&
@@ -147,11 +149,12 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
 
 // What is missing is said in full. What is there is counted, and explained in the fold.
 function Completeness({ of: chart, basis }: { of: DoctorSummary; basis: string }) {
+  const gaps = chart.gaps.filter((one) => one !== chart.cutoff?.text); // the banner has that one
   const line = (
     <>
       <Icon name={chart.is_complete ? "info" : "warning"} />
       <span dir="auto">
-        {say("made_of", { n: chart.read })} {chart.gaps.join(" ")} {basis} {say("may_have_others")}
+        {say("made_of", { n: chart.read })} {gaps.join(" ")} {basis} {say("may_have_others")}
       </span>
     </>
   );
