@@ -4,17 +4,17 @@ add_library(e2e STATIC ${e2e_units})
 target_link_libraries(e2e PUBLIC caduceus_flags store PRIVATE bench hospital consortium)
 target_include_directories(e2e PUBLIC ${CMAKE_SOURCE_DIR})
 
-# The quick tier's stories: the demo, the commands, the web apps, the phone wallet and FHIR. They mostly wait, so they
-# start first and the unit tests run beside them.
+# The quick tier's stories: the demo, the commands, the web apps, the phone wallet, FHIR and the hospital's feeds.
+# They mostly wait, so they start first and the unit tests run beside them.
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 caduceus_check(e2e.demo
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
 set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT ${cheap_argon2})
 caduceus_check(e2e.wallet.story COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} --story)
-foreach(story user pages fhir)
+foreach(story user pages fhir feeds)
   caduceus_check(e2e.${story} COMMAND ${NODE} ${here}/${story}_test.mjs ${CMAKE_BINARY_DIR})
 endforeach()
-set_tests_properties(e2e.demo e2e.wallet.story e2e.user e2e.pages e2e.fhir PROPERTIES COST 1000)
+set_tests_properties(e2e.demo e2e.wallet.story e2e.user e2e.pages e2e.fhir e2e.feeds PROPERTIES COST 1000)
 caduceus_check(devnet.cache COMMAND ${NODE} ${here}/network_cache_test.mjs)
 caduceus_check(demo.texts COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/texts_test.mjs)
 

@@ -10,16 +10,16 @@ import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.m
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { kitClient, medplumClient, smartClient } from '../../tools/fhir_clients.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { allergy, mrn, person, result, to } from './feeds/fhir.mjs';
+import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
-import { untilPublished } from './notes.mjs';
 import { Person } from './pages/person.mjs';
 
 const net = new Devnet(forTest('hospital-fhir'));
 const port = net.port + 44;
 const server = Object.assign(new Agent(), { base: `http://127.0.0.1:${port}/fhir/R4` });
 const hospital = (...args) => net.of('h2', 'hospital', ...args);
-const mrn = 'urn:example:mrn';
 const nora = { wallet: 'pat-a', name: 'Nora Vik', born: '1961-05-14', number: '7007' };
 const jose = { wallet: 'pat-b', name: 'José Müller', born: '1950-02-02', number: '1001' };
 const wang = { wallet: 'wang', name: '王丽华', born: '1980-03-03', number: '3003' };
@@ -28,24 +28,6 @@ let token;
 
 const send = (status, method, path, body, more = {}) => server.must(status, path, { token, method, body, ...more });
 const put = (status, resource, more) => send(status, 'PUT', `${resource.resourceType}/${resource.id}`, resource, more);
-const to = (who) => ({ reference: who.number ? `Patient?identifier=${mrn}|${who.number}` : who });
-const person = ({ name, born, number }, id) => ({
-  resourceType: 'Patient',
-  id,
-  identifier: [{ system: mrn, value: number }],
-  name: [{ text: name }],
-  birthDate: born,
-});
-const allergy = (who, text, id) => ({ resourceType: 'AllergyIntolerance', id, patient: to(who), code: { text } });
-const result = (who, text, value, more) => ({
-  resourceType: 'Observation',
-  status: 'final',
-  subject: to(who),
-  code: { text },
-  effectiveDateTime: '2026-03-02T08:00:00Z',
-  valueQuantity: { value },
-  ...more,
-});
 const order = (who, reference, id) => ({
   resourceType: 'MedicationRequest',
   id,
@@ -71,11 +53,7 @@ async function batch(expected, ...entries) {
   assert.deepEqual(statuses(body), expected, text);
 }
 
-async function wallet(who, ...command) {
-  await untilPublished(net, 'h2');
-  await net.of(who.wallet, 'patient', 'sync');
-  return net.of(who.wallet, 'patient', ...command);
-}
+const wallet = (who, ...command) => askSyncedWallet(net, 'h2', who.wallet, ...command);
 
 async function chartHas(who, present, absent = []) {
   const { allergies, medicines, problems, results } = await wallet(who, 'summary');
@@ -86,12 +64,7 @@ async function chartHas(who, present, absent = []) {
 
 async function enrol() {
   await hospital('identifiers', '--system', mrn);
-  for (const who of [nora, jose]) {
-    await net.of(who.wallet, 'patient', 'visit', '--hospital', 'h2');
-    who.identity = (await net.of(who.wallet, 'patient', 'status', '--offline')).identity;
-    await hospital('name-patient', '--patient', who.identity, '--known-as', who.name, '--born', who.born);
-    await hospital('bind-number', '--patient', who.identity, '--number', who.number);
-  }
+  for (const who of [nora, jose]) who.identity = await linkPatient(net, 'h2', who);
   ({ token } = await hospital('token', 'make', '--name', 'ehr', '--may', 'write,members,invite'));
   const invited = await send(200, 'POST', 'Patient/$invite', person(wang));
   await send(409, 'POST', 'Patient/$invite', person(nora));

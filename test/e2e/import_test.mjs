@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { bug, run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { cdaOf, dicomOf, ndjson, patientOf, systems, writeFiles } from './import/exports.mjs';
 import { untilPublished } from './notes.mjs';
@@ -33,17 +34,10 @@ const potassium = (value, day) =>
     valueQuantity: { value, unit: 'mmol/L' },
   });
 
-async function join(person) {
-  await net.of(person.wallet, 'patient', 'visit', '--hospital', 'h1');
-  const { identity } = await net.of(person.wallet, 'patient', 'status', '--offline');
-  await h1('name-patient', '--patient', identity, '--known-as', person.name, '--born', person.born);
-  await h1('bind-number', '--patient', identity, '--number', person.number);
-}
+const join = (person) => linkPatient(net, 'h1', person);
 
 async function chartOf({ wallet }) {
-  await untilPublished(net, 'h1');
-  await net.of(wallet, 'patient', 'sync');
-  const { problems, medicines, results } = await net.of(wallet, 'patient', 'summary');
+  const { problems, medicines, results } = await askSyncedWallet(net, 'h1', wallet, 'summary');
   return JSON.stringify([...problems, ...medicines, ...results].map((line) => line.text));
 }
 

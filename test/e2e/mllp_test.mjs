@@ -10,25 +10,15 @@ import { connect as connectTls } from 'node:tls';
 import { doctor, share } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { exchangeOn, framed, message, messageCount, order, oru, pid, result, verdicts } from './feeds/hl7v2.mjs';
+import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('mllp'));
 const at = { host: '127.0.0.1', port: net.port + 44 };
 const hospital = (...args) => net.of('h2', 'hospital', ...args);
-const pid = (number, name = 'Vik^Nora', born = '19610514') => `PID|1||${number}^^^H2^MR||${name}||${born}`;
 const [nora, ola, stranger] = [pid(7007), pid(8008, 'Berg^Ola', '19700101'), pid(9009, 'Dahl^Siv')];
-const framed = (text) => `\v${text}\x1c\r`;
-const verdicts = (text) => [...text.matchAll(/\rMSA\|(..)\|[^|]*\|([^:\r]*)/g)].map((found) => `${found[1]} ${found[2]}`);
-const result = (name, value, status = 'F') => `OBX|1|NM|${name}||${value}|mmol/L|||||${status}`;
-const order = (name) => `OBR|1||${name}|${name}|||202506110800`;
-let count = 0;
-
-function message(type, segments, { id = count, mode = 'P|2.5.1' } = {}) {
-  const time = new Date(Date.UTC(2025, 5, 11, 9, 0, count++)).toISOString().replace(/\D/g, '').slice(0, 14);
-  return [`MSH|^~\\&|LAB|H2|CADUCEUS|H2|${time}||${type}|${id}|${mode}`, ...segments, ''].join('\r');
-}
-const oru = (segments, options) => message('ORU^R01', segments, options);
-const transfer = (...segments) => message('ADT^A02', [nora, `PV1|1|I|Ward ${count}`, ...segments]);
+const transfer = (...segments) => message('ADT^A02', [nora, `PV1|1|I|Ward ${messageCount()}`, ...segments]);
 
 // Sends the messages over one connection of the foreign client, and checks each one's acknowledgement.
 async function expectAnswers(...pairs) {
@@ -42,18 +32,7 @@ async function expectAnswers(...pairs) {
   );
 }
 
-// Writes all at once, and returns the acknowledgements that arrive until the connection closes.
-function exchange(bytes, socket = connect(at)) {
-  let text = '';
-  socket.on('data', (data) => {
-    text += data;
-  });
-  socket
-    .on('error', () => {})
-    .setTimeout(120_000, () => socket.destroy())
-    .end(bytes);
-  return new Promise((done) => socket.on('close', () => done(verdicts(text))));
-}
+const exchange = (bytes, socket = connect(at)) => exchangeOn(socket, bytes);
 
 async function restart(options = [], signal = 'SIGTERM') {
   await net.daemon('h2').stop({ signal });
@@ -61,11 +40,7 @@ async function restart(options = [], signal = 'SIGTERM') {
   assert.equal((await net.start('h2')).mllp, `${at.host}:${at.port}`);
 }
 
-async function wallet(who, command) {
-  await untilPublished(net, 'h2');
-  await net.of(who, 'patient', 'sync');
-  return net.of(who, 'patient', command);
-}
+const wallet = (who, command) => askSyncedWallet(net, 'h2', who, command);
 
 async function resultsAndCorrections() {
   const first = [nora, order('Electrolytes'), result('Potassium', '7.0', 'P'), result('Sodium', 140), result('Chloride', 80)];
@@ -278,7 +253,7 @@ async function kills() {
   let repeats = 0;
   async function send() {
     while (!isOver) {
-      const name = `Test-${count}`;
+      const name = `Test-${messageCount()}`;
       const block = framed(oru([ola, order(name), result(name, 1)]));
       let verdict;
       for (const end = Date.now() + 180_000; !verdict && Date.now() < end; await sleep(verdict ? 0 : 100))
@@ -317,10 +292,7 @@ await runAndReset(net, async () => {
     ['pat-a', 'Nora Vik', '1961-05-14', '7007'],
     ['pat-b', 'Ola Berg', '1970-01-01', '8008'],
   ]) {
-    await net.of(who, 'patient', 'visit', '--hospital', 'h2');
-    const { identity } = await net.of(who, 'patient', 'status', '--offline');
-    await hospital('name-patient', '--patient', identity, '--known-as', name, '--born', born);
-    await hospital('bind-number', '--patient', identity, '--number', number);
+    await linkPatient(net, 'h2', { wallet: who, name, born, number });
   }
   for (const step of [
     resultsAndCorrections,
