@@ -124,14 +124,14 @@ caduceus_test(import SOURCES import/folder_import_test.cpp import/spool_test.cpp
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
-          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp doctor/consent_cutoff_test.cpp
+          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
-          words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp
+          words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/consent_cutoff_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src"
           CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4"
