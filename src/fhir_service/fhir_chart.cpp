@@ -49,16 +49,13 @@ std::vector<std::size_t> outdated_entries(const clinical::Chart& chart) {
   return all;
 }
 
-// Returns the chart's gaps without those of letters and entries that it does not interpret, which a search gives. Nor
-// does it count what the doctor wrote and the agent has no copy of: that is letters, as a rule.
-clinical::Texts missing_records(const DoctorChart& made) {
+// Returns the chart's gaps without those of letters and entries that it does not interpret, which a search gives.
+clinical::Texts missing_records(const clinical::Chart& chart) {
   clinical::Chart bare;
-  bare.language = made.chart.language;
-  bare.coverage = made.chart.coverage;
-  for (std::size_t i = 0; i < made.records.size(); ++i) {
-    const clinical::Source& source = made.chart.sources[i];
-    const bool is_own_letter = made.records[i].is_own && source.content == clinical::Content::not_fetched;
-    if (source.content != clinical::Content::document && !is_own_letter) bare.sources.push_back(source);
+  bare.language = chart.language;
+  bare.coverage = chart.coverage;
+  for (const clinical::Source& source : chart.sources) {
+    if (source.content != clinical::Content::document) bare.sources.push_back(source);
   }
   return clinical::ChartPresenter(bare).gaps();
 }
@@ -211,7 +208,7 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
     served.erase(older);
   }
   if (versions == Versions::newest) {
-    for (const std::string& gap : missing_records(made)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
+    for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
     for (const std::size_t i : outdated_entries(chart)) {
       const auto found = served_as(i);
       if (found == served.end() || !chart.entries[i].is_whole_resource) continue;

@@ -254,6 +254,7 @@ async function silence(net, writer, reader, token, patient) {
   const { body: part } = await writer.must(200, `Patient/${patient}/$everything`, { token });
   const issues = part.entry.filter(({ search }) => search.mode === 'outcome').flatMap(({ resource }) => resource.issue);
   expect(issues.some(({ expression }) => expression?.[0] === `DocumentReference/${granted.id}`), JSON.stringify(issues));
+  expect(issues.some(({ diagnostics }) => diagnostics.startsWith('Records not fetched')), 'an own record without a copy is not counted');
 
   await net.start('h1');
   await net.of(writer.doctor, 'doctor', 'sync');
