@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "core/clinical/dates.h"
 #include "core/finger/invented_finger.h"
 #include "host/picture/picture_file.h"
 #include "host/runtime/system.h"
@@ -23,9 +24,34 @@ constexpr const char* heroine = "rosa";
 constexpr const char* family_doctor = "dr-lee";
 constexpr const char* emergency_doctor = "dr-okafor";
 
+// The chart ends a pregnancy after ten months, so this patient's records move with the calendar.
+constexpr const char* pregnant_patient = "mina";
+constexpr clinical::Seconds examples_written = 1'798'329'600;  // 2026-12-27
+
+// Makes each date that begins a string as old today as it was when the examples were written. Dates that were over a year old,
+// such as a birth date, stay.
+void make_dates_current(json& value, clinical::Seconds now) {
+  constexpr std::size_t date_length = 10;
+  if (value.is_structured()) {
+    for (json& child : value) make_dates_current(child, now);
+  }
+  if (!value.is_string()) return;
+  auto& text = value.get_ref<std::string&>();
+  const std::string start = text.substr(0, date_length);
+  const auto day = clinical::seconds_of(start);
+  if (day && clinical::day_at(*day) == start && *day > examples_written - 365 * clinical::one_day)
+    text = clinical::day_at(*day + now - examples_written) + text.substr(date_length);
+}
+
 json records_in(Language language) {
   const bool is_chinese = language == Language::chinese;
-  return is_chinese ? json::parse(caduceus_records_zh, caduceus_records_zh_end) : json::parse(caduceus_records_en, caduceus_records_en_end);
+  json all =
+      is_chinese ? json::parse(caduceus_records_zh, caduceus_records_zh_end) : json::parse(caduceus_records_en, caduceus_records_en_end);
+  const auto now = static_cast<clinical::Seconds>(wall_clock().value() / 1000);
+  for (json& record : all.at("records")) {
+    if (record.at("patient") == pregnant_patient) make_dates_current(record, now);
+  }
+  return all;
 }
 
 // Returns the options that publish the name of a hospital or doctor, with their values.
