@@ -34,7 +34,7 @@ async function restore() {
 
 await runAndReset(net, async () => {
   await net.up();
-  await until('the network has level 3', async () => (await net.of('h1', 'hospital', 'members')).level === 3);
+  await until('the network has level 3', async () => (await net.of('h1', 'hospital', 'members')).level >= 3);
   for (const patient of ['pat-a', 'pat-b']) await net.of(patient, 'patient', 'visit', '--hospital', 'h1');
   const kept = await writeNote(net, 'dr-lee', 'pat-a', 'kept');
   const erased = await writeNote(net, 'dr-lee', 'pat-a', 'erased');
