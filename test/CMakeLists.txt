@@ -16,6 +16,14 @@ target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -Werror -fno-sanitize=
 target_link_options(cheap_argon2 PRIVATE -fno-sanitize=all)
 add_dependencies(quick_tier cheap_argon2)
 
+# Tests with a moved clock load this library before libfaketime.
+add_library(real_timers MODULE real_timers.c)
+target_compile_options(real_timers PRIVATE -Wall -Wextra -fno-sanitize=all)
+target_link_options(real_timers PRIVATE -fno-sanitize=all)
+add_dependencies(quick_tier real_timers)
+caduceus_check(at_date
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/at_date.sh ${CMAKE_BINARY_DIR} 2040-06-01 python3 ${CMAKE_CURRENT_SOURCE_DIR}/at_date_test.py)
+
 # The one file that knows where they are: what else is compiled is the same in every checkout, and ccache sees that.
 add_library(vectors STATIC vectors.cpp)
 target_link_libraries(vectors PUBLIC base GTest::gtest nlohmann_json::nlohmann_json)

@@ -7,20 +7,22 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { clockAhead } from './clock.mjs';
 import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('clock-jump'));
 const status = (hospital) => net.of(hospital, 'hospital', 'status');
 const day = 86_400_000;
 const env = {
-  LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
+  ...clockAhead(0),
+  FAKETIME: undefined, // it would override the file
   FAKETIME_TIMESTAMP_FILE: net.path('clock'),
   FAKETIME_CACHE_DURATION: '1',
-  FAKETIME_DONT_FAKE_MONOTONIC: '1',
 };
+writeFileSync(net.path('clock'), `${clockAhead(0).FAKETIME}\n`);
 
 async function setClocksAhead(days) {
-  writeFileSync(net.path('clock.next'), `+${days}d\n`);
+  writeFileSync(net.path('clock.next'), `${clockAhead(days * 86_400).FAKETIME}\n`);
   renameSync(net.path('clock.next'), net.path('clock'));
   for (const name of hospitals) await until(`${name} notices`, async () => Math.round((await status(name)).clock_jump / day) === days);
 }

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
+import { clockAhead } from './clock.mjs';
 
 const net = new Devnet(forTest('faults'));
 const bundle = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');
@@ -88,15 +89,13 @@ async function diskFull() {
   await net.start('h2');
 }
 
-const clock = (offset) => ({ LD_PRELOAD: faketime, FAKETIME: offset, DONT_FAKE_MONOTONIC: '1' });
-
 // Members have had their certificates for two hours: a clock that goes back an hour is not noticed when they connect.
 async function enrolTwoHoursAgo() {
   const before = { ...process.env };
-  Object.assign(process.env, clock('-2h'));
+  Object.assign(process.env, clockAhead(-7200));
   await net.enrolAll();
   await net.daemon('authority').stop();
-  for (const name of Object.keys(clock(''))) delete process.env[name];
+  for (const name of Object.keys(clockAhead(0))) delete process.env[name];
   Object.assign(process.env, before);
 }
 
@@ -112,7 +111,7 @@ async function restartH2({ publishSeconds, env = {} }) {
 async function clockBack() {
   await restartH2({ publishSeconds: 3600 });
   expect((await write(4)).status === 0, 'no record before the clock goes back');
-  await restartH2({ publishSeconds: 1, env: clock('-1h') });
+  await restartH2({ publishSeconds: 1, env: clockAhead(-3600) });
   const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] });
   const outcome = await fetch(net, grant);
   console.log(`h2 says: ${outcome.err}`);

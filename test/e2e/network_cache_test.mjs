@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -68,8 +68,8 @@ try {
   assert.equal(timesMade, 2);
   assert.equal(readdirSync(cache).length, 1);
 
-  const yesterday = new Date(Date.now() - 86_400_000);
-  utimesSync(join(cache, readdirSync(cache)[0], 'genesis'), yesterday, yesterday);
+  const yesterday = Date.now() - 86_400_000;
+  writeFileSync(join(cache, readdirSync(cache)[0], 'made-at'), String(yesterday));
   await copyCachedNetwork(where('d'), make);
   assert.equal(timesMade, 3);
 

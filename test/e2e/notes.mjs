@@ -1,6 +1,7 @@
 // Steps that the stories about time, restores and ended rights share.
 import { rmSync, writeFileSync } from 'node:fs';
 import { hospitals, miners } from '../../tools/devnet/world.mjs';
+import { clockAhead } from './clock.mjs';
 import { until } from './newcomers.mjs';
 
 export const untilPublished = (net, hospital) =>
@@ -16,11 +17,7 @@ export async function writeNote(net, doctor, patient, text) {
 /** Stops the network, and starts these servers so many days from today. libfaketime moves the clock of every later command, too. */
 export async function goToDay(net, days, servers = [...hospitals, ...miners]) {
   await net.down();
-  Object.assign(process.env, {
-    LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
-    FAKETIME: `+${days}d`,
-    FAKETIME_DONT_FAKE_MONOTONIC: '1',
-  });
+  Object.assign(process.env, clockAhead(days * 86_400));
   await Promise.all(servers.map((name) => net.start(name)));
   return Date.now() + days * 86_400_000;
 }

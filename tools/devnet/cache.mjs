@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Daemon } from './process.mjs';
@@ -46,8 +46,9 @@ async function whileLocked(directory, work) {
 
 /** @param {string} network */
 function isFresh(network) {
-  const genesis = statSync(join(network, 'genesis'), { throwIfNoEntry: false });
-  const age = Date.now() - genesis?.mtimeMs;
+  const stamp = join(network, 'made-at');
+  if (!existsSync(stamp)) return false;
+  const age = Date.now() - Number(readFileSync(stamp, 'utf8'));
   return age >= 0 && age < maxAgeMs;
 }
 
@@ -61,7 +62,7 @@ async function clear(cache) {
     const pidFiles = entry.isDirectory() ? readdirSync(path).filter((name) => name.endsWith('.pid')) : [];
     for (const name of pidFiles) await new Daemon(name, join(path, name.slice(0, -'.pid'.length))).stop({ signal: 'SIGKILL' });
     // A network that is only partly removed must not count as fresh.
-    if (entry.isDirectory()) rmSync(join(path, 'genesis'), { force: true });
+    if (entry.isDirectory()) rmSync(join(path, 'made-at'), { force: true });
     rmSync(path, { recursive: true, force: true });
   }
 }
@@ -97,6 +98,8 @@ export async function copyCachedNetwork({ cache, programs, dir, port }, make) {
     if (!isFresh(network)) {
       await clear(cache);
       await make(join(cache, 'making'));
+      // File times would not do: Node reads them past libfaketime.
+      writeFileSync(join(cache, 'making', 'made-at'), String(Date.now()));
       renameSync(join(cache, 'making'), network);
     }
     copy(network, dir, port);
