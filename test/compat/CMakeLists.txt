@@ -1,14 +1,16 @@
 # What each release stored and offered: its data opens whole, its commands and options are there, and its hospitals are
-# upgraded while SUP runs. The tests that need a released program are skipped where ../shared/compat is missing.
+# upgraded while SUP runs. The tests that need a released program are skipped without it: see releases.mjs.
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
-foreach(release 799fa5b 4e68490)
+foreach(release 799fa5b 4e68490 3e897c2)
   caduceus_check(compat.${release}.opens SLICE compat ALONE COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
   caduceus_check(compat.${release}.commands SLICE compat
     COMMAND ${here}/commands.py $<TARGET_FILE:caduceus> --against ${here}/${release}/commands.tsv)
   caduceus_check(compat.${release}.upgrade SLICE compat ALONE COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
   caduceus_check(compat.${release}.ask SLICE compat ALONE COMMAND ${NODE} ${here}/ask_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
-caduceus_check(compat.4e68490.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} 4e68490)
+foreach(release 4e68490 3e897c2)
+  caduceus_check(compat.${release}.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} ${release})
+endforeach()
 # A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.
 caduceus_check(compat.authority SLICE compat ALONE COMMAND ${NODE} ${here}/authority_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.version COMMAND ${NODE} ${here}/version_test.mjs)

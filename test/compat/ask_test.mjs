@@ -1,5 +1,6 @@
-// Today's doctor asks for all hospitals in a released network. A released wallet shows the request, and a released
-// doctor's program survives one that is passed on. In both cases the doctor is told what did not work.
+// Today's doctor asks for all hospitals in a released network. From 0.2.0, a released wallet answers in full, and a released doctor's
+// program takes a request that is passed on. In 0.1.0 the wallet shows the request, the program survives, and the doctor is told what
+// did not work.
 //   node ask_test.mjs BUILD RELEASE
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
@@ -13,28 +14,57 @@ const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
 const doctor = (...args) => today.of('dr-okafor', 'doctor', ...args);
 const ask = (...args) => doctor('ask', '--patient', today.path('pat-a', 'card'), '--purpose', 'treatment', ...args);
 const rowOf = async (list, question) => (await doctor('grants'))[list].find((one) => one.question === question);
+const passOn = () => until('SUP has a recent block', () => ask('--colleague', 'dr-chen.h2'));
 
-await runAndReset(released, async () => {
-  await released.up();
-  const { question } = await ask();
-  const request = await until('the released wallet shows the request', async () => {
+function requestInReleasedWallet(question) {
+  return until('the released wallet shows the request', async () => {
     await doctor('sync');
     await released.attemptOf('pat-a', 'patient', 'sync');
     return (await released.of('pat-a', 'patient', 'requests')).requests.find((one) => one.question === question);
   });
+}
+
+/** @param {Devnet} net decides which program the patient uses */
+async function answerInFull(net, question) {
+  const { grants } = await net.of('pat-a', 'patient', 'grant', question);
+  assert(new Set(grants.map((one) => one.hospital)).size > 1);
+  const { state, gap } = await rowOf('questions', question);
+  assert.deepEqual([state, gap], ['granted', '']);
+}
+
+async function legacyProgramsAnswerInPart() {
+  const { question } = await ask();
+  const request = await requestInReleasedWallet(question);
   assert.match(request.words, /all your hospitals: allergies/);
   await released.of('pat-a', 'patient', 'grant', '--question', question, '--records', '1.1', '--hours', '1');
   assert.match((await rowOf('questions', question)).gap, /older version/);
 
-  const passed = await until('SUP has a recent block', () => ask('--colleague', 'dr-chen.h2'));
+  const passed = await passOn();
   await released.of('dr-chen', 'doctor', 'sync');
   assert.match((await rowOf('passed_on', passed.question)).sentence, /has not received/);
+}
+
+async function releasedProgramsAnswerInFull() {
+  const { question } = await ask('--topics', 'all');
+  await requestInReleasedWallet(question);
+  await answerInFull(released, question);
+
+  const passed = await passOn();
+  const colleaguesRow = async () =>
+    (await released.of('dr-chen', 'doctor', 'grants')).questions.find((one) => one.question === passed.question);
+  await until('the colleague has the request', () => released.of('dr-chen', 'doctor', 'sync').then(colleaguesRow));
+  await requestInReleasedWallet(passed.question);
+  await released.of('pat-a', 'patient', 'grant', passed.question);
+  assert.equal((await colleaguesRow()).state, 'granted');
+  assert.doesNotMatch((await rowOf('passed_on', passed.question)).sentence, /has not received/);
+}
+
+await runAndReset(released, async () => {
+  await released.up();
+  await (released.isLegacy ? legacyProgramsAnswerInPart() : releasedProgramsAnswerInFull());
 
   // An upgraded wallet answers in full, through hospitals that are not upgraded.
-  const second = await ask('--topics', 'all');
+  const { question } = await ask('--topics', 'all');
   await today.of('pat-a', 'patient', 'requests');
-  const { grants } = await today.of('pat-a', 'patient', 'grant', second.question);
-  assert(new Set(grants.map((one) => one.hospital)).size > 1);
-  const { state, gap } = await rowOf('questions', second.question);
-  assert.deepEqual([state, gap], ['granted', '']);
+  await answerInFull(today, question);
 });

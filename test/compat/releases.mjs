@@ -1,18 +1,27 @@
-// The archived releases. Their data is in test/compat/NAME. Their programs are not in the repository: each is a Debian package in
+// The archived releases. A release's folder here has its data, and in `date` a moment about an hour after it was archived. The
+// programs are not in the repository. Each is a Debian package in build/releases/RELEASE, where build_release.sh puts it, or in
 // ../shared/compat/RELEASE, relative to the project's root.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { setChildrenClock } from '../e2e/clock.mjs';
 import { until } from '../e2e/newcomers.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-/** The version that each archived release reports, by its commit. */
-export const releases = { '799fa5b': '0.1.0', '4e68490': '0.1.0' };
+/** By commit: each release's version, the commit that `hospital members` shows for it, and its protocol level. */
+export const releases = {
+  '799fa5b': { version: '0.1.0', commit: '799fa5b', level: 2 },
+  '4e68490': { version: '0.1.0', commit: '4e68490', level: 2 },
+  '3e897c2': { version: '0.2.0', commit: '3e897c2f', level: 3 },
+};
+
+/** Says whether a release is one of the two 0.1.0, which lack PINs, names, record lists and requests for all hospitals. */
+const isLegacy = (release) => releases[release].version === '0.1.0';
 
 const archivedPort = 18_300;
 const filesWithAddresses = ['network.json', 'sup.json', 'med.json', 'light.json'];
@@ -34,24 +43,44 @@ function movePorts(dir, port) {
   for (const file of files.filter(existsSync)) writeFileSync(file, readFileSync(file, 'utf8').replace(/127\.0\.0\.1:(\d+)/g, move));
 }
 
+/** Returns the file of a release's package for this machine's architecture, or skips the test. */
+function findPackage(release) {
+  const architecture = spawnSync('dpkg', ['--print-architecture'], { encoding: 'utf8' }).stdout?.trim();
+  if (!architecture) skip(`release ${release} is a package for Debian 12, and this system has no dpkg`);
+  const folders = ['../shared/compat', 'build/releases'].map((folder) => resolve(here, '../..', folder, release));
+  const files = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
+  const found = files.find((file) => file.endsWith(`_${architecture}.deb`));
+  return found ?? skip(`the program of release ${release} is missing. On Debian 12, build it: test/compat/build_release.sh ${release}`);
+}
+
+/** Returns the shared libraries that a program needs and this machine lacks. */
+function missingLibraries(program) {
+  return execFileSync('ldd', [program], { encoding: 'utf8' }).match(/\S+(?= => not found)/g) ?? [];
+}
+
 /**
  * Unpacks a release's network and program into a new temporary folder, and gives the network ports of its own. Exits with status 77 if
- * the program is missing or cannot run on this machine.
+ * the program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.
  * @param {string} release a key of `releases`
- * @returns {{ dir: string, build: string, port: number, isLegacy: true }} the options of a Devnet, whose reset() removes all of it
+ * @returns {{ dir: string, build: string, port: number, isLegacy: boolean }} the options of a Devnet, whose reset() removes all of it
  */
 export function unpackRelease(release) {
   assert(Object.hasOwn(releases, release), `RELEASE must be one of: ${Object.keys(releases).join(', ')}`);
-  const deb = resolve(here, '../../../shared/compat', release, `caduceus_${releases[release]}_amd64.deb`);
-  if (!existsSync(deb)) skip(`this test needs the program of release ${release}, and ${deb} is missing`);
-  if (process.arch !== 'x64') skip(`the program of release ${release} is for amd64`);
+  const deb = findPackage(release);
   const dir = mkdtempSync(join(tmpdir(), `release-${release}-`));
+  execFileSync('dpkg', ['-x', deb, join(dir, 'package')]);
+  const build = join(dir, 'package/usr/bin');
+  const missing = missingLibraries(join(build, 'caduceus'));
+  if (missing.length > 0) {
+    rmSync(dir, { recursive: true });
+    skip(`release ${release} needs libraries of Debian 12 that this system lacks: ${missing.join(', ')}`);
+  }
   const archive = join(here, release, 'net.tar.zst');
   execFileSync('tar', ['-C', dir, '--strip-components=1', '--use-compress-program=unzstd', '-xf', archive]);
-  execFileSync('dpkg', ['-x', deb, join(dir, 'package')]);
   const port = portsOfMyOwn();
   movePorts(dir, port);
-  return { dir, build: join(dir, 'package/usr/bin'), port, isLegacy: true };
+  setChildrenClock(Date.parse(readFileSync(join(here, release, 'date'), 'utf8').trim()));
+  return { dir, build, port, isLegacy: isLegacy(release) };
 }
 
 /**

@@ -1,10 +1,10 @@
 // A rolling upgrade, as docs/operations.md describes it: the hospitals of a network that an earlier release made are upgraded one at a time
 // while SUP runs. At each step `hospital members` shows who runs what, and hospitals of both programs revoke and reinstate a doctor
 // together. Where the hospitals hold the master secrets, emergency access and enrolment work halfway through. Then each rotates its key.
-//   node upgrade_test.mjs BUILD RELEASE     RELEASE: 799fa5b or 4e68490
+//   node upgrade_test.mjs BUILD RELEASE     RELEASE: a key of `releases`
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
@@ -13,10 +13,11 @@ import { releases, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
+const newestLevel = 3; // newest_level in src/core/sup/levels.h
 
 // These checks need no old program, so they come before the test can be skipped.
 const { version, commit } = JSON.parse(execFileSync(join(build, 'caduceus'), ['--version', '--json'], { encoding: 'utf8' }));
-for (const [name, archived] of Object.entries(releases)) {
+for (const [name, { version: archived }] of Object.entries(releases)) {
   assert.notEqual(version, archived, `this program has the version of release ${name}: raise it in CMakeLists.txt`);
   const { status } = spawnSync('dpkg', ['--compare-versions', version, 'gt', archived]);
   assert.equal(status, 0, `version ${version} does not sort above ${archived}, that of release ${name}`);
@@ -25,7 +26,8 @@ for (const [name, archived] of Object.entries(releases)) {
 const options = unpackRelease(release);
 const before = new Devnet(options);
 const after = new Devnet({ ...options, build });
-const oldVersion = `${releases[release]}+${release}`;
+const old = releases[release];
+const oldVersion = `${old.version}+${old.commit}`;
 const newVersion = `${version}+${commit}`;
 
 /** @type {Record<string, string | null>} What each hospital runs now; null while it is stopped. */
@@ -91,14 +93,15 @@ function membershipChangeIsRefused() {
  * @param {number} count of the patient's records
  */
 async function emergencyAccess(net, hospital, count) {
-  const emergency = (...args) => net.of(doctorOf(hospital), 'doctor', 'emergency', ...args);
-  const opened = await emergency('open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan.noisy'), '--reason', '1');
+  const emergency = (...args) => net.of(doctorOf(hospital), 'doctor', 'emergency', ...args, ...net.withPin);
+  const scan = net.path(net.isLegacy ? 'scan.noisy' : 'finger-1-5-6');
+  const opened = await emergency('open', '--patient', net.path('pat-a', 'card'), '--scan', scan, '--reason', '1');
   assert.equal(opened.entries.length, count);
   if (net === after)
     assert.deepEqual(
       opened.hospitals.map((one) => one.state === 'answered'),
-      [true, true, false],
-      'h3 is not upgraded',
+      [true, true, !net.isLegacy],
+      'h3 is not upgraded, and lists its records unless it runs 0.1.0',
     );
   // The demo that made the archive tampered with one record, to see it refused.
   const intact = opened.entries.filter((entry) => entry.hospital !== 'h3' || entry.place !== '1.1');
@@ -139,8 +142,15 @@ async function walletAddsHospitalEntries() {
   return ofRecords;
 }
 
+/** The upgraded wallet syncs an index that already has the hospitals' entries. Returns how many records the release had put in it. */
+async function walletKeepsIndex() {
+  await until('the upgraded wallet syncs', () => after.of('pat-a', 'patient', 'sync'));
+  const { records } = JSON.parse(readFileSync(after.path('backups', 'pat-a.records.json'), 'utf8'));
+  return records.filter((one) => one.indexed).length;
+}
+
 async function sharedSecretsWorkInMixedNetwork() {
-  const ofRecords = await walletAddsHospitalEntries();
+  const ofRecords = await (before.isLegacy ? walletAddsHospitalEntries() : walletKeepsIndex());
   for (const hospital of ['h1', 'h3']) {
     const net = running[hospital] === newVersion ? after : before;
     await emergencyAccess(net, hospital, ofRecords);
@@ -152,10 +162,16 @@ async function sharedSecretsWorkInMixedNetwork() {
 /** Names pass between upgraded hospitals, and reach a doctor whose own hospital is not upgraded. */
 async function namesWorkInMixedNetwork() {
   await after.publishNames('h2');
-  await until("h1 has the name of h2's doctor", async () => {
-    const known = await after.of('dr-okafor', 'doctor', 'directory');
-    return known.doctors.some((one) => one.name.en === 'Dr Wei Chen');
-  });
+  const name = 'Dr Wei Chen-Berg'; // no archive has it
+  await after.of('h2', 'hospital', 'name-doctor', '--doctor', 'dr-chen.h2', '--full-name', name);
+  for (const [member, party] of Object.entries({ h2: 'hospital', h1: 'hospital', 'dr-okafor': 'doctor' })) {
+    await until(`${member} has the name of h2's doctor`, async () => {
+      const { json, err } = await after.attemptOf(member, party, 'directory');
+      const names = json?.doctors?.map((one) => one.name.en);
+      assert(names?.includes(name), `it has ${names}. ${err}`);
+      return true;
+    });
+  }
 }
 
 /** A network of release 799fa5b has keys for lists of signatures only after this. */
@@ -175,7 +191,8 @@ async function checkLogsAndChains() {
 }
 
 await runAndReset(after, async () => {
-  assert.equal((await run(before.program, ['--version'])).out.trim(), `caduceus ${releases[release]}`);
+  const printed = `caduceus ${old.version}${before.isLegacy ? '' : ` (commit ${old.commit})`}`;
+  assert.equal((await run(before.program, ['--version'])).out.trim(), printed);
   assert.equal(before.hasHandedOver, release !== '799fa5b');
   await before.up();
   await expectVersionsAt('h1');
@@ -186,9 +203,9 @@ await runAndReset(after, async () => {
   if (before.hasHandedOver) await sharedSecretsWorkInMixedNetwork();
   await upgrade('h3');
   const level = async () => (await after.of('h1', 'hospital', 'members')).level;
-  assert.equal(await level(), 2);
+  assert.equal(await level(), old.level);
   await upgrade('h4');
-  await until('the network reaches level 3', async () => (await level()) === 3);
+  await until(`the network reaches level ${newestLevel}`, async () => (await level()) === newestLevel);
   await rotateAllKeys();
   // Whoever has a quorum now has it by the new program alone.
   await after.daemon('h1').stop();

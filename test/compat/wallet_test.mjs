@@ -1,17 +1,19 @@
 // A browser wallet that an earlier release made is opened by the program built now. A patient starts the wallet at the old program's public
 // gateway and shares a record. The hospitals are upgraded, and the same browser profile gets the new wallet through its service worker.
-//   node wallet_test.mjs BUILD RELEASE     RELEASE: 4e68490, the first with a browser wallet
+//   node wallet_test.mjs BUILD RELEASE     RELEASE: a key of `oldWallets`
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { doctor } from '../e2e/pages/town.mjs';
 import { openPhone, Tab, TownWithWallets, until } from '../e2e/wallet/town.mjs';
+import { oldWallets } from './old_wallets.mjs';
 import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
-assert.notEqual(release, '799fa5b', 'release 799fa5b has no browser wallet');
+assert(Object.hasOwn(oldWallets, release), `RELEASE must be one with a browser wallet: ${Object.keys(oldWallets).join(', ')}`);
+const old = oldWallets[release];
 const net = new TownWithWallets(unpackRelease(release));
 
 const checkUp = { title: 'First check-up', text: 'All is well.', purpose: 'a second opinion' };
@@ -61,16 +63,11 @@ async function patientReads({ title, text }) {
   await tab.sees(text);
 }
 
-// The next three functions drive the old wallet. They spell out its labels, because those in Tab follow the current wallet.
-
 /** Returns the file of the patient's card. */
 async function startOldWallet() {
   const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient');
   await openWallet(link);
-  for (const field of ['A new passphrase', 'The same again']) await tab.fill(field, tab.passphrase);
-  await tab.press('Begin here');
-  await tab.press('I have it on paper');
-  await tab.sees('Who read your records');
+  await old.start(tab);
   return tab.showCard();
 }
 
@@ -79,26 +76,24 @@ async function shareInOldWallet(card) {
   await net.ask(card, checkUp.purpose);
   await tab.follow('Answer');
   await tab.page.getByRole('checkbox', { name: checkUp.title }).check();
-  await tab.press(/Let dr-okafor.* read 1 record/);
+  await tab.press(/Let .*okafor.* read 1 record/i);
   await tab.sees('You can take it back at any time.');
   await doctorReads(checkUp, 'read-before');
-  await tab.to('Who read');
+  await tab.to(old.historyTab);
   await tab.sees('read 1 record');
   for (const { title, text } of [checkUp, bloodTest]) {
-    await tab.to('Records');
+    await tab.to(old.recordsTab);
     await tab.follow(title);
     await tab.sees(text);
   }
-  await tab.page.evaluate(() => localStorage.setItem('name', 'Ida Brennholt')); // as its field for the printed name does
+  await old.setPrintedName(tab, 'Ida Brennholt');
   await tab.page.evaluate(() => navigator.serviceWorker.ready);
 }
 
 /** The service worker still serves the old wallet, which offers the new one once that is downloaded. */
 async function waitForOfferInOldWallet() {
   await openWallet();
-  await tab.fill('Your passphrase', tab.passphrase);
-  await tab.press('Open');
-  await tab.sees('Who read your records');
+  await old.unlock(tab);
   await until('the wallet offers the update', async () => {
     await tab.page.evaluate(() => dispatchEvent(new Event('visibilitychange'))); // as when the patient returns to the tab
     return tab.button('Use it now').isVisible();
