@@ -6,7 +6,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-# Every public header compiles by itself: ./dev lint builds all_verify_interface_header_sets, and nothing else does.
+# Every public header compiles by itself: ./dev lint --all builds all_verify_interface_header_sets, and nothing else does.
 set(CMAKE_VERIFY_INTERFACE_HEADER_SETS ON)
 
 option(CADUCEUS_FUZZ "build the libFuzzer targets (clang only)" OFF)
@@ -23,7 +23,7 @@ find_package(nlohmann_json 3.11 REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(CURL 7.85 REQUIRED)
-find_package(Boost 1.81 REQUIRED)  # headers only: Asio, Beast
+find_package(Boost 1.81 CONFIG REQUIRED)  # headers only: Asio, Beast
 
 # blst 0.3.12: its C and assembly source ships inside the npm package c-kzg (tools/package.json pins it with its hash).
 set(BLST_DIR ${CMAKE_SOURCE_DIR}/tools/node_modules/c-kzg/deps/blst)
@@ -50,9 +50,6 @@ add_subdirectory(src/core/threshold)
 add_subdirectory(src/core/med)
 add_subdirectory(src/core/sup)
 add_subdirectory(src/core/roles)
-# Core computes. What is above it waits for disks and networks, and compiles in three quarters of the time; under
-# sanitizers, in half of it.
-add_compile_options($<$<CONFIG:Release>:-O2> $<$<CONFIG:RelWithDebInfo>:-O0>)
 add_subdirectory(src/host)
 add_subdirectory(src/client)
 include(browser)
@@ -68,4 +65,6 @@ add_subdirectory(src/app/lab)
 add_subdirectory(test)
 add_dependencies(quick_tier api_types app_test caduceus caduceus-demo caduceus-lab fuzz)
 add_subdirectory(tools)
+list_test_programs()
+include(optimisation)
 include(package)

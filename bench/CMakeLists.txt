@@ -15,10 +15,8 @@ caduceus_library(bench
           sup/load.cpp sup/order.cpp sup/sup.cpp fingerprints.cpp feed/exports.cpp feed/feed.cpp feed/site.cpp
           region/fill_chains.cpp region/fill_records.cpp region/history.cpp region/network.cpp region/region.cpp region/relay.cpp
   USES commands consortium picture published selfish sup_world threshold_world
-  PRIVATE_USES blst Boost::headers CURL::libcurl OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
+  PRIVATE_USES test_paths blst Boost::headers CURL::libcurl OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
 target_sources(bench PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
   FILES benchmarks.h floor.h measure.h processes.h rows.h share/devnet.h share/hospitals.h share/share.h sup/abuse.h sup/cluster.h
         sup/load.h sup/order.h sup/sup.h fingerprints.h feed/exports.h feed/feed.h feed/site.h
         region/fill.h region/history.h region/network.h region/region.h region/relay.h)
-target_compile_definitions(bench PRIVATE
-  CADUCEUS_PATIENT="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json")

@@ -23,6 +23,7 @@
 #include "host/store/durable_file.h"
 #include "host/store/rocks_store.h"
 #include "host/store/s3_blob_store.h"
+#include "test/paths.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::bench {
@@ -204,7 +205,7 @@ Fields measure_at_once(std::size_t size, const MaybeS3& service, double seconds)
 }
 
 Bytes read_patient() {
-  std::ifstream file(CADUCEUS_PATIENT, std::ios::binary);
+  std::ifstream file(sample_patients() + "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json", std::ios::binary);
   const Bytes bundle{std::istreambuf_iterator<char>(file), {}};
   CHECK(!bundle.empty());
   return bundle;

@@ -1,16 +1,21 @@
-# Flags of every target of ours (warnings are errors), and the faster tools where they are present.
+# Flags of every target of ours, and the faster tools where they are present.
 
 add_library(caduceus_flags INTERFACE)
 target_compile_options(caduceus_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Werror -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
+  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
   -Wold-style-cast -Wcast-qual -Wcast-align -Wimplicit-fallthrough -Wformat=2 -Wundef
   -fno-omit-frame-pointer -fstack-protector-strong
+  -fPIE  # for libraries as for programs, so that they can share a precompiled header
   # GCC 12 sees what is not there: overruns in its own std::vector comparison and std::ranges::copy, overlaps in
   # "[" + std::to_string(index), optionals in use that were never filled once decode() is inlined. ASan and clang watch
   # instead.
   $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict -Wno-maybe-uninitialized>
   # Clang 19 blames us for what libstdc++ 12's std::stable_sort calls.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
+# Warnings are errors in CI, and with the compilers that CI uses. Another compiler's new warnings do not stop a user's build.
+if("$ENV{CI}" OR "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 19)\\.")
+  target_compile_options(caduceus_flags INTERFACE -Werror)
+endif()
 # GCC collects its garbage again and again as it grows to a gigabyte: without that it takes a quarter less.
 cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)  # MiB
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory GREATER 12000)
@@ -38,7 +43,8 @@ endif()
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+  # Precompiled headers need this sloppiness. Depend mode saves running the preprocessor twice.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 find_program(MOLD mold)
 if(MOLD)

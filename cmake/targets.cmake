@@ -1,15 +1,11 @@
 # One target a folder. Its CMakeLists.txt, or that of the folder above, says what it holds and what it may use:
 #
 #   caduceus_library(crypto HEADERS … SOURCES … [SEPARATE …] USES base PRIVATE_USES blst)
-#   caduceus_test(crypto SOURCES … USES … [DEFINES …])
+#   caduceus_test(crypto SOURCES … USES …)
 
 include(GoogleTest)
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
-
-# What is only a test is hardly optimised, and quicker to build; the code under test is optimised as it is shipped.
-# GCC is no quicker with -O0, and Clang, in the presets of sanitizers, by a third.
-set(test_optimisation $<$<CONFIG:Release>:-Og> $<$<CONFIG:RelWithDebInfo>:-O0>)
 
 # Writes the source NAME_unit.cpp, which includes all of these, and appends it to the list that `units` names. CMake's
 # UNITY_BUILD writes absolute paths, and ccache would compile them again in every other checkout.
@@ -59,19 +55,52 @@ endfunction()
 # A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME, in the quick tier.
 # CHEAP_ARGON2: ctest runs them with a stand-in for Argon2id (cmake/tiers.cmake).
 function(caduceus_test name)
-  cmake_parse_arguments(ARG "CHEAP_ARGON2" "" "SOURCES;USES;DEFINES" ${ARGN})
+  cmake_parse_arguments(ARG "CHEAP_ARGON2" "" "SOURCES;USES" ${ARGN})
   set(sources)
   caduceus_unit(sources ${name}_test ${ARG_SOURCES})
   add_executable(${name}_test ${sources})
-  target_link_libraries(${name}_test PRIVATE ${ARG_USES} vectors caduceus_flags GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
+  target_link_libraries(${name}_test PRIVATE ${ARG_USES} test_paths vectors GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_include_directories(${name}_test PRIVATE ${CMAKE_SOURCE_DIR})
-  target_compile_definitions(${name}_test PRIVATE ${ARG_DEFINES})
-  target_compile_options(${name}_test PRIVATE ${test_optimisation})
   set(properties TIMEOUT 600 LABELS ${name})
   if(ARG_CHEAP_ARGON2)
-    list(APPEND properties ENVIRONMENT ${cheap_argon2})
+    list(APPEND properties ENVIRONMENT_MODIFICATION ${cheap_argon2})
     add_dependencies(${name}_test cheap_argon2)
   endif()
   gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES ${properties})
   add_dependencies(quick_tier ${name}_test)
+endfunction()
+
+# Lists everything that a target links, directly or not.
+function(linked_targets result target)
+  set(found)
+  set(pending ${target})
+  while(pending)
+    list(POP_FRONT pending next)
+    if(TARGET ${next})
+      get_property(direct TARGET ${next} PROPERTY LINK_LIBRARIES)
+      list(REMOVE_ITEM direct ${found})
+      list(APPEND found ${direct})
+      list(APPEND pending ${direct})
+    endif()
+  endwhile()
+  set(${result} ${found} PARENT_SCOPE)
+endfunction()
+
+# Lists the targets that compile our own C++.
+function(own_targets result)
+  set(found)
+  set(pending ${CMAKE_SOURCE_DIR})
+  while(pending)
+    list(POP_FRONT pending directory)
+    get_directory_property(below DIRECTORY ${directory} SUBDIRECTORIES)
+    list(APPEND pending ${below})
+    get_directory_property(targets DIRECTORY ${directory} BUILDSYSTEM_TARGETS)
+    foreach(target IN LISTS targets)
+      linked_targets(linked ${target})
+      if(caduceus_flags IN_LIST linked)
+        list(APPEND found ${target})
+      endif()
+    endforeach()
+  endwhile()
+  set(${result} ${found} PARENT_SCOPE)
 endfunction()

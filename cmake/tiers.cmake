@@ -1,13 +1,13 @@
 # The tiers of tests (docs/testing.md). A test is in the quick tier unless it has a label slice.NAME; tools/dev/slices.sh
-# says which changes call for each slice.
+# lists the slices.
 
 # Builds the programs that the quick tier runs, and no others.
 add_custom_target(quick_tier)
 
 find_program(NODE node REQUIRED)
 
-# With this setting in its ENVIRONMENT, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
-set(cheap_argon2 LD_PRELOAD=${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
+# With this ENVIRONMENT_MODIFICATION, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
+set(cheap_argon2 LD_PRELOAD=path_list_append:${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
 
 # caduceus_check(NAME [SLICE SLICE] [ALONE] [SEEDED] [TIMEOUT SECONDS] COMMAND PROGRAM ARGUMENT…) adds a test that is one command.
 # Exit status 77 means skipped. ALONE: it runs real processes, which no other test may slow down or take ports from.
@@ -25,4 +25,22 @@ function(caduceus_check name)
   if(ARG_SLICE)
     set_tests_properties(${name} PROPERTIES LABELS slice.${ARG_SLICE})
   endif()
+endfunction()
+
+# Divides all programs NAME_test between the sanitizer slices, and writes their names to test_programs.core and
+# test_programs.servers. A program that can use a disk or a network is a server's. REQUIRES: all targets are defined.
+function(list_test_programs)
+  own_targets(programs)
+  list(FILTER programs INCLUDE REGEX "_test$")
+  foreach(program IN LISTS programs)
+    linked_targets(linked ${program})
+    string(REGEX REPLACE "_test$" "\n" line ${program})
+    if(store IN_LIST linked OR net IN_LIST linked)
+      string(APPEND servers ${line})
+    else()
+      string(APPEND core ${line})
+    endif()
+  endforeach()
+  file(WRITE ${CMAKE_BINARY_DIR}/test_programs.core ${core})
+  file(WRITE ${CMAKE_BINARY_DIR}/test_programs.servers ${servers})
 endfunction()

@@ -7,12 +7,11 @@ target_include_directories(sup_world PUBLIC ${CMAKE_SOURCE_DIR})
 add_library(threshold_world STATIC threshold_world.cpp)
 target_link_libraries(threshold_world PUBLIC threshold caduceus_flags)
 target_include_directories(threshold_world PUBLIC ${CMAKE_SOURCE_DIR})
-target_compile_options(threshold_world PRIVATE ${test_optimisation})
 
 # A stand-in for Argon2id. It is also loaded into shells and Node, which have no sanitizer's runtime.
 add_library(cheap_argon2 MODULE cheap_argon2.c)
 target_link_libraries(cheap_argon2 PRIVATE ${SODIUM})
-target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
+target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -fno-sanitize=all)
 target_link_options(cheap_argon2 PRIVATE -fno-sanitize=all)
 add_dependencies(quick_tier cheap_argon2)
 
@@ -24,7 +23,11 @@ add_dependencies(quick_tier real_timers)
 caduceus_check(at_date
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/at_date.sh ${CMAKE_BINARY_DIR} 2040-06-01 python3 ${CMAKE_CURRENT_SOURCE_DIR}/at_date_test.py)
 
-# The one file that knows where they are: what else is compiled is the same in every checkout, and ccache sees that.
+# Only these two libraries know the checkout's path: all else is the same in every checkout, and ccache sees that.
+add_library(test_paths STATIC paths.cpp)
+target_link_libraries(test_paths PUBLIC caduceus_flags)
+target_include_directories(test_paths PUBLIC ${CMAKE_SOURCE_DIR})
+target_compile_definitions(test_paths PRIVATE CADUCEUS_CHECKOUT="${CMAKE_SOURCE_DIR}" CADUCEUS_BUILD="${CMAKE_BINARY_DIR}")
 add_library(vectors STATIC vectors.cpp)
 target_link_libraries(vectors PUBLIC base GTest::gtest nlohmann_json::nlohmann_json)
 target_include_directories(vectors PUBLIC ${CMAKE_SOURCE_DIR})
@@ -86,8 +89,6 @@ add_subdirectory(sim)
 caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cpp node/record_store_cases.cpp
   store/blob_store_cases.cpp)
 add_executable(ceph_test ${of_ceph})
-target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk doctor_roles threshold_world caduceus_flags GTest::gtest_main)
+target_link_libraries(ceph_test PRIVATE test_paths hospital consortium faulty_disk doctor_roles threshold_world caduceus_flags GTest::gtest_main)
 target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
-target_compile_definitions(ceph_test PRIVATE CADUCEUS_CEPH_SCRIPT="${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh")
-target_compile_options(ceph_test PRIVATE ${test_optimisation})
 caduceus_check(ceph.cluster SLICE ceph ALONE COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- $<TARGET_FILE:ceph_test>)

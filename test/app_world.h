@@ -8,6 +8,7 @@
 
 #include "client/consortium/enrolling.h"
 #include "client/consortium/member.h"
+#include "test/paths.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"
 
@@ -25,17 +26,17 @@ class AppWorld : public testing::Test {
 
   [[nodiscard]] std::string path(const std::string& name) const { return (folder_.path() / name).string(); }
   [[nodiscard]] std::string sesame() const { return " --passphrase-file " + path("passphrase"); }
-  [[nodiscard]] static Outcome caduceus(const std::string& arguments) { return run(CADUCEUS_BINARY " " + arguments); }
+  [[nodiscard]] static Outcome caduceus(const std::string& arguments) { return run(program_path() + " " + arguments); }
 
   // Seals a keystore again at the least cost, since every command opens one.
   void weaken(const std::string& keystore) const {
-    const Outcome weakened = run(CADUCEUS_DEMO " weaken " + path(keystore) + sesame());
+    const Outcome weakened = run(program_path("caduceus-demo") + " weaken " + path(keystore) + sesame());
     ASSERT_EQ(weakened.status, 0) << weakened.output;
   }
 
   void start_authority() {
     authority_.reset();
-    authority_ = std::make_unique<Process>(CADUCEUS_BINARY " pkg serve --json --dir " + path("authority") +
+    authority_ = std::make_unique<Process>(program_path() + " pkg serve --json --dir " + path("authority") +
                                            " --listen 127.0.0.1:" + std::to_string(port_) + sesame() + " 2>>" + path("log"));
     port_ = nlohmann::json::parse(authority_->line()).at("port");
   }

@@ -20,6 +20,7 @@
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_server.h"
 #include "test/app_world.h"
+#include "test/paths.h"
 
 namespace caduceus {
 
@@ -152,7 +153,7 @@ class ServedHospital : public AppWorld {
 
   void serve(const std::string& name) {
     node_.reset();
-    node_ = std::make_unique<Process>(CADUCEUS_BINARY " hospital serve --json --dir " + path(name) + sesame() + " 2>>" + path("log"));
+    node_ = std::make_unique<Process>(program_path() + " hospital serve --json --dir " + path(name) + sesame() + " 2>>" + path("log"));
     ASSERT_FALSE(node_->line().empty()) << run("tail -3 " + path("log")).output;
   }
 

@@ -9,7 +9,8 @@ add_test(NAME house.paths COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/path_check
 add_test(NAME house.paths_can_fail COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/path_check.mjs --self-test)
 set_tests_properties(house.rules house.check_can_fail house.citations house.citations_can_fail house.paths house.paths_can_fail PROPERTIES LABELS house TIMEOUT 60)
 # What the pages say of records, and that they say it in both languages.
-add_test(NAME web.parts COMMAND ${NODE} --test ${CMAKE_SOURCE_DIR}/web/test/)
+file(GLOB web_tests CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/test/*.test.mjs)
+add_test(NAME web.parts COMMAND ${NODE} --test ${web_tests})
 set_tests_properties(web.parts PROPERTIES LABELS web TIMEOUT 300)
 add_test(NAME house.catalogue COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.test.mjs)
 set_tests_properties(house.catalogue PROPERTIES LABELS house TIMEOUT 60)

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 // Returns the table of the entries without a context.
 function compile(content) {
@@ -11,7 +12,7 @@ function compile(content) {
   try {
     const file = join(directory, 'zh_CN.po');
     writeFileSync(file, content);
-    execFileSync(process.execPath, [join(import.meta.dirname, 'catalogue.mjs'), file, directory], { stdio: 'pipe' });
+    execFileSync(process.execPath, [fileURLToPath(new URL('catalogue.mjs', import.meta.url)), file, directory], { stdio: 'pipe' });
     return readFileSync(join(directory, 'wordings.inc'), 'utf8');
   } finally {
     rmSync(directory, { recursive: true });

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "host/fhir/validate.h"
+#include "test/paths.h"
 
 namespace caduceus::bench {
 namespace {
@@ -85,7 +86,7 @@ std::vector<json> invented_history(std::size_t patient) {
 void export_invented(const std::filesystem::path& folder, std::size_t patients) { write_export(folder, patients, invented_history); }
 
 void export_copies(const std::filesystem::path& folder, std::size_t patients) {
-  json bundle = json::parse(std::ifstream(CADUCEUS_PATIENT));
+  json bundle = json::parse(std::ifstream(sample_patients() + "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json"));
   // `bench store` stores no invalid resource either.
   const auto is_invalid = [](const json& entry) { return !fhir::examine_resource(entry["resource"].dump()).is_readable(); };
   std::erase_if(bundle["entry"].get_ref<json::array_t&>(), is_invalid);

@@ -1,6 +1,4 @@
 # The command line: options in, text or one JSON object out. A folder a party; the binary is these and a main.
-# A person waits for the network, not for this: a third less to compile.
-add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
   HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
@@ -56,11 +54,7 @@ caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line
   terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
   doctor/emr_test.cpp hospital/backup_blobs_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
 add_executable(app_test ${app_tests})
-target_link_libraries(app_test PRIVATE commands GTest::gtest_main)
+target_link_libraries(app_test PRIVATE test_paths commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
-target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DEMO="$<TARGET_FILE:caduceus-demo>"
-  CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"
-  CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
-target_compile_options(app_test PRIVATE ${test_optimisation})
 add_dependencies(app_test caduceus caduceus-demo cheap_argon2)
-gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app ENVIRONMENT ${cheap_argon2})
+gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app ENVIRONMENT_MODIFICATION ${cheap_argon2})

@@ -5,13 +5,14 @@
 #include <nlohmann/json.hpp>
 
 #include "core/crypto/registration.h"
+#include "test/paths.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {
 namespace {
 
-Outcome run_program(const std::string& arguments) { return caduceus::run(CADUCEUS_BINARY " " + arguments); }
+Outcome run_program(const std::string& arguments) { return caduceus::run(program_path() + " " + arguments); }
 
 class App : public testing::Test {
  protected:
@@ -59,7 +60,7 @@ TEST_F(App, the_passphrase_can_come_from_a_descriptor_and_is_never_an_argument) 
 TEST_F(App, says_that_openssl_is_configured_without_its_algorithms) {
   const std::string config = (folder.path() / "openssl.cnf").string();
   std::ofstream(config) << "openssl_conf = all\n[all]\nalg_section = algorithms\n[algorithms]\ndefault_properties = fips=yes\n";
-  const Outcome refused = caduceus::run("OPENSSL_CONF=" + config + " " CADUCEUS_BINARY " pkg init --dir " + directory);
+  const Outcome refused = caduceus::run("OPENSSL_CONF=" + config + " " + program_path() + " pkg init --dir " + directory);
   EXPECT_EQ(refused.status, 1);
   EXPECT_NE(refused.output.find("default_properties"), std::string::npos) << refused.output;
 }
@@ -78,7 +79,7 @@ TEST_F(App, knows_nothing_of_the_laboratory) {
   for (const char* arguments : {"bench", "bench crypto", "sim", "--plant double-vote", "pkg --plant x"}) {
     EXPECT_EQ(run_program(arguments).status, 2) << arguments;
   }
-  std::ifstream binary(CADUCEUS_BINARY, std::ios::binary);
+  std::ifstream binary(program_path(), std::ios::binary);
   const std::string bytes((std::istreambuf_iterator<char>(binary)), {});
   ASSERT_GT(bytes.size(), 100'000U);
   for (const char* word : {"--plant", "caduceus-lab", "floor_us", "SeededRng"}) EXPECT_EQ(bytes.find(word), std::string::npos) << word;

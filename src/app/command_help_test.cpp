@@ -11,6 +11,7 @@
 #include "app/command_names.h"
 #include "app/command_reference.h"
 #include "app/commands.h"
+#include "test/paths.h"
 #include "test/process.h"
 
 namespace caduceus {
@@ -30,7 +31,7 @@ std::vector<std::string> help_texts(const std::string& path, const CommandDescri
   return texts;
 }
 
-std::string printed_help(const std::string& words) { return run("LC_ALL=C " CADUCEUS_BINARY " " + words + " --help").output; }
+std::string printed_help(const std::string& words) { return run("LC_ALL=C " + program_path() + " " + words + " --help").output; }
 
 TEST(help, is_printed_for_every_command_and_alias) {
   for_all_commands([](const std::string& path, const CommandDescription& command) {
@@ -110,7 +111,7 @@ TEST(help, gives_ranges_and_defaults_in_words_whatever_else_was_typed) {
 }
 
 TEST(help, is_the_source_of_the_command_reference) {
-  std::ifstream page(CADUCEUS_DOCS "/command-reference.md");
+  std::ifstream page(checkout_path("docs/command-reference.md"));
   const std::string committed((std::istreambuf_iterator<char>(page)), {});
   EXPECT_TRUE(committed == reference_of(all_commands())) << "Stale. Run: caduceus manual --markdown >docs/command-reference.md";
 }

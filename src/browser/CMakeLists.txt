@@ -77,8 +77,8 @@ wallet_unit(core clinical
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
-target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
-wallet_unit(linked member
+target_link_options(linked PRIVATE -mexec-model=reactor LINKER:--lto-O1,${few_inlined},-mllvm=-enable-merge-functions)
+wallet_unit(linked client
   host/fhir/ resource visits
   host/net/ address certificate_name
   host/runtime/ epoch_files sealed_tables wall_clock
@@ -87,8 +87,7 @@ wallet_unit(linked member
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
-  client/network/ chain_reader joining network_file node_client receipt_file sup_client)
-wallet_unit(linked patient
+  client/network/ chain_reader joining network_file node_client receipt_file sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
@@ -96,15 +95,14 @@ wallet_unit(linked patient
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module shut_out system words)
-wallet_unit(linked summary
+  browser/ connection folder module shut_out system words
   host/fhir/ ips json_text references
   client/patient/ patient_summary_document
   browser/ fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
   add_custom_command(OUTPUT wallet.wasm
-    COMMAND ${WASM_OPT} -Oz -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
+    COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
             -o small.wasm
     COMMAND ${WASM_DIS} small.wasm -o small.wat
     COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs small.wat ordered.wat

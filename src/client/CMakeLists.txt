@@ -1,6 +1,4 @@
 # What a person's program does, as functions that take and return values. A folder a party.
-# A person waits for the network, not for this.
-add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
   HEADERS words/bulk_phrases.h words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
@@ -132,7 +130,4 @@ caduceus_test(client
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
           words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/consent_cutoff_test.cpp
-  USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json
-  DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src"
-          CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4"
-          CADUCEUS_RECEIPTS="${CMAKE_SOURCE_DIR}/test/receipts")
+  USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json)

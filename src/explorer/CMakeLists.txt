@@ -1,4 +1,3 @@
-add_compile_options($<$<CONFIG:Release>:-O1>)  # a person waits for the network, not for this
 caduceus_library(explorer
   HEADERS chain_pages.h chain_view.h explorer.h rate_limits.h wallet_door.h
   SOURCES chain_pages.cpp chain_view.cpp explorer.cpp rate_limits.cpp wallet_door.cpp

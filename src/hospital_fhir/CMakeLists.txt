@@ -1,5 +1,4 @@
 # The hospital's inbound FHIR R4 interface (docs/hospital-fhir.md).
-add_compile_options($<$<CONFIG:Release>:-O1>)
 caduceus_library(hospital_fhir
   HEADERS feed_call.h feed_server.h system_tokens.h
   SOURCES feed_members.cpp feed_server.cpp feed_writes.cpp system_tokens.cpp

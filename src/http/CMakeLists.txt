@@ -1,6 +1,3 @@
-# A person waits for the network, not for this.
-add_compile_options($<$<CONFIG:Release>:-O1>)
-
 # The pages of web/ are built with the program, and go into it (assets.S).
 set(web ${CMAKE_SOURCE_DIR}/web)
 set(pages ${CMAKE_CURRENT_BINARY_DIR}/pages.packed)

@@ -1,5 +1,4 @@
 # A hospital's listener for HL7 v2 (docs/hl7v2.md).
-add_compile_options($<$<CONFIG:Release>:-O1>)  # a sender waits for the disk, not for this
 caduceus_library(mllp
   HEADERS acknowledgement.h framer.h listener.h receiver.h
   SOURCES acknowledgement.cpp framer.cpp listener.cpp receiver.cpp

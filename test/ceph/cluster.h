@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "host/store/s3_blob_store.h"
+#include "test/paths.h"
 #include "test/process.h"
 #include "test/store/blob_store_world.h"
 
@@ -25,7 +26,7 @@ inline std::filesystem::path folder() {
 inline void cluster(const std::string& command) {
   const auto space = command.find(' ');
   const std::string rest = space == std::string::npos ? "" : command.substr(space);
-  const Outcome outcome = run(CADUCEUS_CEPH_SCRIPT " " + command.substr(0, space) + " " + folder().string() + rest);
+  const Outcome outcome = run(checkout_path("tools/ceph/cluster.sh") + " " + command.substr(0, space) + " " + folder().string() + rest);
   ASSERT_EQ(outcome.status, 0) << command << ": " << outcome.output;
 }
 

@@ -9,7 +9,7 @@ target_include_directories(e2e PUBLIC ${CMAKE_SOURCE_DIR})
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 caduceus_check(e2e.demo
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
-set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT ${cheap_argon2})
+set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 caduceus_check(e2e.wallet.story COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} --story)
 foreach(story user pages fhir feeds)
   caduceus_check(e2e.${story} COMMAND ${NODE} ${here}/${story}_test.mjs ${CMAKE_BINARY_DIR})
@@ -62,11 +62,8 @@ caduceus_check(e2e.sup.joins_through_a_snapshot SLICE faults ALONE COMMAND caduc
 # namespaces or TAP devices are not allowed.
 caduceus_unit(of_chains chains_test bad_network_test.cpp both_test.cpp med_test.cpp verify_test.cpp)
 add_executable(chains_test ${of_chains})
-target_link_libraries(chains_test PRIVATE commands e2e GTest::gtest_main)
+target_link_libraries(chains_test PRIVATE test_paths commands e2e GTest::gtest_main)
 target_include_directories(chains_test PRIVATE ${CMAKE_SOURCE_DIR})
-target_compile_definitions(chains_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DEMO="$<TARGET_FILE:caduceus-demo>"
-  CADUCEUS_LAB="$<TARGET_FILE:caduceus-lab>")
-target_compile_options(chains_test PRIVATE ${test_optimisation})
 add_dependencies(chains_test caduceus caduceus-demo caduceus-lab)
 caduceus_check(e2e.med SLICE chains ALONE COMMAND chains_test --gtest_filter=Med.*)
 caduceus_check(e2e.both SLICE chains ALONE COMMAND chains_test --gtest_filter=Both.*)

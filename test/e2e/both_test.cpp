@@ -12,6 +12,7 @@
 #include "host/store/public_file.h"
 #include "test/app_world.h"
 #include "test/e2e/bad_network.h"
+#include "test/paths.h"
 
 namespace caduceus {
 
@@ -93,9 +94,9 @@ class BothDevnet : public AppWorld {
     });
   }
   void start(std::size_t i) {
-    std::string command = CADUCEUS_BINARY " hospital serve --json --dir ";
-    if (i == honest) command = CADUCEUS_BINARY " miner serve --cpu-share 20 --json --dir ";
-    if (i == selfish) command = CADUCEUS_LAB " selfish-miner --cpu-share 20 --dir ";
+    std::string command = program_path() + " hospital serve --json --dir ";
+    if (i == honest) command = program_path() + " miner serve --cpu-share 20 --json --dir ";
+    if (i == selfish) command = program_path("caduceus-lab") + " selfish-miner --cpu-share 20 --dir ";
     command += path(names[i]) + sesame() + " 2>>" + path(std::string(names[i]) + ".log");
     if (i == selfish) command += " >>" + path("m2.out");
     nodes_[i] = launch(i, command);
@@ -106,7 +107,7 @@ class BothDevnet : public AppWorld {
   // What it says is in NAME.out.
   void follow(std::size_t i) {
     const std::string name = lights[i];
-    followers_[i] = launch(first_light + i, CADUCEUS_BINARY " light follow --json --dir " + path(name) + sesame() + " >>" +
+    followers_[i] = launch(first_light + i, program_path() + " light follow --json --dir " + path(name) + sesame() + " >>" +
                                                 path(name + ".out") + " 2>>" + path(name + ".log"));
   }
   // The last that it said, as a whole line; an empty object before that.
@@ -122,8 +123,8 @@ class BothDevnet : public AppWorld {
     return outcome.status == 0 ? std::optional(nlohmann::json::parse(outcome.output)) : std::nullopt;
   }
   [[nodiscard]] std::optional<nlohmann::json> ask_light(std::size_t i, const std::string& what) const {
-    const auto process = launch(first_light + i, CADUCEUS_BINARY " light " + what + " --json --dir " + path(lights[i]) + sesame() + " 2>>" +
-                                                     path(std::string(lights[i]) + ".log"));
+    const auto process = launch(first_light + i, program_path() + " light " + what + " --json --dir " + path(lights[i]) + sesame() +
+                                                     " 2>>" + path(std::string(lights[i]) + ".log"));
     const std::string line = process->line();
     return line.empty() ? std::nullopt : std::optional(nlohmann::json::parse(line));
   }

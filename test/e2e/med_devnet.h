@@ -12,6 +12,7 @@
 #include "host/store/public_file.h"
 #include "test/app_world.h"
 #include "test/e2e/bad_network.h"
+#include "test/paths.h"
 
 namespace caduceus {
 
@@ -68,7 +69,7 @@ class MedDevnet : public AppWorld {
   }
   // On its host.
   [[nodiscard]] std::unique_ptr<Process> launch(std::size_t host, const std::string& arguments) const {
-    return std::make_unique<Process>(CADUCEUS_BINARY " " + arguments, [this, host] {
+    return std::make_unique<Process>(program_path() + " " + arguments, [this, host] {
       if (network_) network_->enter(host);
     });
   }

@@ -5,6 +5,7 @@
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_store.h"
 #include "test/app_world.h"
+#include "test/paths.h"
 
 namespace caduceus {
 namespace {
@@ -54,7 +55,7 @@ class Verify : public AppWorld {
   }
   void start(const std::string& what, const std::string& who) {
     nodes_.push_back(
-        std::make_unique<Process>(CADUCEUS_BINARY " " + what + " --json --dir " + path(who) + sesame() + " 2>>" + path("log")));
+        std::make_unique<Process>(program_path() + " " + what + " --json --dir " + path(who) + sesame() + " 2>>" + path("log")));
     EXPECT_NE(nodes_.back()->line(), "") << what << " of " << who << " did not start";
   }
   [[nodiscard]] std::uint64_t height(const std::string& chain, const std::string& who) const {
@@ -86,7 +87,7 @@ class Verify : public AppWorld {
     bool is_of_med = false;
   };
   [[nodiscard]] static Begun kill_after_a_line(const std::string& command) {
-    Process verifying(CADUCEUS_BINARY " " + command + " 2>&1");
+    Process verifying(program_path() + " " + command + " 2>&1");
     const std::string line = verifying.line();
     return {std::stoull(line.substr(line.rfind(' ') + 1)), verifying.stop(SIGKILL) == -1, line.find("MED") != std::string::npos};
   }

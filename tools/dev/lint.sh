@@ -78,7 +78,7 @@ tidy() {
 describe_browser_build() {
   ninja -C build/release wallet_module >&2
   mkdir -p build/tidy/wallet
-  node -p 'JSON.stringify(require("./build/release/browser/compile_commands.json").filter(({ file }) => /patient_unit|test.browser/.test(file)))' \
+  node -p 'JSON.stringify(require("./build/release/browser/compile_commands.json").filter(({ file }) => /client_unit|test.browser/.test(file)))' \
     >build/tidy/wallet/new.json
   mv build/tidy/wallet/{new,compile_commands}.json
 }

@@ -1,6 +1,7 @@
 // What a doctor's agent does with files and patients when no hospital answers (docs/commands.md, "A doctor").
 #include "core/crypto/registration.h"
 #include "test/one_hospital.h"
+#include "test/paths.h"
 
 namespace caduceus {
 namespace {
@@ -9,7 +10,7 @@ using nlohmann::json;
 
 class DoctorAlone : public WithoutNode {
  protected:
-  const std::string luna = CADUCEUS_PATIENTS "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
+  const std::string luna = sample_patients() + "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
 
   void SetUp() override {
     WithoutNode::SetUp();

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "test/paths.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"
 
@@ -17,10 +18,10 @@ class EmrImport : public testing::Test {
  protected:
   const TemporaryFolder folder;
   const std::filesystem::path out = folder.path() / "records";
-  const std::string johnnie = CADUCEUS_PATIENTS "/Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json";
-  const std::string luna = CADUCEUS_PATIENTS "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
+  const std::string johnnie = sample_patients() + "/Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json";
+  const std::string luna = sample_patients() + "/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
 
-  static Outcome import(const std::string& arguments) { return run(CADUCEUS_BINARY " emr import " + arguments); }
+  static Outcome import(const std::string& arguments) { return run(program_path() + " emr import " + arguments); }
   std::string file(const std::string& name, const std::string& text) const {
     std::ofstream(folder.path() / name) << text;
     return (folder.path() / name).string();
@@ -137,7 +138,7 @@ TEST_F(EmrImport, speaks_chinese_and_programs_get_the_same_json) {
   const std::string empty = file("empty.txt", ""), note = file("note.txt", "fever\n");
   EXPECT_NE(import("--lang zh " + luna).output.find("223 个资源：接受 221 个，拒绝 2 个；24 份病历"), std::string::npos);
   EXPECT_NE(import("--lang zh " + luna).output.find("的类型不符合 R4"), std::string::npos);
-  EXPECT_NE(run("LANG=zh_CN.UTF-8 LC_ALL= LC_MESSAGES= " CADUCEUS_BINARY " emr import " + empty).output.find("文件是空的"),
+  EXPECT_NE(run("LANG=zh_CN.UTF-8 LC_ALL= LC_MESSAGES= " + program_path() + " emr import " + empty).output.find("文件是空的"),
             std::string::npos);
   const Outcome done = import("--lang zh " + empty + " " + note + " --out " + out.string());
   EXPECT_EQ(done.status, 1);

@@ -13,6 +13,7 @@
 #include "host/store/rocks_store.h"
 #include "http/security_keys.h"
 #include "test/one_hospital.h"
+#include "test/paths.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"
 
@@ -315,7 +316,7 @@ class HospitalPeople : public testing::Test {
     std::ofstream(folder.path() / "short") << "sesame\n";
   }
   [[nodiscard]] Outcome clerk(const std::string& arguments) const {
-    return run(CADUCEUS_BINARY " hospital clerk --dir " + folder.path().string() + " --name " + arguments);
+    return run(program_path() + " hospital clerk --dir " + folder.path().string() + " --name " + arguments);
   }
   [[nodiscard]] std::string words(const std::string& file) const { return " --new-passphrase-file " + (folder.path() / file).string(); }
 
@@ -338,7 +339,7 @@ TEST_F(HospitalPeople, names_and_passphrases_have_to_be_good) {
 }
 
 TEST_F(HospitalPeople, a_lost_security_key_is_forgotten) {
-  const std::string lost = CADUCEUS_BINARY " hospital lost-key --of " + ann.string();
+  const std::string lost = program_path() + " hospital lost-key --of " + ann.string();
   ASSERT_EQ(clerk("ann" + words("words")).status, 0);
   EXPECT_EQ(run(lost).status, 1);
   ASSERT_TRUE(save_security_keys(ann, {{{1}, {2}, "h1.example", 3, "blue", Time(4)}}));

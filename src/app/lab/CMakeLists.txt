@@ -1,5 +1,4 @@
 # caduceus-lab: the benchmarks and the simulator. Never installed; nothing in `caduceus` links it.
-add_compile_options($<$<CONFIG:Release>:-O1>)  # these are only its options and its output
 caduceus_unit(commands lab kill.cpp report_seeds.cpp selfish_miner.cpp sim.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
 add_executable(caduceus-lab ${commands} main.cpp)
 target_link_libraries(caduceus-lab PRIVATE crypto chain sup med roles  # first, as for `caduceus`

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "host/store/public_file.h"
+#include "test/paths.h"
 
 namespace caduceus {
 namespace {
@@ -16,11 +17,11 @@ using Json = nlohmann::ordered_json;
 class receipt_files : public testing::Test {
  protected:
   static std::string text_of(const std::string& name) {
-    const auto bytes = read_whole(std::filesystem::path(CADUCEUS_RECEIPTS) / name, 1U << 20U);
+    const auto bytes = read_whole(std::filesystem::path(checkout_path("test/receipts")) / name, 1U << 20U);
     CHECK(bytes.has_value());
     return std::string(as_text(bytes->expose()));
   }
-  receipt_files() : genesis(*load<sup::Genesis>(std::filesystem::path(CADUCEUS_RECEIPTS) / "genesis", "a genesis")) {}
+  receipt_files() : genesis(*load<sup::Genesis>(std::filesystem::path(checkout_path("test/receipts")) / "genesis", "a genesis")) {}
 
   [[nodiscard]] tl::expected<med::ReceiptStanding, med::ReceiptFault> checked(const std::string& file) const {
     const auto parsed = parse_receipt(file, genesis.network());
@@ -47,14 +48,14 @@ TEST_F(receipt_files, the_kept_example_holds) {
 }
 
 TEST_F(receipt_files, the_kept_example_of_an_ordered_block_holds) {
-  genesis = *load<sup::Genesis>(std::filesystem::path(CADUCEUS_RECEIPTS) / "ordered/genesis", "a genesis");
+  genesis = *load<sup::Genesis>(std::filesystem::path(checkout_path("test/receipts")) / "ordered/genesis", "a genesis");
   text = text_of("ordered/record.receipt");
   ASSERT_EQ(checked(text), med::ReceiptStanding::confirmed);
   EXPECT_TRUE(parse_receipt(text, genesis.network())->anchor->ordered);
 }
 
 TEST_F(receipt_files, the_kept_example_with_lists_of_signatures_holds) {
-  genesis = *load<sup::Genesis>(std::filesystem::path(CADUCEUS_RECEIPTS) / "listed/genesis", "a genesis");
+  genesis = *load<sup::Genesis>(std::filesystem::path(checkout_path("test/receipts")) / "listed/genesis", "a genesis");
   text = text_of("listed/record.receipt");
   ASSERT_EQ(checked(text), med::ReceiptStanding::confirmed);
   EXPECT_GE(parse_receipt(text, genesis.network())->anchor->qc.sum.list.size(), 3U);

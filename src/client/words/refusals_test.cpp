@@ -11,6 +11,8 @@
 #include <fstream>
 #include <set>
 
+#include "test/paths.h"
+
 namespace caduceus {
 namespace {
 
@@ -120,7 +122,7 @@ TEST(phrases, have_the_same_places_in_both_languages) {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view source_folder = CADUCEUS_SOURCES;
+const std::string source_folder = checkout_path("src");
 
 bool is_translated(std::string_view pattern) { return std::ranges::count(all_failure_words(), pattern, &FailureWords::english) == 1; }
 

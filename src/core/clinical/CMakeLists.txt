@@ -1,6 +1,3 @@
-# A person waits for the network, not for this.
-add_compile_options($<$<CONFIG:Release>:-O1>)
-
 caduceus_library(clinical
   HEADERS base64.h mentions.h original.h plain_names.h record_heading.h record_origin.h search.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h
@@ -18,5 +15,4 @@ set_source_files_properties(value.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Rele
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
           plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
-  USES clinical
-  DEFINES CADUCEUS_CLINICAL="${CMAKE_SOURCE_DIR}/test/clinical")
+  USES clinical)

@@ -6,6 +6,7 @@
 #include <random>
 
 #include "test/clinical/charts.h"
+#include "test/paths.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -186,7 +187,7 @@ void add_to_tally(const std::string& json, Tally& tally) {
 TEST(chart_property, a_folder_of_bundles_has_nothing_unaccounted_for) {
   const char* const folder = std::getenv("CADUCEUS_BUNDLES");  // NOLINT(concurrency-mt-unsafe): the test has one thread
   Tally tally;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(folder == nullptr ? CADUCEUS_CLINICAL : folder)) {
+  for (const auto& file : std::filesystem::recursive_directory_iterator(folder == nullptr ? checkout_path("test/clinical") : folder)) {
     SCOPED_TRACE(file.path().string());
     if (file.path().extension() == ".json") add_to_tally(file_text(file.path()), tally);
   }

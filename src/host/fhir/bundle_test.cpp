@@ -12,6 +12,7 @@
 
 #include "host/fhir/test_bundles.h"
 #include "host/fhir/validate.h"
+#include "test/paths.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -22,7 +23,7 @@ constexpr const char* johnnie = "Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-
 constexpr const char* luna = "Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
 
 std::string patient_file(const char* name) {
-  std::ifstream file(std::string(CADUCEUS_PATIENTS) + "/" + name, std::ios::binary);
+  std::ifstream file(sample_patients() + "/" + name, std::ios::binary);
   EXPECT_TRUE(file.good()) << name;
   return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
 }

@@ -209,5 +209,22 @@ TEST_F(protocol, who_accepts_takes_the_newest_that_it_knows_of_several) {
   EXPECT_EQ(as_text({name, size}), "caduceus-peer/2");
 }
 
+TEST_F(protocol, prefers_the_hybrid_group_where_openssl_has_it) {
+  const auto second = join_second();
+  const auto agreed_group = [&](std::string offered) -> std::string {
+    const openssl::Context context(SSL_CTX_new(TLS_client_method()));
+    EXPECT_EQ(SSL_CTX_set1_groups_list(context.get(), offered.data()), 1);
+    const TcpProbe tcp(second->port());
+    const openssl::Session session(SSL_new(context.get()));
+    SSL_set_fd(session.get(), tcp.get());
+    if (!world.run_until([&] { return SSL_connect(session.get()) == 1; })) return "no handshake";
+    return SSL_group_to_name(session.get(), static_cast<int>(SSL_get_negotiated_group(session.get())));
+  };
+  EXPECT_STRCASEEQ(agreed_group("X25519").c_str(), "X25519");
+  if (OpenSSL_version_num() >= 0x30500000) {
+    EXPECT_EQ(agreed_group("X25519:X25519MLKEM768"), "X25519MLKEM768");
+  }
+}
+
 }  // namespace
 }  // namespace caduceus

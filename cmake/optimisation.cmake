@@ -1,0 +1,62 @@
+# Chooses each target's optimisation level and precompiled header. It is included after all targets are defined.
+# docs/architecture.md, "The build", has the reasons.
+
+# Benchmarks spend their time in these targets. Tests get -Og, and everything else -O1.
+set(targets_at_O3 crypto finger trie)
+set(targets_at_O2 base chain threshold med sup fhir net store selfish)
+
+set(library_headers <algorithm> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <list> <map> <memory> <mutex>
+    <ranges> <set> <thread> <unordered_map> <variant> <nlohmann/json.hpp> <tl/expected.hpp>)
+# Most targets above `roles` include these. Angle brackets keep the checkout's path out of the header, for ccache.
+set(protocol_headers <core/med/anchored_client.h> <core/med/node.h> <core/med/query.h> <core/roles/lookup.h> <core/roles/newcomer.h>
+    <core/roles/record_request.h> <core/sup/genesis.h> <core/sup/query.h> <core/sup/state.h>)
+set(test_headers <gmock/gmock.h> <gtest/gtest.h>)
+
+function(precompiled_header name level)
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/${name}.cpp)
+  target_link_libraries(${name} PRIVATE caduceus_flags)
+  target_compile_options(${name} PRIVATE ${level})
+  set(headers ${library_headers} ${ARGN})
+  list(TRANSFORM headers REPLACE "(.+)>" "$<$<COMPILE_LANGUAGE:CXX>:\\1$<ANGLE-R>>")
+  target_precompile_headers(${name} PRIVATE ${headers})
+endfunction()
+
+own_targets(targets)
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+  precompiled_header(protocol_pch -O1 ${protocol_headers})
+  precompiled_header(protocol_test_pch -Og ${protocol_headers} ${test_headers})
+  precompiled_header(test_pch -Og ${test_headers})
+  target_link_libraries(protocol_test_pch PRIVATE GTest::gmock)
+  target_link_libraries(test_pch PRIVATE GTest::gmock)
+endif()
+
+foreach(target IN LISTS targets)
+  linked_targets(linked ${target})
+  get_target_property(directory ${target} SOURCE_DIR)
+  set(header "")
+  if(target IN_LIST targets_at_O3)
+    set(level -O3)
+  elseif(target IN_LIST targets_at_O2)
+    set(level -O2)
+  elseif(linked MATCHES GTest::)
+    set(level -Og)
+    set(header test_pch)
+    if(roles IN_LIST linked)
+      set(header protocol_test_pch)
+    endif()
+  else()
+    set(level -O1)
+    if(roles IN_LIST linked)
+      set(header protocol_pch)
+    endif()
+  endif()
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+  if(TARGET "${header}")
+    target_precompile_headers(${target} REUSE_FROM ${header})
+  endif()
+  # With sanitizers, Clang compiles in half of the time at -O0. Only core needs to be quick there.
+  if(level STREQUAL -Og OR NOT directory MATCHES /src/core/)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O0>)
+  endif()
+endforeach()
