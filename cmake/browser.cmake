@@ -11,7 +11,7 @@ ExternalProject_Add(wallet_module
              -DCADUCEUS_TOGETHER=${CADUCEUS_TOGETHER}
   BUILD_COMMAND ${CMAKE_COMMAND} --build . --target wallet
         COMMAND ${CMAKE_COMMAND} -E copy_if_different ${CADUCEUS_WALLET_BUILD}/wallet.wasm ${CADUCEUS_WALLET_BUILD}/licences.txt ${browser}
-  BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "")
+  BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "" STEP_TARGETS configure)
 
 # Its words lie beside it, a file a language.
 add_executable(write_words src/browser/write_words.cpp)

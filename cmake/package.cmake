@@ -1,4 +1,4 @@
-# A package for Debian 12: ./dev package makes build/release/caduceus_VERSION_ARCH.deb.
+# A package for the release of Debian that builds it: ./dev package makes build/release/caduceus_VERSION_ARCH.deb.
 include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # the program alone is built for it
 

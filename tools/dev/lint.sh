@@ -1,12 +1,25 @@
 # shellcheck shell=bash
 # Formatting, architecture rules, scripts, types, and the linters of new files. Sourced by ./dev.
 
+# Files that this commit had get no lint pass.
+last_unlinted_commit=4e68490
+
+# Prints the files that were added after last_unlinted_commit, uncommitted ones too. A file that was only moved is not new.
+new_files() {
+  if git cat-file -e "$last_unlinted_commit^{commit}" 2>/dev/null; then
+    git diff --name-only --find-renames --diff-filter=A "$last_unlinted_commit" --
+    git ls-files --others --exclude-standard
+  else
+    warn "this checkout lacks commit $last_unlinted_commit, so no file is known to be new: git fetch --unshallow"
+  fi
+}
+
 run_lint() {
-  local fix=false what=all units=alone base code=() linted=() scripts=() failed=() file
+  local fix=false what=changed code=() linted=() scripts=() failed=() file
   while [[ ${1-} == -* ]]; do
     case $1 in
       --fix) fix=true ;;
-      --quick | --changed) what=${1#--} ;;
+      --quick | --changed | --all) what=${1#--} ;;
       *) die "unknown option $1: ./dev lint --help" ;;
     esac
     shift
@@ -28,17 +41,12 @@ run_lint() {
   if (($# == 0)); then
     lint_step 'types of the web apps' web/node_modules/.bin/tsc --noEmit --project web
     lint_step 'architecture rules' check_architecture
-    lint_step shellcheck shellcheck -x dev .ci/run tools/ceph/cluster.sh
+    lint_step shellcheck shellcheck -x dev .ci/run tools/ceph/cluster.sh test/at_date.sh test/compat/build_release.sh
     lint_step 'packages that a fresh machine needs' check_packages
     if [[ $what == all ]]; then lint_step 'each header compiles alone' ninja -C build/release all_verify_interface_header_sets; fi
   fi
-  if [[ $what == changed ]]; then
-    units=together
-    base=$(base_commit)
-    mapfile -t linted < <(changed_since "$base" | grep -xFf <(printf '%s\n' "${linted[@]}"))
-  fi
   mapfile -t code < <(printf '%s\n' "${linted[@]}" | grep -E '\.(cpp|h)$')
-  if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "$units" "${code[@]}"; fi
+  if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "$what" "${code[@]}"; fi
 
   for file in "${failed[@]}"; do echo "${red}failed: $file$plain"; done
   ((${#failed[@]} == 0)) || exit 1
@@ -65,35 +73,12 @@ check_packages() {
   [[ -z $packages ]]
 }
 
-# tidy alone|together FILE…: reports on these files, and on no older header that they include. Together, the files of a target
-# are one unit, as in the build: that is quicker, but does not notice an include that only a neighbour has.
+# tidy changed|all FILE…
 tidy() {
-  configure tidy
-  ninja -C build/tidy --quiet build.ninja
-  tidy_arguments "$@" | xargs -0 -n 3 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable 2>&1 |
-    sed '/ warnings\? generated\.$/d' # these count system headers, and would push the findings out of a log's last lines
-}
-
-# The browser's sources are compiled only inside units, so clang-tidy guesses their command. It must not pick a C library's.
-describe_browser_build() {
-  ninja -C build/release wallet_module >&2
-  mkdir -p build/tidy/wallet
-  node -p 'JSON.stringify(require("./build/release/browser/compile_commands.json").filter(({ file }) => /client_unit|test.browser/.test(file)))' \
-    >build/tidy/wallet/new.json
-  mv build/tidy/wallet/{new,compile_commands}.json
-}
-
-tidy_arguments() {
-  local file gathered=()
-  for file in "${@:2}"; do
-    if [[ $file =~ ^(src|test)/browser/ ]]; then
-      describe_browser_build
-      printf '%s\0' -p=build/tidy/wallet --header-filter= "$file"
-    elif [[ $1 == alone ]]; then
-      printf '%s\0' -p=build/tidy --header-filter= "$file"
-    else
-      gathered+=("$file")
-    fi
-  done
-  node tools/tidy_units.mjs build/tidy "${gathered[@]}"
+  local options=()
+  [[ $1 != all ]] || options=(--all)
+  configure tidy &&
+    ninja -C build/tidy --quiet build.ninja &&
+    ninja -C build/release --quiet wallet_module-configure &&
+    node tools/tidy.mjs "${options[@]}" "${@:2}"
 }

@@ -1,9 +1,15 @@
 # shellcheck shell=bash
-# What a fresh Debian 12 lacks. Sourced by ./dev.
+# What a fresh Debian 12 or 13 lacks. Sourced by ./dev.
+
+# shellcheck disable=SC1091
+read -r system codename < <(source /etc/os-release 2>/dev/null || true; echo "${ID:-unknown}-${VERSION_ID:-} ${VERSION_CODENAME:-}")
+# Debian 12's default Boost is too old.
+boost_package=libboost-dev
+[[ $codename != bookworm ]] || boost_package=libboost1.81-dev
 
 base_packages=(
-  g++ cmake ninja-build make ccache mold git ca-certificates dpkg-dev file iproute2
-  libssl-dev libboost1.81-dev libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
+  g++ cmake ninja-build make ccache mold git ca-certificates dpkg-dev file iproute2 procps
+  libssl-dev "$boost_package" libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
   libvalijson-dev libcurl4-openssl-dev libpugixml-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev
   libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
   clang-19 lld-19 llvm-19 libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc binaryen googletest
@@ -18,8 +24,11 @@ oldest_node=18
 
 # install_missing PACKAGE…: with apt-get, and only if one is missing.
 install_missing() {
-  local package missing=() installed as_root=()
-  command -v apt-get >/dev/null || die "this is no Debian: install by hand what these packages hold: $*"
+  local package missing=() installed unknown as_root=()
+  if ! command -v apt-get >/dev/null; then
+    require_contents "$@"
+    return
+  fi
   installed=$(dpkg-query -W -f '${Package} ${db:Status-Abbrev}\n' "$@" 2>/dev/null || true)
   for package; do
     [[ $'\n'$installed == *$'\n'"$package ii "* ]] || missing+=("$package")
@@ -32,6 +41,8 @@ install_missing() {
   headline "setup: installing ${missing[*]}"
   local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0)
   "${apt[@]}" update || die 'apt-get update failed: is there a network, and may you use sudo?'
+  unknown=$(printf '%s\n' "${missing[@]}" | grep -vxFf <(apt-cache pkgnames) | xargs) || true
+  [[ -z $unknown ]] || die "apt has no such packages on this system ($system); Debian 12 and 13 have them: $unknown"
   "${apt[@]}" install -y --no-install-recommends "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
   # Debian starts these servers on every interface. The tests run their own.
   for package in nginx prometheus; do
@@ -82,15 +93,17 @@ install_npm_packages() {
 fetch_sources() (
   [[ ! -d build/sources ]] || return 0
   headline 'setup: sources of BearSSL and libsodium'
+  local by_hand='unpack the sources of BearSSL 0.6 and libsodium 1.0.18 as build/sources/bearssl-0.6 and build/sources/libsodium-1.0.18'
+  command -v apt-get >/dev/null || die "this system has no apt-get: $by_hand"
   local new=$root/build/sources.new archive
   rm -rf "$new" && mkdir -p "$new/apt/lists/partial" && cd "$new/apt" || return
   # shellcheck disable=SC2016
-  apt-get indextargets --no-release-info --format 'deb-src $(REPO_URI) $(RELEASE) main' 'Release: bookworm' 'Component: main' | sort -u >sources.list
+  apt-get indextargets --no-release-info --format 'deb-src $(REPO_URI) $(RELEASE) $(COMPONENT)' "Release: $codename" 'Identifier: Packages' | sort -u >sources.list
   local apt=(apt-get -qq -o Dir::Etc::SourceList="$PWD/sources.list" -o Dir::Etc::SourceParts=- -o Dir::State::Lists="$PWD/lists"
     -o Dir::Cache="$PWD" -o APT::Sandbox::User="$(id -un)")
   "${apt[@]}" update || warn 'not every repository has sources'
-  "${apt[@]}" source --tar-only --download-only bearssl libsodium >/dev/null || die "apt-get could not fetch them: is Debian 12 among apt's sources?"
-  sha256sum --check --quiet <<'END' || die 'these are not the sources that the wallet is made of'
+  "${apt[@]}" source --tar-only --download-only bearssl libsodium >/dev/null || die "apt-get could not fetch them for $codename: check apt's sources, or $by_hand"
+  sha256sum --check --quiet <<'END' || die "this system has other versions of them: $by_hand"
 102a625bd8f6155260867a50c508df8d8c3f796985dd744df1a68e5cd1a79004  bearssl_0.6+dfsg.1.orig.tar.xz
 d59323c6b712a1519a5daf710b68f5e7fde57040845ffec53850911f10a5d4f4  libsodium_1.0.18.orig.tar.gz
 END
@@ -99,10 +112,7 @@ END
 )
 
 setup() {
-  local system
-  # shellcheck disable=SC1091
-  system=$(source /etc/os-release 2>/dev/null && echo "${ID:-} ${VERSION_ID:-}") || system='unknown'
-  [[ $system == 'debian 12' ]] || warn "made for Debian 12, not tried on this system ($system)"
+  [[ $system == debian-1[23] ]] || warn "made for Debian 12 and 13, not tried on this system ($system)"
   install_base
   install_npm_packages
   fetch_sources

@@ -108,6 +108,7 @@ run_tests() {
     dev) [[ ${1:--} != -* ]] || die '--dev needs the name of a test program, as in: ./dev test --dev client' ;;
     slice) for name in "${@:-none}"; do [[ -v slice_lane[$name] ]] || die "no slice $name; there are: ${slice_names[*]}"; done ;;
   esac
+  [[ $what != ci ]] || exec .ci/run
   mkdir -p "$logs"
   : >"$times"
   : >"$results"
@@ -158,25 +159,6 @@ test_all() {
   printf '\n%s\n' "$seed_line"
 }
 
-test_ci() {
-  local base called=() others=() name code
-  deadline=$((${CADUCEUS_CI_MINUTES:-55} * 60 - 30))
-  # The seed changes with the simulated code, so a change of that code meets new cases, and a run can be repeated.
-  code=$(git rev-parse HEAD:src/core HEAD:src/host HEAD:test/sim | cksum)
-  use_seed $((${code%% *} % 1000000000 + 1))
-  base=$(base_commit)
-  mapfile -t called < <(changed_since "$base" --no-renames | slices_called_for)
-  echo "The changes since ${base:-the first commit} call for: ${called[*]:-no slice}"
-  check lint ./dev lint --changed
-  is_ready quick_tier || return 0
-  quick_tier
-  if ((${#called[@]} > 0)) && built release all; then run_slices "${called[@]}"; fi
-  for name in "${slice_names[@]}"; do [[ " ${called[*]} " == *" $name "* ]] || others+=("$name"); done
-  printf '\n%s\n' "$seed_line"
-  echo "Left for ./dev test --all, for lack of time: ${left_slices[*]:-nothing}"
-  echo "Left for ./dev test --all, since no change calls for it: ${others[*]:-nothing}"
-}
-
 test_checks() { test_slice secrets core-asan servers-asan servers-tsan; }
 test_secrets() { if built release secret_flow; then ctests secrets release './dev test' -L '^slice\.secrets$' "$@"; fi; }
 test_ceph() {
@@ -196,12 +178,17 @@ sanitized() {
   export {ASAN,TSAN}_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer
   ctests "$1" "$2" './dev test --sanitize' "${@:3}"
 }
-# sanitized_programs STEP PRESET NAME…: builds only the programs NAME_test, and runs all of their tests.
+
+# test_programs core|servers: prints the names of a sanitizer slice's programs (cmake/tiers.cmake), without _test.
+test_programs() { cat "build/release/test_programs.$1"; }
+
+# sanitized_programs core|servers PRESET: builds only those programs, and runs all of their tests.
 sanitized_programs() {
-  local names=("${@:3}") either
+  local names either
+  mapfile -t names < <(test_programs "$1")
   either=$(IFS='|' && echo "${names[*]}")
-  # RapidCheck: fewer cases than its 100, since sanitizers are slow.
-  if built "$2" "${names[@]/%/_test}"; then RC_PARAMS=${RC_PARAMS:-max_success=20} sanitized "$1" "$2" -L "^($either)\$"; fi
+  # RapidCheck: fewer cases than its 100, since sanitizers are slow. A slow program's tests have its name as their slice.
+  if built "$2" "${names[@]/%/_test}"; then RC_PARAMS=${RC_PARAMS:-max_success=20} sanitized "$1-$2" "$2" -L "^(slice\\.)?($either)\$"; fi
 }
 
 # Which lines the tests reach.
