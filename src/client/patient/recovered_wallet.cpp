@@ -8,7 +8,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::chrono::seconds connecting{5};
+constexpr std::chrono::seconds connecting_to_recover{5};
 constexpr std::chrono::seconds backup_patience{30};  // for 256 KiB over a slow line
 
 namespace pat = roles::patient;
@@ -114,7 +114,7 @@ std::string lines(const std::vector<std::string>& all) {
 
 Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const ExpectedServer& server, const Trust& trust,
                                              const roles::BackupRequest& request) {
-  TRY(Client client, Client::connect({address, std::nullopt, server, roles::most_backup_answer, trust}, connecting));
+  TRY(Client client, Client::connect({address, std::nullopt, server, roles::most_backup_answer, trust}, connecting_to_recover));
   TRY(const Bytes bytes, client.call(encode(request), backup_patience));
   auto answer = decode<roles::BackupAnswer>(bytes);
   if (!answer) return failure("{0}: {1}", {address, Failure("it sent an unexpected reply")});
