@@ -77,7 +77,7 @@ wallet_unit(core clinical
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
-target_link_options(linked PRIVATE -mexec-model=reactor LINKER:--lto-O1,${few_inlined},-mllvm=-enable-merge-functions)
+target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
 wallet_unit(linked client
   host/fhir/ resource visits
   host/net/ address certificate_name
@@ -101,6 +101,8 @@ wallet_unit(linked client
   browser/ fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
+  # Function names would be most of the file that wasm-opt reads.
+  target_link_options(linked PRIVATE LINKER:--strip-all,--keep-section=target_features)
   add_custom_command(OUTPUT wallet.wasm
     COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
             -o small.wasm

@@ -11,6 +11,9 @@
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
+#if __has_include(<rocksdb/advanced_cache.h>)
+#include <rocksdb/advanced_cache.h>  // declares Cache from RocksDB 8 on
+#endif
 
 #include <algorithm>
 #include <condition_variable>
