@@ -17,14 +17,15 @@ const lineFor = (file) => `${file} ${createHash('sha256').update(checks).update(
 const commandsIn = (build) => JSON.parse(readFileSync(join(build, 'compile_commands.json'), 'utf8'));
 const nativeCommands = commandsIn('build/tidy');
 
-/** Returns the compile command for a file. A header goes with its source, or else with a neighbour: tests have the most include paths. */
+/** Returns the compile command for a file. A header goes with its source, or else with a neighbour of its kind: product or test. */
 function commandFor(file) {
   const unit = { src: /client_unit/, test: /tests_unit/ }[/^(src|test)\/browser\//.exec(file)?.[1]];
   if (unit) return commandsIn('build/release/browser').find((one) => unit.test(one.file));
   const neighbours = nativeCommands.filter((one) => dirname(one.file) === resolve(dirname(file)) && one.file.endsWith('.cpp'));
   const own = neighbours.find((one) => one.file === resolve(file.replace(/\.h$/, '.cpp')));
   const anyTest = (some) => some.find((one) => one.file.endsWith('_test.cpp'));
-  return own ?? anyTest(neighbours) ?? neighbours[0] ?? anyTest(nativeCommands);
+  const product = file.includes('test') ? undefined : neighbours.find((one) => !one.file.endsWith('_test.cpp'));
+  return own ?? product ?? anyTest(neighbours) ?? neighbours[0] ?? anyTest(nativeCommands);
 }
 
 /** Writes one unit for each CMake target, so that clang-tidy reads shared headers once. Returns the largest first. */
@@ -49,6 +50,8 @@ function writeUnits(members) {
 async function isClean({ entry, members }) {
   const reported = members.map((one) => resolve(one).replace(/[^\w/-]/g, '.')).join('|');
   const args = ['--quiet', '--warnings-as-errors=*', `-p=${unitFolder}`, `--header-filter=^(${reported})$`, entry.file];
+  // The static analyser exhausts its budget in GoogleTest's macros, in every test. The sanitizer slices run all tests instead.
+  if (entry.file.endsWith('_test.cpp')) args.push('--checks=-clang-analyzer-*');
   try {
     await promisify(execFile)('clang-tidy-19', args, { maxBuffer: 1 << 28 });
     return true;
