@@ -47,8 +47,8 @@ struct DicomSample {
   bool is_big_endian = false;
 
   [[nodiscard]] std::string number(std::size_t value, std::size_t size) const {
-    std::string bytes;
-    for (; bytes.size() < size; value >>= 8U) bytes.insert(is_big_endian ? 0 : bytes.size(), 1, static_cast<char>(value & 0xffU));
+    std::string bytes(size, '\0');
+    for (std::size_t i = 0; i < size; ++i, value >>= 8U) bytes[is_big_endian ? size - 1 - i : i] = static_cast<char>(value & 0xffU);
     return bytes;
   }
   [[nodiscard]] std::string tag(std::uint32_t both) const { return number(both >> 16U, 2) + number(both, 2); }
