@@ -67,7 +67,7 @@ caduceus_library(doctor_client
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
           doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h doctor/reason_input.h
-          doctor/grant_givers.h doctor/consent_cutoff.h
+          doctor/grant_givers.h doctor/consent_cutoff.h doctor/departed_records.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
@@ -75,7 +75,7 @@ caduceus_library(doctor_client
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/referrals.cpp doctor/request_notifications.cpp
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
-          doctor/hospital_watch.cpp doctor/record_statuses.cpp doctor/consent_cutoff.cpp
+          doctor/hospital_watch.cpp doctor/record_statuses.cpp doctor/consent_cutoff.cpp doctor/departed_records.cpp
           doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
           doctor/grant_givers.cpp
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)

@@ -2,6 +2,7 @@
 #include <ranges>
 #include <set>
 
+#include "client/doctor/departed_records.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/received_content.h"
 #include "core/base/shown_text.h"
@@ -187,6 +188,8 @@ DoctorChart FhirChart::chart_of(const std::string& patient) const {
   });
   if (newest) return caduceus::chart_of(std::move(records), tables_, *newest, request_.language, view_.now);
   auto coverage = consent_coverage(records, request_.language);
+  if (const auto whose = patient_with_id(view_, patient))
+    warn_of_departed_records(coverage, session_.folder(), tables_, *whose, records, view_.now, request_.language);
   return caduceus::chart_of(std::move(records), request_.language, view_.now, std::move(coverage));
 }
 

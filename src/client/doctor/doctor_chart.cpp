@@ -8,6 +8,7 @@
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
 #include "client/doctor/consent_cutoff.h"
+#include "client/doctor/departed_records.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_patients.h"
@@ -239,6 +240,7 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
 std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient) {
   std::vector<ReadableRecord> records = readable_records(session, patient);
   auto coverage = consent_coverage(records, session.language());
+  warn_of_departed_records(coverage, session.folder(), session.step(), patient, records, session.now(), session.language());
   return cached_chart(session, patient, to_string(patient), std::move(records), std::move(coverage));
 }
 

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "client/doctor/departed_records.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/readable_records.h"
 #include "client/network/chain_reader.h"
@@ -137,6 +138,7 @@ Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const S
     if (roles::is_restored_without_pin(step)) {
       warnings.push_back(say(language, Phrase::warns_pin_not_restored, {licence.hospital.name.value, licence.doctor.name.value}));
     }
+    TRY(warnings.emplace_back(), mark_as_restored(restored, wall_clock(), language));
     return wait_for_slots(restored, held, step);
   };
   TRY(const BackedUp done, restore_backup(doctors_contents, from, passphrase, folder, language, adapt));
