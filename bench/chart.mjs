@@ -15,13 +15,14 @@ function compile() {
   const clinical = readdirSync(join(root, "src/core/clinical")).filter((name) => name.endsWith(".cpp") && !name.endsWith("_test.cpp"));
   const sources = [
     ...clinical.map((name) => `src/core/clinical/${name}`),
-    ...["src/core/base/result.cpp", "src/core/base/shown_text.cpp", "src/client/operation/chart_report.cpp", "bench/chart.cpp"],
+    ...["json_limits", "result", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
+    ...["src/client/operation/chart_report.cpp", "bench/chart.cpp"],
   ];
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "unit.cpp"), sources.map((source) => `#include "${source}"\n`).join(""));
   const flags = `--target=wasm32-wasi -std=c++20 -Oz -flto -mbulk-memory -mllvm=-inline-threshold=-14980 -fno-exceptions -fno-rtti
     -fno-c++-static-destructors -fvisibility=hidden -DNDEBUG -DJSON_NO_IO -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST
-    -I. -Isrc -idirafter /usr/include -mexec-model=reactor -Wl,--stack-first,-z,stack-size=1048576`;
+    -I. -Isrc -Ibuild/release/generated -idirafter /usr/include -mexec-model=reactor -Wl,--stack-first,-z,stack-size=1048576`;
   execFileSync("clang++-19", [...flags.split(/\s+/), join(folder, "unit.cpp"), "-o", module], { cwd: root, stdio: "inherit" });
 }
 

@@ -70,7 +70,7 @@ if(TARGET caduceus-reader)
   set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libfprint-2-2 (>= 1:1.94)")
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/package_options.cmake CONTENT [[
 include("@CPACK_PROJECT_CONFIG_FILE@")
-set(SHLIBDEPS_EXECUTABLE dpkg-shlibdeps -xlibfprint-2-2 -xlibglib2.0-0)
+set(SHLIBDEPS_EXECUTABLE dpkg-shlibdeps -xlibfprint-2-2 -xlibglib2.0-0 -xlibglib2.0-0t64)
 ]] @ONLY)
   set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_BINARY_DIR}/package_options.cmake)
 endif()

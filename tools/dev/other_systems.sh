@@ -4,8 +4,8 @@
 # What shows that the contents of a Debian package are installed: a program, a <header>, a Python module or a /file.
 # A package that is not listed has a program of its own name.
 declare -A evidence=(
-  [ninja-build]=ninja [iproute2]=ip [systemd]=systemctl [nodejs]=node [binaryen]=wasm-opt [lld-19]=wasm-ld-19 [llvm-19]=llvm-ar-19
-  [procps]=ps [firefox-esr]=firefox [librsvg2-bin]=rsvg-convert [fonts-noto-cjk]=fc-list [ca-certificates]=/etc/ssl/certs [dpkg-dev]=dpkg
+  [ninja-build]=ninja [iproute2]=ip [nodejs]=node [binaryen]=wasm-opt [lld-19]=wasm-ld-19 [llvm-19]=llvm-ar-19
+  [procps]=ps [librsvg2-bin]=rsvg-convert [fonts-noto-cjk]=fc-list [ca-certificates]=/etc/ssl/certs
   [libssl-dev]='<openssl/ssl.h>' [libboost-dev]='<boost/beast.hpp>' [libargon2-dev]='<argon2.h>' [libcrypto++-dev]='<cryptopp/keccak.h>'
   [libfec-dev]='<fec.h>' [librocksdb-dev]='<rocksdb/db.h>' [libexpected-dev]='<tl/expected.hpp>' [libcli11-dev]='<CLI/CLI.hpp>'
   [nlohmann-json3-dev]='<nlohmann/json.hpp>' [libvalijson-dev]='<valijson/schema.hpp>' [libcurl4-openssl-dev]='<curl/curl.h>'
@@ -30,6 +30,7 @@ is_present() {
 require_contents() {
   local package sign missing=''
   for package; do
+    [[ ! $package =~ ^(ccache|mold|systemd|dpkg-dev)$ ]] || continue # for speed, and for the Debian package
     sign=${evidence[$package]:-$package}
     is_present "$sign" || missing+=$'\n'"  $sign (in Debian: $package)"
   done

@@ -52,6 +52,8 @@ run_computing_lane() {
 # run_slices SLICE…
 run_slices() {
   local beside
+  # In the background, sudo could not ask for a password.
+  if [[ $* =~ -[at]san ]]; then check 'install Clang' install_missing "${clang_packages[@]}"; fi
   set -m # makes a group of processes, which can be ended as one
   run_computing_lane "$@" >"$(log_of beside)" 2>&1 &
   beside=$!
