@@ -18,24 +18,24 @@ test('a file is checked until it passes, and again when it or the checks change'
   };
   const lint = (...options) => {
     const script = fileURLToPath(new URL('tidy.mjs', import.meta.url));
-    const { status, stdout } = spawnSync(process.execPath, [script, ...options, 'src/a.cpp'], { cwd: root, encoding: 'utf8' });
+    const { status, stdout } = spawnSync(process.execPath, [script, ...options, 'code/a.cpp'], { cwd: root, encoding: 'utf8' });
     return { status, checked: Number.parseInt(stdout, 10) };
   };
-  const file = join(root, 'src/a.cpp');
+  const file = join(root, 'code/a.cpp');
   write('build/tidy/compile_commands.json', JSON.stringify([{ directory: root, file, command: `c++ -o CMakeFiles/a.dir/a.o -c ${file}` }]));
   write('tools/dev/tidy_passed.txt', '');
   write('.clang-tidy', "Checks: '-*,modernize-use-nullptr'\n");
 
-  write('src/a.cpp', 'int* pointer = nullptr;\n');
+  write('code/a.cpp', 'int* pointer = nullptr;\n');
   assert.deepEqual(lint(), { status: 0, checked: 1 });
   assert.deepEqual(lint(), { status: 0, checked: 0 });
   assert.deepEqual(lint('--all'), { status: 0, checked: 1 });
 
-  write('src/a.cpp', 'int* pointer = 0;\n');
+  write('code/a.cpp', 'int* pointer = 0;\n');
   assert.deepEqual(lint(), { status: 1, checked: 1 });
   assert.deepEqual(lint(), { status: 1, checked: 1 });
 
-  write('src/a.cpp', 'typedef int Count;\n');
+  write('code/a.cpp', 'typedef int Count;\n');
   assert.deepEqual(lint(), { status: 0, checked: 1 });
   write('.clang-tidy', "Checks: '-*,modernize-use-using'\n");
   assert.deepEqual(lint(), { status: 1, checked: 1 });
