@@ -1,6 +1,6 @@
 // Gives each test network a block of ports that no other test uses.
+import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 
 // The blocks are below 32768: the system gives higher ports to outgoing connections, so a server that is killed might not get its own
 // back. They are also below the fixed ports of the demo and compatibility tests, and those of the C++ tests (from 20000).
@@ -24,14 +24,20 @@ function listeningPorts() {
 }
 
 /**
- * Reserves a block by binding an abstract Unix socket with its name. The kernel allows one owner per network namespace, and releases
- * the name however the process ends.
+ * Reserves a block by binding its first port for UDP, which no test uses. The kernel allows one owner per network namespace, and
+ * releases the port however the process ends.
  * @param {number} port The block's first port.
  * @returns {boolean} Whether this process now owns the block.
  */
 function reserve(port) {
-  const lock = createServer((socket) => socket.destroy()).on('error', () => {});
-  return lock.listen({ path: `\0caduceus-test-ports-${port}`, exclusive: true }).unref().listening;
+  // A lookup that answers at once makes bind() synchronous.
+  const lock = createSocket({ type: 'udp4', lookup: (address, family, done) => done(null, address, family) }).unref();
+  let isBound = false;
+  lock.on('error', () => lock.close());
+  lock.bind({ address: '127.0.0.1', port, exclusive: true }, () => {
+    isBound = true;
+  });
+  return isBound;
 }
 
 /** @returns {number} The first of 50 free ports, reserved until this process ends. Each call reserves another block. */
