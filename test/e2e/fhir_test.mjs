@@ -231,6 +231,19 @@ async function emergency(net, agent) {
   await agent.must(200, record.content[0].attachment.url, { token });
 }
 
+// Records that have left the chart are a gap, and not a finding of nothing.
+async function endedConsent(agent, id) {
+  const token = await agent.token('the ward', 'read');
+  const allergies = async () => JSON.stringify((await agent.must(200, `AllergyIntolerance?patient=${id}`, { token })).body);
+  const sentence = 'Records of an ended consent are not included';
+  expect(!(await allergies()).includes(sentence), 'it warns while the consent lasts');
+  const { grants } = await net.of('pat-b', 'patient', 'grants');
+  for (const { grant } of grants.filter(({ doctor }) => doctor.includes(agent.doctor))) await net.of('pat-b', 'patient', 'revoke', '--grant', grant);
+  const { summary } = await net.of(agent.doctor, 'doctor', 'chart', '--patient', net.path('pat-b', 'card'));
+  expect(summary.gaps.join().includes(sentence) && !summary.is_complete, JSON.stringify(summary.completeness));
+  expect((await allergies()).includes(sentence), 'FHIR does not warn');
+}
+
 // While a hospital does not answer, what is written is kept, what is missing is named, and neither costs anything.
 async function silence(net, writer, reader, token, patient) {
   await share(net, { patient: 'pat-b', hospital: 'h1', records: ['1.1', '2.1'], who: writer.doctor, uses: 1 });
@@ -301,6 +314,7 @@ async function main() {
   await step('clients of others', () => clients(net, writer, token, ids['pat-a']));
   await step('a hospital that does not answer', () => silence(net, writer, reader, token, ids['pat-b']));
   await step('an emergency', () => emergency(net, reader));
+  await step('a consent that has ended', () => endedConsent(reader, ids['pat-b']));
   await step('stopped as soon as it has spoken', stoppedAtOnce);
   await step('from other computers by TLS alone', elsewhere);
   for (const agent of agents) await agent.stop();

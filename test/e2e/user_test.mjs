@@ -206,8 +206,6 @@ async function main() {
     expect(refused.status === 1 && /revoked/.test(refused.err), refused.err);
     expect(/revoked by the patient/.test((await shown('dr-okafor', 'doctor', 'grants')).out), 'his list does not say that it is revoked');
     expect((await net.of('dr-okafor', 'doctor', 'status')).grants === 0, 'it still counts as in force');
-    const { summary } = await net.of('dr-okafor', 'doctor', 'chart', '--patient', net.path('pat-a', 'card'), '--offline');
-    expect(/ended consent are not included/.test(summary.gaps.join()) && !summary.is_complete, about(summary));
   });
 
   await part('a computer lost after a visit is no patient lost', async () => {
