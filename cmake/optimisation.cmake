@@ -3,7 +3,7 @@
 
 # Benchmarks spend their time in these targets. Tests get -Og, and everything else -O1.
 set(targets_at_O3 crypto finger trie)
-set(targets_at_O2 base chain threshold med sup fhir net store selfish)
+set(targets_at_O2 base clinical chain threshold med sup fhir net store selfish)
 
 set(library_headers <algorithm> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <list> <map> <memory> <mutex>
     <ranges> <set> <thread> <unordered_map> <variant> <nlohmann/json.hpp> <tl/expected.hpp>)

@@ -5,12 +5,9 @@ caduceus_library(clinical
   SOURCES base64.cpp mentions.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
-          proposal.cpp topics.cpp
-  SEPARATE value.cpp
+          proposal.cpp topics.cpp value.cpp
   USES base
   PRIVATE_USES nlohmann_json::nlohmann_json)
-# Parsing is half of the wait for a long chart.
-set_source_files_properties(value.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
