@@ -34,6 +34,18 @@ bool begins_with_checksum(std::string_view bytes, std::uint32_t masked) {
   return false;
 }
 
+bool has_recycled_record(std::string_view log) {
+  for (std::size_t start = 0; start < log.size(); start += block_size) {
+    const std::string_view block = log.substr(start, block_size);
+    for (std::size_t at = 0; at + header_size <= block.size(); at += header_size + little_endian(block.substr(at + 4, 2))) {
+      const std::uint32_t type = little_endian(block.substr(at + header_size - 1, 1));
+      if ((type >= 5 && type <= 8) || type == 11) return true;
+      if (type == 0) break;  // the rest of the block was never written
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 Result<void> check_manifest(const std::filesystem::path& database) {
@@ -46,6 +58,17 @@ Result<void> check_manifest(const std::filesystem::path& database) {
       return failure("store {0}: is damaged: {1}", {database.parent_path().string(), "a record of " + name + " has a wrong length"});
     }
     rest.remove_prefix(size);
+  }
+  return {};
+}
+
+Result<void> check_record_types(const std::filesystem::path& database) {
+  std::error_code missing;  // RocksDB reports that
+  for (const auto& file : std::filesystem::directory_iterator(database, missing)) {
+    const std::string name = file.path().filename().string();
+    if ((name.ends_with(".log") || name.starts_with("MANIFEST-")) && has_recycled_record(text_of(file))) {
+      return failure("store {0}: is damaged: {1}", {database.parent_path().string(), "a record of " + name + " has a wrong type"});
+    }
   }
   return {};
 }

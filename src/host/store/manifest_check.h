@@ -11,4 +11,8 @@ namespace caduceus::store {
 // Failure: the record that seems torn is whole, since a part of its bytes has its checksum.
 [[nodiscard]] Result<void> check_manifest(const std::filesystem::path& database);
 
+// Refuses a manifest or write-ahead log in which a damaged type marks a record as that of a recycled log. Our stores recycle
+// none, and RocksDB 9 would read that record again for ever.
+[[nodiscard]] Result<void> check_record_types(const std::filesystem::path& database);
+
 }  // namespace caduceus::store

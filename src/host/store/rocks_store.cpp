@@ -66,8 +66,15 @@ const std::shared_ptr<rocksdb::Cache>& shared_cache() {
   return cache;
 }
 
+// Refuses the damage that RocksDB itself handles wrongly.
+Result<void> check_log_files(const std::filesystem::path& database) {
+  if constexpr (ROCKSDB_MAJOR > 7) TRY_VOID(check_record_types(database));
+  return check_manifest(database);
+}
+
 rocksdb::ColumnFamilyOptions column_options() {
   rocksdb::BlockBasedTableOptions table;
+  table.format_version = 5;  // RocksDB 9 would write 6, which that of Debian 12 cannot read
   table.block_cache = shared_cache();
   table.cache_index_and_filter_blocks = true;
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
@@ -355,7 +362,7 @@ std::uint64_t table_bytes_in(const std::filesystem::path& database) {
 // Opens the database of a store that was there before. Checks every byte of a small one, and changes no file.
 Result<Database> open_to_look(const std::filesystem::path& folder, std::span<const std::string_view> columns, std::uint64_t small) {
   const std::string path = folder / "rocksdb";
-  TRY_VOID(check_manifest(path));
+  TRY_VOID(check_log_files(path));
   std::vector<std::string> found;
   auto status = rocksdb::DB::ListColumnFamilies(database_options(), path, &found);
   if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
@@ -433,7 +440,7 @@ Result<std::unique_ptr<const Store>> read_rocks_store(const std::filesystem::pat
   const auto mark_path = folder / "newest_batch";
   TRY(auto mark, BatchMark::open(mark_path));
   if (!mark) return failure("store {0}: is damaged: {1}", {folder.string(), mark_path.string() + " is gone"});
-  TRY_VOID(check_manifest(folder / "rocksdb"));
+  TRY_VOID(check_log_files(folder / "rocksdb"));
   TRY(auto database, open_read_only(folder, columns));
   TRY_VOID(check_batches(folder, database, mark->number()));
   return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark), std::chrono::weeks(1));

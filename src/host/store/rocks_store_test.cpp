@@ -305,7 +305,7 @@ TEST_F(rocks_store, a_table_of_a_later_rocksdb_is_called_so) {
   Files files = in_tables(folder, rng);
   for (auto& [name, bytes] : files) {
     constexpr std::size_t footer_end = 12;  // the format's version, and a magic number of 8 bytes
-    if (name.ends_with(".sst")) bytes[bytes.size() - footer_end] = 6;
+    if (name.ends_with(".sst")) bytes[bytes.size() - footer_end] = 99;
   }
   write_files(temporary.path() / "later", files);
   const auto store = open_rocks_store(temporary.path() / "later", rocks_columns);
