@@ -48,10 +48,8 @@ class Climb {
 }  // namespace
 
 Bytes32 MerkleTree::hash_leaf(ByteView leaf) {
-  Bytes bytes;
-  bytes.reserve(1 + leaf.size());
-  bytes.push_back(leaf_tag);
-  bytes.insert(bytes.end(), leaf.begin(), leaf.end());
+  Bytes bytes(1 + leaf.size(), leaf_tag);
+  std::copy(leaf.begin(), leaf.end(), bytes.begin() + 1);
   return sha256(bytes);
 }
 
