@@ -63,7 +63,7 @@ std::vector<std::string> with_profile(std::vector<std::string> command, const st
   return command;
 }
 
-const json& find(const json& list, const std::string& folder) {
+const json& find(const json& list, std::string_view folder) {
   return *std::ranges::find(list, folder, [](const json& one) { return one.at("folder").get<std::string>(); });
 }
 
