@@ -12,6 +12,10 @@ target_compile_options(caduceus_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict -Wno-maybe-uninitialized>
   # Clang 19 blames us for what libstdc++ 12's std::stable_sort calls.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
+# From version 13 on, GCC suspects every reference that a function returns after it was given a temporary, such as a key to look up.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  target_compile_options(caduceus_flags INTERFACE -Wno-dangling-reference)
+endif()
 # Warnings are errors in CI, and with the compilers that CI uses. Another compiler's new warnings do not stop a user's build.
 if("$ENV{CI}" OR "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 19)\\.")
   target_compile_options(caduceus_flags INTERFACE -Werror)
