@@ -51,7 +51,7 @@ add_library(core STATIC)
 target_link_libraries(core PUBLIC port)
 wallet_unit(core foundations
   core/base/ bytes codec declassify identity result rng secret shown_text
-  core/crypto/ aead aggregate_equation aggregate_signature answer certificateless_signature ed25519 emergency fuzzy_extractor
+  core/crypto/ aead aggregate_equation aggregate_signature answer catalogue_grant certificateless_signature ed25519 emergency fuzzy_extractor
     generator_table grant group hash key_agreement keystore multi_signature one_time_string registration scalar sealing_key vault
   core/door/ session x509
   core/trie/ merkle_tree patricia_trie rlp trie_node trie_proof trie_update)
@@ -62,7 +62,7 @@ wallet_unit(core chains
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
-    replica
+    replica author_request grant_messages
     front_desk representation
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records

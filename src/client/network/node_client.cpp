@@ -15,8 +15,12 @@ std::chrono::seconds patience_for(const roles::RecordRequest& request) {
   const bool is_long = std::holds_alternative<roles::CompleteBacking>(request) || std::holds_alternative<roles::AnswerDispute>(request) ||
                        std::holds_alternative<roles::Deliver>(request) || std::holds_alternative<roles::MakeCheckpoint>(request) ||
                        std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::HandOver>(request) ||
-                       std::holds_alternative<roles::AskIntake>(request);
+                       std::holds_alternative<roles::AskIntake>(request) || std::holds_alternative<roles::AskCatalogue>(request);
   return std::chrono::seconds(is_long ? 60 : 15);
+}
+
+Result<roles::RecordResponse> earlier_release(const Identity& hospital) {
+  return failure("{0} runs an earlier release, which does not know this request: it has to be upgraded first", {to_string(hospital)});
 }
 
 }  // namespace
@@ -100,19 +104,32 @@ Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
   return &client->second;
 }
 
-Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
-  if (upgraded_.contains(hospital)) return true;
+Result<unsigned> RecordsClient::protocol_of(const Identity& hospital) {
+  if (const auto known = upgraded_.find(hospital); known != upgraded_.end()) return known->second;
   TRY(NodeClient* const client, client_of(hospital));
   // A hospital that is down costs one attempt to connect, and not three.
   const auto protocol = client->protocol();
   if (!protocol) return failure("{0}: {1}", {to_string(hospital), protocol.error()});
-  if (*protocol >= 3) {
-    upgraded_.insert(hospital);
-    return true;
-  }
+  if (*protocol >= 3) return upgraded_[hospital] = *protocol;
   TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
-  if (std::holds_alternative<roles::ProtocolNumber>(response)) upgraded_.insert(hospital);
-  return upgraded_.contains(hospital);
+  if (const auto* const stated = std::get_if<roles::ProtocolNumber>(&response)) return upgraded_[hospital] = stated->number;
+  return *protocol;
+}
+
+Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
+  TRY(const unsigned protocol, protocol_of(hospital));
+  return protocol >= 3;
+}
+
+Result<bool> RecordsClient::has_protocol_4(const Identity& hospital) {
+  TRY(const unsigned protocol, protocol_of(hospital));
+  return protocol >= 4;
+}
+
+bool RecordsClient::understands(const Identity& hospital, const roles::RecordRequest& request) const {
+  if (!roles::needs_protocol_3(request)) return true;
+  const auto known = upgraded_.find(hospital);
+  return known != upgraded_.end() && (known->second >= 4 || !roles::needs_protocol_4(request));
 }
 
 Result<std::optional<roles::ProtocolNumber>> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
@@ -120,7 +137,7 @@ Result<std::optional<roles::ProtocolNumber>> RecordsClient::probe(const Identity
   TRY(const auto answer, client->ask<roles::NumberedResponse>(roles::NumberedRequest{0, roles::protocol_probe()}, patience));
   const auto* const standing = std::get_if<roles::ProtocolNumber>(&answer.response);
   if (standing == nullptr) return std::nullopt;
-  upgraded_.insert(hospital);
+  upgraded_[hospital] = standing->number;
   return *standing;
 }
 
@@ -178,7 +195,7 @@ void RecordsClient::connect_for(std::span<Call> calls) {
       fail(hospitals[i], Failure("{0}: {1}", {to_string(hospitals[i]), Failure("no node answered:\n  {0}", {clients[i].error()})}));
       continue;
     }
-    if (clients[i]->protocol() >= 3) upgraded_.insert(hospitals[i]);
+    if (clients[i]->protocol() >= 3) upgraded_[hospitals[i]] = clients[i]->protocol();
     hospitals_.at(hospitals[i]).client_ = *std::move(clients[i]);
   }
 }
@@ -192,7 +209,7 @@ void RecordsClient::try_each(std::span<Call> calls) {
     const Call& call = calls[i];
     if (call.is_done) continue;
     Client& client = hospitals_.at(call.hospital).client_.value();
-    if (client.protocol() == 1 || (roles::needs_protocol_3(call.request) && !is_reached(call.hospital))) continue;
+    if (client.protocol() == 1 || !understands(call.hospital, call.request)) continue;
     clients[i] = &client;
     sent.push_back({&client, *frame_of(Channel::request, roles::NumberedRequest{i, call.request})});
   }
@@ -211,22 +228,35 @@ void RecordsClient::try_each(std::span<Call> calls) {
   }
 }
 
+void RecordsClient::finish(Call& call) {
+  if (!understands(call.hospital, call.request)) {
+    if (const auto protocol = protocol_of(call.hospital); !protocol) {
+      call.response = tl::unexpected(protocol.error());
+      return;
+    }
+  }
+  call.is_unsupported = !understands(call.hospital, call.request);
+  call.response = call.is_unsupported ? earlier_release(call.hospital) : exchange(call.hospital, call.request);
+}
+
 void RecordsClient::exchange_each(std::span<Call> calls) {
   connect_for(calls);
   std::set<Identity> unknown;
   std::vector<Call> probes;
   for (const Call& call : calls) {
     if (call.is_done || !roles::needs_protocol_3(call.request) || is_reached(call.hospital)) continue;
-    if (unknown.insert(call.hospital).second) probes.push_back({call.hospital, roles::protocol_probe()});
+    const unsigned shown = hospitals_.at(call.hospital).client_->protocol();
+    if (shown >= 3) upgraded_[call.hospital] = shown;
+    if (shown < 3 && unknown.insert(call.hospital).second) probes.push_back({call.hospital, roles::protocol_probe()});
   }
   try_each(probes);
   for (const Call& one : probes) {
-    if (one.answer<roles::ProtocolNumber>() != nullptr) upgraded_.insert(one.hospital);
+    if (const auto* const stated = one.answer<roles::ProtocolNumber>()) upgraded_[one.hospital] = stated->number;
   }
   try_each(calls);
   try_each(calls);  // servers end connections that are idle
   for (Call& call : calls) {
-    if (!call.is_done) call.response = exchange(call.hospital, call.request);  // a slow hospital, or one of an earlier release
+    if (!call.is_done) finish(call);  // a slow hospital, or one of an earlier release
     if (std::holds_alternative<roles::BindKey>(call.request) && call.answer<roles::Done>() != nullptr) bound_.insert(call.hospital);
   }
 }
@@ -234,9 +264,8 @@ void RecordsClient::exchange_each(std::span<Call> calls) {
 Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
   TRY(NodeClient* const client, client_of(hospital));
   if (roles::needs_protocol_3(request)) {
-    TRY(const bool is_known, has_protocol_3(hospital));
-    if (!is_known)
-      return failure("{0} runs an earlier release, which does not know this request: it has to be upgraded first", {to_string(hospital)});
+    TRY_VOID(protocol_of(hospital));
+    if (!understands(hospital, request)) return earlier_release(hospital);
   }
   roles::NumberedRequest numbered{0, std::move(request)};
   if (const auto protocol = client->protocol(); protocol && *protocol == 1) {

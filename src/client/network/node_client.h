@@ -117,6 +117,16 @@ class RecordsClient {
   template <class T>
   [[nodiscard]] Result<T> ask(const Identity& hospital, roles::RecordRequest request);
 
+  // Returns the T in an EncodedAnswer. Failure: a refusal, or any other response.
+  template <class T>
+  [[nodiscard]] static Result<T> decoded(const Identity& hospital, const roles::RecordResponse& response) {
+    const auto* const encoded = std::get_if<roles::EncodedAnswer>(&response);
+    if (encoded == nullptr) return unexpected(hospital, response);
+    auto answer = decode<T>(encoded->message.value);
+    if (!answer) return unexpected(hospital, response);
+    return *std::move(answer);
+  }
+
   // Does exchange() with requests of one type, which are under way together. REQUIRES: they do not need protocol 3.
   [[nodiscard]] Result<std::vector<roles::RecordResponse>> exchange_all(const Identity& hospital,
                                                                         std::vector<roles::RecordRequest> requests);
@@ -131,6 +141,7 @@ class RecordsClient {
     roles::RecordRequest request;
     Result<roles::RecordResponse> response{};
     bool is_done = false;
+    bool is_unsupported = false;  // it has failed because the hospital runs an earlier release
 
     // Returns null after a failure, a refusal or another answer.
     template <class T>
@@ -148,6 +159,8 @@ class RecordsClient {
   [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
   // Says, without asking, whether the hospital has shown that it does, and has not failed to answer since.
   [[nodiscard]] bool is_reached(const Identity& hospital) const { return upgraded_.contains(hospital); }
+  // Says whether the hospital has catalogues (docs/protocol.md §17). Failure: no node of the hospital answers.
+  [[nodiscard]] Result<bool> has_protocol_4(const Identity& hospital);
 
   // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
   // is down, or of an earlier release, is told the next time.
@@ -163,15 +176,21 @@ class RecordsClient {
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
 
  private:
+  // Returns the hospital's records protocol, by the handshake or else by the probe.
+  [[nodiscard]] Result<unsigned> protocol_of(const Identity& hospital);
+  // Says whether the hospital is known to understand the request, if it is of protocol 3 or later.
+  [[nodiscard]] bool understands(const Identity& hospital, const roles::RecordRequest& request) const;
   // Connects for the calls that are not done. Those whose hospital cannot be reached are done afterwards.
   void connect_for(std::span<Call> calls);
   // Sends those calls once that are not done, and that their hospitals are known to understand.
   void try_each(std::span<Call> calls);
+  // Makes the call by itself, if its hospital understands it.
+  void finish(Call& call);
 
   AddressOf address_of_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
-  std::set<Identity> upgraded_;  // hospitals that are known to have protocol 3
+  std::map<Identity, unsigned> upgraded_;  // the protocols of hospitals that are known to have 3 or a later one
   std::set<Identity> bound_;  // that know the member's key
 };
 

@@ -94,6 +94,13 @@
   X(answer_records, "not one body for each record asked for")                                                     \
   X(record_hash, "the record is not the one whose hash is on chain")                                              \
   X(possession_of_sealing_key, "the sender does not know the encryption key it names")                            \
+  /* Catalogues and care teams, §17. */                                                                           \
+  X(right_unknown, "a right that this reader has not shown here")                                                 \
+  X(catalogue_page, "a catalogue page that contradicts itself or its request")                                    \
+  X(choice_limit, "the patient has reached the daily limit of sharing choices")                                   \
+  X(team_other, "the grant is for another hospital's care team")                                                  \
+  X(profession_limit, "a nurse or pharmacist may write only notes and allergies")                                 \
+  X(handover_other, "an emergency that was not handed to this reader within its endorsing hospital")              \
   /* Emergency, §7. */                                                                                            \
   X(emergency_kind, "an unlock request must name no records, and a read request at least one")                    \
   X(emergency_not_committed, "no such committed request on SUP")                                                  \

@@ -3,6 +3,9 @@
 
 namespace caduceus {
 
+// The newest protocol that this program speaks with clients (docs/formats.md).
+inline constexpr unsigned char newest_protocol = 4;
+
 // Returns the release: "0.2.0".
 [[nodiscard]] const char* release_version();
 // Returns the commit that the program was built from: "1a2b3c4d", "1a2b3c4d-dirty" with uncommitted changes, or

@@ -4,10 +4,10 @@ find_library(FEC fec REQUIRED)
 find_library(CRYPTOPP cryptopp REQUIRED)
 
 caduceus_library(crypto
-  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h certificateless_signature.h ed25519.h emergency.h fuzzy_extractor.h
+  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h catalogue_grant.h certificateless_signature.h ed25519.h emergency.h fuzzy_extractor.h
           grant.h group.h hash.h key_agreement.h keystore.h multi_signature.h one_time_string.h openssl_check.h point_list.h registration.h
           sealing_key.h vault.h
-  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp ed25519.cpp
+  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h catalogue_grant.cpp certificateless_signature.cpp ed25519.cpp
           emergency.cpp fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp
           keccak.cpp key_agreement.cpp keystore.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp point_list.cpp
           registration.cpp scalar.cpp sealing_key.cpp vault.cpp

@@ -17,6 +17,18 @@ ByteArray<stream_header_size> first_bytes(const SecretKey& key) {
   return header;
 }
 
+// Holds ab·P1 and K as they are hashed.
+struct AnswerSecrets {
+  SecretBytes point;
+  Secret<ByteArray<Gt::hashed_size>> value;
+
+  static Checked<AnswerSecrets> of(const Secret<G1>& shared, const Secret<Gt>& k) {
+    if (shared.expose().is_identity()) return reject(Reject::point_is_identity);
+    if (declassify(k.expose().is_one()) != 0) return reject(Reject::gt_is_one);
+    return AnswerSecrets{encode_secret(shared), Secret<ByteArray<Gt::hashed_size>>(k.expose().to_bytes())};
+  }
+};
+
 }  // namespace
 
 bool is_strictly_ascending(std::span<const RecordPlace> places) {
@@ -25,15 +37,21 @@ bool is_strictly_ascending(std::span<const RecordPlace> places) {
 
 Checked<SecretKey> answer_key(const AnswerTerms& terms, const Secret<G1>& shared, const Secret<Gt>& k,
                               const std::optional<RecordPlace>& place) {
-  if (shared.expose().is_identity()) return reject(Reject::point_is_identity);
-  if (declassify(k.expose().is_one()) != 0) return reject(Reject::gt_is_one);
-  const SecretBytes point = encode_secret(shared);
-  const Secret<ByteArray<Gt::hashed_size>> value(k.expose().to_bytes());
+  TRY(const AnswerSecrets secrets, AnswerSecrets::of(shared, k));
   Bytes j;
   if (place) j = encode(*place);
   return derive_key(KeyHash::hsk, "answer",
-                    {encode(terms.doctor), encode(terms.hospital), point.expose(), value.expose(), terms.t_b.encode(), terms.t_a.encode(),
-                     terms.subject, j, terms.request});
+                    {encode(terms.doctor), encode(terms.hospital), secrets.point.expose(), secrets.value.expose(), terms.t_b.encode(),
+                     terms.t_a.encode(), terms.subject, j, terms.request});
+}
+
+Checked<SecretKey> catalogue_answer_key(const AnswerTerms& terms, const Secret<G1>& shared, const Secret<Gt>& k, const SecretKey* chosen,
+                                        const RecordPlace& place) {
+  TRY(const AnswerSecrets secrets, AnswerSecrets::of(shared, k));
+  const ByteView k_j = chosen != nullptr ? ByteView(chosen->expose()) : ByteView();
+  return derive_key(KeyHash::hsk, "catalogue-answer",
+                    {encode(terms.doctor), encode(terms.hospital), secrets.point.expose(), secrets.value.expose(), k_j, terms.t_b.encode(),
+                     terms.t_a.encode(), terms.subject, encode(place), terms.request});
 }
 
 Bytes32 record_hash(const Bytes32& salt, ByteView emr) { return hash({salt, emr}); }

@@ -38,6 +38,10 @@ struct AnswerTerms {
 [[nodiscard]] Checked<SecretKey> answer_key(const AnswerTerms& terms, const Secret<G1>& shared, const Secret<Gt>& k,
                                             const std::optional<RecordPlace>& place);
 
+// Returns sk_j under a catalogue grant (§17). `chosen` is k_j, or null for a record that was not chosen. Errors: as answer_key().
+[[nodiscard]] Checked<SecretKey> catalogue_answer_key(const AnswerTerms& terms, const Secret<G1>& shared, const Secret<Gt>& k,
+                                                      const SecretKey* chosen, const RecordPlace& place);
+
 struct Answer {
   static constexpr std::size_t most_bytes = 1U << 26;  // of a body in memory; longer ones are streamed
 

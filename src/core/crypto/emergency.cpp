@@ -97,7 +97,7 @@ EmergencyMemory EmergencyMemory::copy() const {
   return same;
 }
 
-Checked<void> check_committed(const Identity& self, const EmergencyRequest& request, const EmergencyView& view) {
+Checked<void> check_committed(const Identity& self, const EmergencyRequest& request, const EmergencyView& view, std::uint64_t life) {
   TRY_VOID(request.check());
   TRY_VOID(not_identity(request.t_b));  // R1
   if (request.scope.hospital != self) return reject(Reject::grant_not_for_us);
@@ -111,7 +111,7 @@ Checked<void> check_committed(const Identity& self, const EmergencyRequest& requ
   const Licence& licence = request.licence.licence;
   if (committed.doctor != view.doctor.identity || committed.hospital != licence.hospital) return reject(Reject::emergency_parties);
   if (licence.doctor != committed.doctor) return reject(Reject::request_licence);
-  if (distance(view.now, committed.committed) > emergency_life) return reject(Reject::emergency_expired);
+  if (distance(view.now, committed.committed) > life) return reject(Reject::emergency_expired);
   if (view.doctor_is_revoked) return reject(Reject::doctor_revoked);
   return {};
 }

@@ -112,7 +112,8 @@ struct EmergencyView {
 // (R22). The doctor's signature is left to AcceptedEmergency::check().
 // Errors: emergency_kind, policy_records, emergency_marks, point_is_identity, grant_not_for_us (another hospital is asked), request_time,
 // sup_behind, emergency_not_committed, emergency_other_request, emergency_parties, request_licence, emergency_expired, doctor_revoked.
-[[nodiscard]] Checked<void> check_committed(const Identity& self, const EmergencyRequest& request, const EmergencyView& view);
+[[nodiscard]] Checked<void> check_committed(const Identity& self, const EmergencyRequest& request, const EmergencyView& view,
+                                            std::uint64_t life = emergency_life);
 
 // Says in which forms a hospital takes a patient's tokens (R20).
 struct TokenForms {

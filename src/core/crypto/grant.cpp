@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/base/check.h"
+#include "core/crypto/catalogue_grant.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus {
@@ -26,25 +27,48 @@ RequestStatement statement_of(const GrantRequest& request, const Identity& docto
           request.t_b};
 }
 
+// Leaves it to the terms who belongs to a care team.
+bool may_be_for(const Policy& policy, const Identity& doctor) {
+  return policy.doctor == doctor || (is_catalogue_grant(policy) && policy.doctor == care_team());
+}
+
+enum class GrantUse : std::uint8_t { reading, listing };
+
+bool may_name(const Policy& policy, const RecordPlaces& records, GrantUse use) {
+  if (use == GrantUse::listing) return is_listing(records);
+  if (std::ranges::binary_search(records.items, catalogue_place)) return false;
+  return is_catalogue_grant(policy) || std::ranges::includes(policy.records.items, records.items);
+}
+
+Checked<void> check_request_times(Time sent, const HospitalView& view) {
+  if (distance(view.now, sent) > request_window) return reject(Reject::request_time);
+  if (distance(view.now, view.newest_sblock) > request_window) return reject(Reject::sup_behind);
+  return {};
+}
+
+Checked<void> check_licensed(const G1& ppub, const SignedLicence& licence, const HospitalView& view) {
+  if (view.doctor_is_revoked) return reject(Reject::doctor_revoked);
+  if (licence.licence.doctor != view.doctor.identity) return reject(Reject::request_licence);
+  return view.licence_is_verified ? check_licence(view.licence_issuer, licence.licence, view.now)
+                                  : verify_licence(ppub, view.licence_issuer, licence, view.now);
+}
+
 // Checks what the request and SUP say, which is the same whatever the hospital has of the patient. What costs least comes first.
-Checked<void> check_without_visit(const G1& ppub, const Identity& self, const GrantRequest& request, const HospitalView& view) {
+Checked<void> check_without_visit(const G1& ppub, const Identity& self, const GrantRequest& request, const HospitalView& view,
+                                  GrantUse use) {
   const Policy& policy = request.policy;
   TRY_VOID(policy.check());
   TRY_VOID(request.check());
   TRY_VOID(not_identity(request.t_b));  // R1: with b = 0 all that follows would hold
-  if (request.patient != policy.patient || policy.hospital != self || policy.doctor != view.doctor.identity) {
+  if (request.patient != policy.patient || policy.hospital != self || !may_be_for(policy, view.doctor.identity)) {
     return reject(Reject::grant_not_for_us);
   }
-  if (!std::ranges::includes(policy.records.items, request.records.items)) return reject(Reject::grant_records);
-  if (distance(view.now, request.time) > request_window) return reject(Reject::request_time);
-  if (distance(view.now, view.newest_sblock) > request_window) return reject(Reject::sup_behind);
+  if (!may_name(policy, request.records, use)) return reject(Reject::grant_records);
+  TRY_VOID(check_request_times(request.time, view));
   if (view.now < policy.not_before) return reject(Reject::grant_not_yet_in_force);
   if (view.now >= policy.expires) return reject(Reject::grant_expired);
-  if (view.doctor_is_revoked) return reject(Reject::doctor_revoked);
-  if (request.licence.licence.doctor != policy.doctor) return reject(Reject::request_licence);
-  TRY_VOID(view.licence_is_verified ? check_licence(view.licence_issuer, request.licence.licence, view.now)
-                                    : verify_licence(ppub, view.licence_issuer, request.licence, view.now));
-  return verify(ppub, view.doctor, statement_of(request, policy.doctor), request.proof);
+  TRY_VOID(check_licensed(ppub, request.licence, view));
+  return verify(ppub, view.doctor, request);
 }
 
 // Tells whether e(α', α_CB) = e(T_b, P2) with α' = T_1 + Q·P1. It is so only for who was given α_C for this policy, and knows b (R11).
@@ -54,7 +78,60 @@ Checked<bool> is_consented(const G1& t1, const GrantRequest& request) {
   return pairing_product(consented).is_one();
 }
 
+Checked<void> check_consent(const Responder* link, const GrantRequest& request, const HospitalView& view) {
+  if (link == nullptr) {
+    static_cast<void>(is_consented(G1::generator(), request));  // takes the time that a forged grant takes
+    return reject(Reject::grant_forged);
+  }
+  if (!link->is_active() || link->peer().identity != request.policy.patient) return reject(Reject::grant_not_for_us);
+  TRY(const bool has_consented, view.consent_is_verified ? Checked<bool>(true) : is_consented(link->t1(), request));
+  if (!has_consented) return reject(Reject::grant_forged);
+  return {};
+}
+
+Checked<void> check_request_terms(const GrantRequest& request, const GrantTerms* terms) {
+  if (terms == nullptr) return is_catalogue_grant(request.policy) ? reject(Reject::right_unknown) : Checked<void>();
+  TRY_VOID(check_terms(request.policy, *terms));
+  return check_reader(request.policy, *terms, request.licence.licence);
+}
+
+// Draws `b`, and signs the request.
+Checked<GrantRequest> draw_request(const G1& ppub, const SigningKey& doctor, const SignedLicence& licence, const Grant& grant,
+                                   const RecordPlaces& records, GrantUse use, Time now, Secret<Scalar>& b, Rng& rng) {
+  const Policy& policy = grant.policy;
+  if (!may_be_for(policy, doctor.identity)) return reject(Reject::grant_not_for_us);
+  if (licence.licence.doctor != doctor.identity) return reject(Reject::request_licence);
+  GrantRequest request{policy, records, now, policy.patient, {}, {}, {}, licence};
+  TRY_VOID(request.check());
+  if (!may_name(policy, records, use)) return reject(Reject::grant_records);
+  b.expose() = Scalar::random(rng);
+  request.t_b = normalised(b.expose() * G1::generator());
+  request.alpha_cb = normalised(b.expose() * grant.alpha);
+  request.proof = prove(ppub, doctor, b, statement_of(request, doctor.identity), rng);
+  return request;
+}
+
 }  // namespace
+
+Identity care_team() { return {Role::doctor, {"care-team"}, 1}; }
+
+Checked<void> check_standing(const G1& ppub, const SignedLicence& licence, Time sent, const HospitalView& view) {
+  TRY_VOID(check_request_times(sent, view));
+  return check_licensed(ppub, licence, view);
+}
+
+Checked<GrantRequest> show_grant(const G1& ppub, const SigningKey& doctor, const SignedLicence& licence, const Grant& grant, Time now,
+                                 Rng& rng) {
+  Secret<Scalar> b;
+  return draw_request(ppub, doctor, licence, grant, {{catalogue_place}}, GrantUse::listing, now, b, rng);
+}
+
+Checked<void> verify_shown_grant(const G1& ppub, const Identity& self, const Responder* link, const GrantRequest& request,
+                                 const GrantTerms* terms, const HospitalView& view) {
+  TRY_VOID(check_without_visit(ppub, self, request, view, GrantUse::listing));
+  TRY_VOID(check_consent(link, request, view));
+  return check_request_terms(request, terms);
+}
 
 ConsentClaim ConsentClaim::of(const G1& t1, const GrantRequest& request) {
   return {t1, consent(request.policy), request.alpha_cb, request.t_b};
@@ -123,37 +200,36 @@ Checked<void> GrantRequest::check() const {
 
 Checked<GrantRequester> GrantRequester::begin(const G1& ppub, const SigningKey& doctor, const SignedLicence& licence, const Grant& grant,
                                               const RecordPlaces& records, Time now, Rng& rng) {
-  const Policy& policy = grant.policy;
-  if (policy.doctor != doctor.identity) return reject(Reject::grant_not_for_us);
-  if (licence.licence.doctor != doctor.identity) return reject(Reject::request_licence);
   GrantRequester requester;
-  GrantRequest& request = requester.request_;
-  request = {policy, records, now, policy.patient, {}, {}, {}, licence};
-  TRY_VOID(request.check());
-  for (const RecordPlace& place : records.items) {
-    const auto found = std::ranges::find(policy.records.items, place);
-    if (found == policy.records.items.end()) return reject(Reject::grant_records);
-    requester.factors_.items.push_back(grant.factors.items[static_cast<std::size_t>(found - policy.records.items.begin())]);
+  TRY(requester.request_, draw_request(ppub, doctor, licence, grant, records, GrantUse::reading, now, requester.b_, rng));
+  const std::vector<RecordPlace>& named = grant.policy.records.items;
+  for (const RecordPlace& place : is_catalogue_grant(grant.policy) ? named : records.items) {
+    requester.factors_.items.push_back(grant.factors.items[static_cast<std::size_t>(std::ranges::find(named, place) - named.begin())]);
   }
-  requester.b_.expose() = Scalar::random(rng);
-  request.t_b = normalised(requester.b_.expose() * G1::generator());
-  request.alpha_cb = normalised(requester.b_.expose() * grant.alpha);
-  request.proof = prove(ppub, doctor, requester.b_, statement_of(request, doctor.identity), rng);
   return requester;
 }
 
 Checked<void> GrantRequester::check() const {
-  if (factors_.items.size() != request_.records.items.size()) return reject(Reject::grant_factors);
+  const std::size_t expected = is_catalogue_grant(request_.policy) ? 1 : request_.records.items.size();
+  if (factors_.items.size() != expected) return reject(Reject::grant_factors);
   return {};
 }
 
-Checked<std::vector<SecretKey>> GrantRequester::record_keys(const G1& t_a) const {
-  const AnswerTerms terms{request_.policy.doctor,       request_.policy.hospital, request_.t_b, t_a,
-                          policy_hash(request_.policy), request_hash(request_)};
+Checked<std::vector<SecretKey>> GrantRequester::record_keys(const G1& t_a, std::span<const SecretKey* const> chosen) const {
+  const AnswerTerms terms{request_.licence.licence.doctor, request_.policy.hospital, request_.t_b, t_a,
+                          policy_hash(request_.policy),    request_hash(request_)};
   Secret<G1> shared(t_a);
   shared.expose() *= b_.expose();
   shared.expose() = normalised(shared.expose());
   std::vector<SecretKey> keys;
+  if (is_catalogue_grant(request_.policy)) {
+    if (chosen.size() != request_.records.items.size()) return reject(Reject::grant_factors);
+    const Secret<Gt> k(pairing(shared.expose(), factors_.items.front()));  // K = e(b·T_a, F)
+    for (std::size_t i = 0; i < chosen.size(); ++i) {
+      TRY(keys.emplace_back(), catalogue_answer_key(terms, shared, k, chosen[i], request_.records.items[i]));
+    }
+    return keys;
+  }
   for (std::size_t i = 0; i < factors_.items.size(); ++i) {
     const Secret<Gt> k(pairing(shared.expose(), factors_.items[i]));  // K_j = e(b·T_a, F_j)
     TRY(SecretKey key, answer_key(terms, shared, k, request_.records.items[i]));
@@ -162,9 +238,9 @@ Checked<std::vector<SecretKey>> GrantRequester::record_keys(const G1& t_a) const
   return keys;
 }
 
-Checked<std::vector<RecordBody>> GrantRequester::open(const Answer& answer) const {
+Checked<std::vector<RecordBody>> GrantRequester::open(const Answer& answer, std::span<const SecretKey* const> chosen) const {
   if (answer.bodies.items.size() != request_.records.items.size()) return reject(Reject::answer_records);
-  TRY(const std::vector<SecretKey> keys, record_keys(answer.t_a));
+  TRY(const std::vector<SecretKey> keys, record_keys(answer.t_a, chosen));
   std::vector<RecordBody> bodies;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     TRY(RecordBody body, open_body(keys[i], answer.bodies.items[i].value));
@@ -180,32 +256,30 @@ GrantMemory GrantMemory::copy() const {
 }
 
 Reject AcceptedRequest::refuse_unknown(const G1& ppub, const Identity& self, const GrantRequest& request, const HospitalView& view) {
-  if (const auto good = check_without_visit(ppub, self, request, view); !good) return good.error();
-  static_cast<void>(is_consented(G1::generator(), request));  // takes the time that a forged grant takes
-  return Reject::grant_forged;
+  if (const auto good = check_without_visit(ppub, self, request, view, GrantUse::reading); !good) return good.error();
+  return check_consent(nullptr, request, view).error();
 }
 
 Checked<AcceptedRequest> AcceptedRequest::check(const G1& ppub, const Identity& self, const Responder& first_visit,
-                                                const GrantRequest& request, const HospitalView& view, const GrantMemory& memory,
-                                                Rng& rng) {
+                                                const GrantRequest& request, const HospitalView& view, const GrantMemory& memory, Rng& rng,
+                                                const GrantTerms* terms) {
   const Policy& policy = request.policy;
-  TRY_VOID(check_without_visit(ppub, self, request, view));
-  if (!first_visit.is_active() || first_visit.peer().identity != policy.patient) return reject(Reject::grant_not_for_us);
-  TRY(const bool has_consented, view.consent_is_verified ? Checked<bool>(true) : is_consented(first_visit.t1(), request));
-  if (!has_consented) return reject(Reject::grant_forged);
+  TRY_VOID(check_without_visit(ppub, self, request, view, GrantUse::reading));
+  TRY_VOID(check_consent(&first_visit, request, view));
   // What the hospital remembers of the patient is told only to whom she gave the grant (R22).
   if (memory.revoked) return reject(Reject::grant_revoked);
+  TRY_VOID(check_request_terms(request, terms));
   const Bytes32 id = request_hash(request);
   const auto& t1_prime = first_visit.t1_prime();
   CHECK(t1_prime.has_value());  // Hello::check() asks for it in a hospital's first visits
   const auto repeated = std::ranges::find(memory.answered.items, id, &AnsweredRequest::request);
-  if (repeated == memory.answered.items.end() && memory.used >= policy.uses) return reject(Reject::grant_used_up);
+  if (terms == nullptr && repeated == memory.answered.items.end() && memory.used >= policy.uses) return reject(Reject::grant_used_up);
 
   AcceptedRequest accepted;
   accepted.request_ = request;
   accepted.t1_prime_ = *t1_prime;
   accepted.a_ = repeated == memory.answered.items.end() ? Secret<Scalar>(Scalar::random(rng)) : repeated->a.copy();
-  accepted.terms_ = {policy.doctor, self, request.t_b, normalised(accepted.a_.expose() * G1::generator()), policy_hash(policy), id};
+  accepted.terms_ = {view.doctor.identity, self, request.t_b, normalised(accepted.a_.expose() * G1::generator()), policy_hash(policy), id};
   accepted.shared_.expose() = request.t_b;
   accepted.shared_.expose() *= accepted.a_.expose();
   accepted.shared_.expose() = normalised(accepted.shared_.expose());
@@ -213,8 +287,13 @@ Checked<AcceptedRequest> AcceptedRequest::check(const G1& ppub, const Identity& 
   auto& answered = accepted.memory_.answered.items;
   std::erase_if(answered, [&](const AnsweredRequest& one) { return one.time + request_window < view.now; });
   if (repeated == memory.answered.items.end()) {
+    if (answered.size() >= Policy::most_uses) return reject(Reject::hospital_busy);
     ++accepted.memory_.used;
     answered.push_back({id, request.time, accepted.a_.copy()});
+  }
+  if (terms != nullptr) {
+    accepted.k_ = accepted.paired(catalogue_factor(first_visit.factors()));
+    for (const RecordPlace& place : request.records.items) accepted.is_chosen_.push_back(terms->is_chosen(place));
   }
   return accepted;
 }
@@ -226,12 +305,18 @@ const G1& AcceptedRequest::t_a() const {
 
 Checked<SecretKey> AcceptedRequest::record_key(std::size_t i, const Secret<Scalar>& factor) const {
   CHECK(is_persisted_ && i < request_.records.items.size());
-  // K_j = e(a·κ_j·T_b, T_1')
+  const RecordPlace& place = request_.records.items[i];
+  if (!is_catalogue_grant(request_.policy)) return answer_key(terms_, shared_, paired(factor), place);
+  const SecretKey k_j = chosen_key(factor, terms_.subject);
+  return catalogue_answer_key(terms_, shared_, k_, is_chosen_[i] ? &k_j : nullptr, place);
+}
+
+Secret<Gt> AcceptedRequest::paired(const Secret<Scalar>& factor) const {
   Secret<Scalar> product = policy_factor(factor, terms_.subject);
   product.expose() *= a_.expose();
   Secret<G1> point(request_.t_b);
   point.expose() *= product.expose();
-  return answer_key(terms_, shared_, Secret<Gt>(pairing(point.expose(), t1_prime_)), request_.records.items[i]);
+  return Secret<Gt>(pairing(point.expose(), t1_prime_));
 }
 
 Checked<Answer> AcceptedRequest::answer(std::span<const Secret<Scalar>* const> factors, std::span<const RecordBody* const> bodies) const {

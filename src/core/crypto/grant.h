@@ -43,6 +43,16 @@ struct Policy {
 // Returns H(policy).
 Bytes32 policy_hash(const Policy& policy);
 
+// No record has this number. A policy of it alone is a catalogue grant's, and a request for it alone asks for a listing (§17).
+constexpr RecordPlace catalogue_place{0, 1};
+[[nodiscard]] inline bool is_listing(const RecordPlaces& records) {
+  return records.items.size() == 1 && records.items.front() == catalogue_place;
+}
+[[nodiscard]] inline bool is_catalogue_grant(const Policy& policy) { return is_listing(policy.records); }
+// Returns the doctor that a care team's policy names. Only the terms make a grant a team's.
+[[nodiscard]] Identity care_team();
+struct GrantTerms;  // catalogue_grant.h
+
 struct Grant {
   Policy policy;
   G2 alpha;                                   // α_C = (c1 + Q)^{-1}·P2
@@ -79,6 +89,10 @@ Bytes32 request_hash(const GrantRequest& request);
 // Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in certificateless_signature.h.
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const GrantRequest& request);
 
+// Returns the request that shows a grant of either form to a catalogue. Errors: grant_not_for_us, request_licence.
+[[nodiscard]] Checked<GrantRequest> show_grant(const G1& ppub, const SigningKey& doctor, const SignedLicence& licence, const Grant& grant,
+                                               Time now, Rng& rng);
+
 // Keeps the doctor's side of one request until the answer is opened.
 class GrantRequester {
  public:
@@ -90,10 +104,10 @@ class GrantRequester {
 
   // Opens an answer that has every record. What the records hash to is still to be compared with the chain.
   // Errors: answer_records, point_is_identity, gt_is_one, and those of open_body().
-  [[nodiscard]] Checked<std::vector<RecordBody>> open(const Answer& answer) const;
+  [[nodiscard]] Checked<std::vector<RecordBody>> open(const Answer& answer, std::span<const SecretKey* const> chosen = {}) const;
   // Returns sk_j of the records asked for, in their order, of an answer with this T_a: for bodies that come in pieces (answer.h), and for
-  // answers in which a record is missing.
-  [[nodiscard]] Checked<std::vector<SecretKey>> record_keys(const G1& t_a) const;
+  // answers in which a record is missing. Under a catalogue grant, `chosen` is CatalogueGrant::keys_of() those records (grant_factors).
+  [[nodiscard]] Checked<std::vector<SecretKey>> record_keys(const G1& t_a, std::span<const SecretKey* const> chosen = {}) const;
   // Erases b, once no repeated answer is waited for any more.
   void erase() { b_ = {}; }
 
@@ -104,7 +118,7 @@ class GrantRequester {
  private:
   GrantRequest request_;
   Secret<Scalar> b_;
-  List<G2, most_records_at_once, 1> factors_;  // F_j of the records asked for
+  List<G2, most_records_at_once, 1> factors_;  // F_j of the records asked for, or a catalogue grant's F
 };
 
 // Remembers a request that was answered, for as long as it could come again.
@@ -137,6 +151,15 @@ struct HospitalView {
   bool consent_is_verified = false;  // by are_consented(), under the T_1 of this patient's first visit
 };
 
+// Checks the times and the licence of any request by the view's doctor.
+// Errors: request_time, sup_behind, doctor_revoked, request_licence, licence_….
+[[nodiscard]] Checked<void> check_standing(const G1& ppub, const SignedLicence& licence, Time sent, const HospitalView& view);
+
+// Verifies a request of show_grant(). `link` is null for an unknown patient, and `terms` for a list grant. The caller checks
+// for a revocation afterwards. Errors: those of AcceptedRequest::check().
+[[nodiscard]] Checked<void> verify_shown_grant(const G1& ppub, const Identity& self, const Responder* link, const GrantRequest& request,
+                                               const GrantTerms* terms, const HospitalView& view);
+
 // ConsentClaim has the terms of e(T_1 + Q·P1, α_CB) = e(T_b, P2), which holds only for who was given the grant (R11).
 struct ConsentClaim {
   G1 t1;
@@ -157,9 +180,11 @@ class AcceptedRequest {
   // depends on the visit or the memory only where the patient gave the grant (R22).
   // Errors: policy_…, point_is_identity, grant_not_for_us, grant_records, request_time, sup_behind, grant_not_yet_in_force, grant_expired,
   // doctor_revoked, request_licence, licence_…, signature_other_key, request_signature, grant_forged; then grant_revoked, grant_used_up.
+  // A catalogue grant needs its `terms` (right_unknown, team_other). Its coverage and uses are left to the caller, and `used`
+  // counts each new request; more than 1,000 within the request window are refused as hospital_busy.
   [[nodiscard]] static Checked<AcceptedRequest> check(const G1& ppub, const Identity& self, const Responder& first_visit,
                                                       const GrantRequest& request, const HospitalView& view, const GrantMemory& memory,
-                                                      Rng& rng);
+                                                      Rng& rng, const GrantTerms* terms = nullptr);
   // Returns the refusal of a request for a patient who was never here. It is the one that check() has for a forged grant, and takes as long
   // (R22).
   [[nodiscard]] static Reject refuse_unknown(const G1& ppub, const Identity& self, const GrantRequest& request, const HospitalView& view);
@@ -177,11 +202,16 @@ class AcceptedRequest {
   [[nodiscard]] Checked<Answer> answer(std::span<const Secret<Scalar>* const> factors, std::span<const RecordBody* const> bodies) const;
 
  private:
+  // Returns K_j = e(a·κ_j·T_b, T_1').
+  [[nodiscard]] Secret<Gt> paired(const Secret<Scalar>& factor) const;
+
   GrantRequest request_;
   AnswerTerms terms_;
   G2 t1_prime_;
   Secret<Scalar> a_;
   Secret<G1> shared_;  // a·T_b
+  Secret<Gt> k_;  // of a catalogue grant
+  std::vector<bool> is_chosen_;  // likewise, for each record asked for
   GrantMemory memory_;
   bool is_persisted_ = false;
 };

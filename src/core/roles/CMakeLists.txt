@@ -1,12 +1,14 @@
 caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
           notification_request.h
+          author_request.h catalogue_request.h emergency_right.h grant_messages.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h directory_excerpt.h front_desk.h number_request.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
+          author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
           directory_excerpt.cpp front_desk.cpp number_request.cpp representation.cpp

@@ -68,6 +68,13 @@ void AccessLog::add(const Identity& patient, const HandedOver& record, Time now)
   append({all.number + 1, 0, all.hash, {}, now, patient, record});
 }
 
+LogEntry AccessLog::add(const AuthorRequest& request, Time now) {
+  const LogHead all = head();
+  LogEntry entry{all.number + 1, 0, all.hash, {}, now, request.patient, request};
+  append(entry);
+  return entry;
+}
+
 void AccessLog::add(const Identity& patient, const SentToPatient& record, Time now) {
   constexpr std::uint64_t a_day = 86'400'000;
   if (const auto last = step_.get(last_sent, {patient, record.htxm}); last && distance(*last, now) < a_day) return;

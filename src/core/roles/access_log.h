@@ -5,6 +5,7 @@
 
 #include "core/crypto/emergency.h"
 #include "core/crypto/grant.h"
+#include "core/roles/author_request.h"
 #include "core/roles/hospital_base_tables.h"
 #include "core/roles/tables.h"
 
@@ -22,7 +23,8 @@ struct HandedOver {
 };
 // A record that was sent to its own patient. Every record is, so these entries form a chain of their own.
 struct SentToPatient : HandedOver {};
-using LoggedRight = std::variant<GrantRequest, EmergencyRequest, HandedOver, SentToPatient>;
+// An AuthorRequest is only in the hospital's chain, as a HandedOver is.
+using LoggedRight = std::variant<GrantRequest, EmergencyRequest, HandedOver, SentToPatient, AuthorRequest>;
 // Returns the doctor's request, if a doctor asked.
 [[nodiscard]] std::optional<AccessRequest> request_of(const LoggedRight& right);
 
@@ -88,6 +90,7 @@ class AccessLog {
   // The entry of a request that is about to be answered, at the end of both chains.
   LogEntry add(const Identity& patient, AccessRequest request, Time now);
   void add(const Identity& patient, const HandedOver& record, Time now);
+  LogEntry add(const AuthorRequest& request, Time now);
   // Adds at most one entry a day for a record, so that asking again and again fills no disk.
   void add(const Identity& patient, const SentToPatient& record, Time now);
 

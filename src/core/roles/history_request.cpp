@@ -5,6 +5,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/base/signed_part.h"
+#include "core/crypto/catalogue_grant.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus::roles {
@@ -54,11 +55,7 @@ std::string date_and_title(const std::string& title, Time written) {
 
 }  // namespace
 
-SecretKey list_token(const InitialFactors& visit, const Bytes32& slot) {
-  const auto factors = encryption_factors(visit, list_place.batch, list_place.index);
-  CHECK(factors.has_value());
-  return emergency_token(factors->front(), slot);
-}
+SecretKey list_token(const InitialFactors& visit, const Bytes32& slot) { return emergency_token(catalogue_factor(visit), slot); }
 
 Bytes32 list_proof(const SecretKey& token, const EmergencyRequest& request) {
   return mac(token, {as_bytes("list"), request_hash(request)});

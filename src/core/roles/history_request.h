@@ -2,7 +2,9 @@
 // relying on mail (docs/protocol.md §5 and §7). Hospitals know them from protocol 3 on.
 #pragma once
 
+#include "core/base/version.h"
 #include "core/crypto/emergency.h"
+#include "core/crypto/grant.h"
 #include "core/crypto/sealing_key.h"
 #include "core/crypto/vault.h"
 #include "core/roles/newcomer_request.h"
@@ -10,7 +12,7 @@
 
 namespace caduceus::roles {
 
-constexpr std::uint32_t records_protocol = 3;
+constexpr std::uint32_t records_protocol = newest_protocol;
 // Answers protocol_probe() of record_request.h.
 struct ProtocolNumber {
   std::uint32_t number = records_protocol;
@@ -47,7 +49,7 @@ struct EmergencyList {
 };
 
 // No record has this place, since batches count from 1. Its factor gives the token of a hospital's list.
-constexpr RecordPlace list_place{0, 1};
+constexpr RecordPlace list_place = catalogue_place;
 // Returns τ_A, which is bound to the keyslot as any τ_j is (R20).
 [[nodiscard]] SecretKey list_token(const InitialFactors& visit, const Bytes32& slot);
 [[nodiscard]] Bytes32 list_proof(const SecretKey& token, const EmergencyRequest& request);

@@ -2,11 +2,11 @@
 // who writes, sealed to who reads, and relayed by a hospital (mailbox.h) that can do neither. Every letter may come
 // twice, late, or never; each reader takes it so.
 //
-//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport
-//   doctor → doctor     Referral, ReferralTaken (§6)
-//   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, GrantDenied
+//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport, TakesCatalogueGrants
+//   doctor → doctor     Referral, ReferralTaken (§6)               SealedHandover (§17)
+//   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, SealedCatalogueGrant, GrantDenied
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply     ErrorReport
-//   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read
+//   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read     CatalogueChanged (§17)
 #pragma once
 
 #include <variant>
@@ -196,10 +196,30 @@ struct AccessReport {
   static auto fields(auto& self, auto visit) { return visit(self.grant, self.request, self.time, self.records); }
 };
 
+// Holds a CatalogueGrantContent (grant_messages.h).
+struct SealedCatalogueGrant {
+  Blob<28, 1'000'000> sealed;
+  static auto fields(auto& self, auto visit) { return visit(self.sealed); }
+};
+struct TakesCatalogueGrants {
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+};
+// Prompts a reader to refresh this patient's catalogues.
+struct CatalogueChanged {
+  Identity patient;
+  static auto fields(auto& self, auto visit) { return visit(self.patient); }
+};
+// Holds an emergency that is handed to a colleague. It is sealed once more, so that its tokens are in no Letter.
+struct SealedHandover {
+  SealedTo sealed;
+  static auto fields(auto& self, auto visit) { return visit(self.sealed); }
+};
+
 struct LetterContentKinds {
-  using Variant = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
-                               ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount,
-                               Referral, ReferralTaken, ErrorReport>;
+  using Variant =
+      std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
+                   DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken,
+                   ErrorReport, SealedCatalogueGrant, TakesCatalogueGrants, CatalogueChanged, SealedHandover>;
 };
 using LetterContent = LargeVariant<LetterContentKinds>;
 

@@ -44,6 +44,18 @@ struct LoggedEmergencyRequest {  // EmergencyRequest
     return visit(self.kind, self.scope, self.htxu, self.time, self.t_b, self.proofs, self.proof, self.licence);
   }
 };
+struct LoggedAuthorRequest {  // AuthorRequest
+  Identity hospital;
+  Identity patient;
+  RecordPlaces records;
+  Time time;
+  UnreadPoint t_b{};
+  LoggedLicence licence;
+  UnreadSignature signature{};
+  static auto fields(auto& self, auto visit) {
+    return visit(self.hospital, self.patient, self.records, self.time, self.t_b, self.licence, self.signature);
+  }
+};
 struct LoggedEntry {  // LogEntry
   std::uint64_t number = 0, of_patient = 0;
   Bytes32 previous{}, previous_of_patient{};

@@ -70,6 +70,8 @@ bool needs_protocol_3(const RecordRequest& request) {
   return request.index() >= RecordRequest(AskStatuses{}).index();
 }
 
+bool needs_protocol_4(const RecordRequest& request) { return request.index() >= RecordRequest(AskCatalogue{}).index(); }
+
 }  // namespace caduceus::roles
 
 template class caduceus::LargeVariant<caduceus::roles::RecordRequestKinds>;

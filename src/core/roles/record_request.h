@@ -294,21 +294,50 @@ struct BindKey {
   static auto fields(auto& self, auto visit) { return visit(self.certificate); }
 };
 
+// Protocol 4 (docs/protocol.md §17). A reader's CatalogueRequest (catalogue_request.h). Answered by CatalogueReply.
+struct AskCatalogue {
+  SealedTo request;
+  static auto fields(auto& self, auto visit) { return visit(self.request); }
+};
+struct CatalogueReply {
+  SealedTo answer;
+  static auto fields(auto& self, auto visit) { return visit(self.answer); }
+};
+// An AuthorRequest (author_request.h). Answered as AskRecords is.
+struct AskAuthored {
+  SealedTo request;
+  static auto fields(auto& self, auto visit) { return visit(self.request); }
+};
+// A ConsentQuestion (grant_messages.h), which says who may send it. Answered by EncodedAnswer once what it changed is on disk.
+struct AskConsent {
+  Blob<1, 1'100'000> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
+struct EncodedAnswer {
+  static constexpr std::size_t most_bytes = 4U << 20U;
+
+  Blob<0, most_bytes> message;
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
+};
+
 struct RecordRequestKinds {
-  using Variant = std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
-                               CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog,
-                               AskDisputes, AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit,
-                               ResetPinKey, AskRecordList, NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver,
-                               AskIssuer, AskVaultHolder, AskStatuses, AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems,
-                               AskRegister, BindKey, AskEnded, OfferLicence, AskRenewals, SignAgain, ReserveBackup, CancelCode,
-                               UpdateDirectory, AskDirectories, AskConsole, ExchangeRows, ManageChannels, AskNotified, AskFrontDesk,
-                               AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument, AskNumbers, AskIntake>;
+  using Variant =
+      std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
+                   CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
+                   AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
+                   NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
+                   AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
+                   AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
+                   ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
 [[nodiscard]] bool needs_protocol_3(const RecordRequest& request);
+// Says the same of protocol 4.
+[[nodiscard]] bool needs_protocol_4(const RecordRequest& request);
 // Returns a request that every release decodes: earlier ones refuse it, and later ones answer by ProtocolNumber. It works
 // through a public gateway, too, where no TLS handshake tells the release.
 [[nodiscard]] constexpr AskPart protocol_probe() { return {{}, UINT32_MAX, UINT32_MAX}; }
@@ -422,11 +451,11 @@ struct RecordList {
 };
 
 struct RecordResponseKinds {
-  using Variant =
-      std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed,
-                   Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles,
-                   HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories,
-                   ConsoleAnswer, ReplicaPage, ChannelList, Notified, SuccessorToken, ErrorReports, DocumentProgress>;
+  using Variant = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
+                               sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
+                               PatientNames, NetworkFiles, HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register,
+                               EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage, ChannelList, Notified, SuccessorToken,
+                               ErrorReports, DocumentProgress, CatalogueReply, EncodedAnswer>;
 };
 using RecordResponse = LargeVariant<RecordResponseKinds>;
 

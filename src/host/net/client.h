@@ -55,8 +55,8 @@ class Client {
   // Does call() on all connections at once. Calls on the same one get its answers in the order of their arrival.
   static void call_each(std::span<Call> calls, std::chrono::milliseconds timeout);
 
-  // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 if the handshake has shown it to be of 0.2.0
-  // or later; and else 2.
+  // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 or more if the handshake has shown it to
+  // speak that protocol; and else 2.
   [[nodiscard]] unsigned protocol() const;
   // Returns the version that the server says it runs, as full_version() writes it. The two releases that name none are
   // told apart by their protocol.

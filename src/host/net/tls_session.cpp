@@ -27,6 +27,8 @@ constexpr std::size_t read_at_once = 64 << 10;
 // A TLS extension from the range for private use. It is empty in the ClientHello, and the answer holds the server's version.
 constexpr unsigned version_extension = 0xffca;
 constexpr std::size_t longest_version = 64;
+// Another one, of one byte: the newest protocol that its sender speaks. It spares a client the round trip of a probe.
+constexpr unsigned protocol_extension = 0xffcb;
 
 TlsSession* session_of(BIO* bio) { return static_cast<TlsSession*>(BIO_get_data(bio)); }
 
@@ -87,6 +89,19 @@ int take_version(SSL* session, unsigned /*type*/, unsigned /*message*/, const un
   return 1;
 }
 
+int add_protocol(SSL* /*session*/, unsigned /*type*/, unsigned /*message*/, const unsigned char** out, std::size_t* out_size,
+                 X509* /*certificate*/, std::size_t /*chain_index*/, int* /*alert*/, void* /*unused*/) {
+  *out = &newest_protocol;
+  *out_size = 1;
+  return 1;
+}
+
+int take_protocol(SSL* session, unsigned /*type*/, unsigned /*message*/, const unsigned char* in, std::size_t in_size,
+                  X509* /*certificate*/, std::size_t /*chain_index*/, int* /*alert*/, void* /*unused*/) {
+  if (SSL_is_server(session) == 0 && in_size > 0) session_of(SSL_get_rbio(session))->set_server_protocol(*in);
+  return 1;
+}
+
 int on_certificate(X509_STORE_CTX* shown, void* /*unused*/) {
   const auto* const session = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(shown, SSL_get_ex_data_X509_STORE_CTX_idx()));
   return session_of(SSL_get_rbio(session))->judge(shown) ? 1 : 0;
@@ -129,6 +144,8 @@ Result<TlsContext> TlsContext::make(const TlsCredentials* credentials) {
   SSL_CTX_set_alpn_select_cb(c, select_protocol, nullptr);
   CHECK(SSL_CTX_add_custom_ext(c, version_extension, SSL_EXT_CLIENT_HELLO | SSL_EXT_TLS1_3_ENCRYPTED_EXTENSIONS, add_version, nullptr,
                                nullptr, take_version, nullptr) == 1);
+  CHECK(SSL_CTX_add_custom_ext(c, protocol_extension, SSL_EXT_CLIENT_HELLO | SSL_EXT_TLS1_3_ENCRYPTED_EXTENSIONS, add_protocol, nullptr,
+                               nullptr, take_protocol, nullptr) == 1);
   if (credentials == nullptr) return TlsContext(std::move(context), {});
 
   const openssl::Key key = openssl::parse_key(credentials->key.expose());

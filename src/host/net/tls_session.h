@@ -71,6 +71,8 @@ class TlsSession {
   [[nodiscard]] std::optional<Purpose> purpose() const;
   // Returns the version that the accepting side named: untrusted text, and empty from a release before 0.2.0.
   [[nodiscard]] const std::string& server_version() const { return server_version_; }
+  // Returns the protocol that it named, or 0 if it has none above 3.
+  [[nodiscard]] unsigned server_protocol() const { return server_protocol_; }
 
   // Return how many bytes of TLS went over the network, with the handshake.
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
@@ -90,6 +92,7 @@ class TlsSession {
   int receive(char* into, std::size_t size);
   void count_message() { ++messages_; }
   void set_server_version(std::string version) { server_version_ = std::move(version); }
+  void set_server_protocol(unsigned protocol) { server_protocol_ = protocol; }
   [[nodiscard]] bool judge(X509_STORE_CTX* shown);
   void append(ByteView bytes) { out_.insert(out_.end(), bytes.begin(), bytes.end()); }
 
@@ -112,6 +115,7 @@ class TlsSession {
   int socket_error_ = 0;
   std::string why_;
   std::string server_version_;
+  unsigned server_protocol_ = 0;
   bool their_fault_ = false;
   bool purpose_refused_ = false;
 };

@@ -20,9 +20,9 @@ constexpr bool is_sent_by(Sender sender) {
                                 ExchangeRows, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument>) {
     return sender == patient;
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
-                                AskRenewals, AskNotified, SignAgain>) {
+                                AskRenewals, AskNotified, SignAgain, AskCatalogue, AskAuthored>) {
     return sender == doctor;
-  } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey>) {
+  } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey, AskConsent>) {
     return sender == patient || sender == doctor;
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;
