@@ -20,7 +20,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Getting started", "start serve visit use-code check-code status sync directory init"},
     {"patient", "Reading records", "records summary results seen show read receipt"},
     {"patient", "Corrections and your own documents", "error document"},
-    {"patient", "Consent", "requests proposal grant deny grants revoke"},
+    {"patient", "Consent", "requests proposal grant deny grants shared extend take-back offers decline-offer revoke"},
     {"patient", "Access history", "accesses dispute"},
     {"patient", "Notifications", "notifications notify"},
     {"patient", "Emergency access", "emergency biometrics publish exclude include exclusions name"},

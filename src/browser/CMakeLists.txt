@@ -67,6 +67,7 @@ wallet_unit(core chains
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
+    author_reads consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
@@ -92,6 +93,7 @@ wallet_unit(linked client
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
+    author_logs consent_upkeep following granting shared_list sharing_offers
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

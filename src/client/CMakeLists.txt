@@ -5,7 +5,7 @@ caduceus_library(words
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h words/front_desk_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/submission_phrases.h words/scan_phrases.h
-          words/directory_phrases.h
+          words/directory_phrases.h words/sharing_phrases.h
   SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
@@ -43,6 +43,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
+          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/sharing_offers.h
           patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
@@ -55,6 +56,8 @@ caduceus_library(patient_client
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
+          patient/author_logs.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
+          patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
@@ -128,6 +131,7 @@ caduceus_test(client
           hospital/csv_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
+          patient/sharing_offers_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
           words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/consent_cutoff_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json)

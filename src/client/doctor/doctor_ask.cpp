@@ -85,13 +85,8 @@ struct AskInput {
   }
 
   [[nodiscard]] roles::RequestScope scope() const {
-    const auto has = [&](std::string_view key) { return std::ranges::find(topics, key) != topics.end(); };
-    clinical::Topics wanted = has("summary") || topics.empty() ? clinical::summary_topics : 0;
-    if (has("all") || (topics.empty() && !(from + to).empty())) wanted = clinical::all_topics;
-    for (const clinical::Topic topic : clinical::topics_in(clinical::all_topics)) {
-      if (has(clinical::topic_keys.at(static_cast<std::size_t>(topic)))) wanted |= bit_of(topic);
-    }
-    return {wanted, {from}, {to}};
+    const clinical::Topics usual = (from + to).empty() ? clinical::summary_topics : clinical::all_topics;
+    return {topics.empty() ? usual : clinical::topics_named(topics), {from}, {to}};
   }
 };
 

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "client/patient/author_logs.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_history.h"
@@ -90,14 +91,17 @@ std::vector<Bytes> accounts_needed_for(Wallet& wallet, const HospitalCalls& logs
 }
 
 // Binds the key, and lets the linked hospitals confirm that the scan lacked no record. What fails is done the next time.
-void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs) {
+// Authors' reads are fetched in the same round trip.
+void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vector<std::string>& troubles) {
   roles::WriteSet step = wallet.step();
   HospitalCalls calls;
   for (const RecordsClient::Call& log : logs) {
     if (log.answer<roles::Accesses>() == nullptr) continue;
     auto binding = wallet.hospitals().key_binding(log.hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
     if (binding) calls.push_back({log.hospital, *std::move(binding)});
-    if (pat::visit_at(step, log.hospital)) calls.push_back({log.hospital, roles::AskHistory{pat::cursor_at(step, log.hospital).after}});
+    if (!pat::visit_at(step, log.hospital)) continue;
+    calls.push_back(author_log_call(step, log.hospital));
+    calls.push_back({log.hospital, roles::AskHistory{pat::cursor_at(step, log.hospital).after}});
   }
   wallet.hospitals().exchange_each(calls);
   for (const RecordsClient::Call& call : calls) {
@@ -106,6 +110,10 @@ void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs) {
       pat::note_all_records_known(step, call.hospital);
   }
   if (!step.writes().empty()) static_cast<void>(wallet.commit(step));
+  for (const RecordsClient::Call& call : calls) {
+    const auto read = std::holds_alternative<roles::AskConsent>(call.request) ? take_author_log(wallet, call) : Result<void>();
+    if (!read) troubles.push_back(short_name(call.hospital) + ": " + wallet.say(read.error()));
+  }
 }
 
 Result<void> verify_signers(Wallet& wallet) {
@@ -131,7 +139,11 @@ Result<Height> account_opened(Wallet& wallet) {
 
 Result<void> read_access_log(Wallet& wallet, const Identity& hospital) {
   if (!log_keepers(wallet).contains(hospital)) return {};
-  return take_log(wallet, ask_for_logs(wallet, {hospital}).front());
+  TRY_VOID(take_log(wallet, ask_for_logs(wallet, {hospital}).front()));
+  if (!pat::visit_at(wallet.step(), hospital)) return {};
+  HospitalCalls authors{author_log_call(wallet.step(), hospital)};
+  wallet.hospitals().exchange_each(authors);
+  return take_author_log(wallet, authors.front());
 }
 
 std::vector<std::string> read_access_logs(Wallet& wallet) {
@@ -156,7 +168,7 @@ std::vector<std::string> read_access_logs(Wallet& wallet) {
   if (!checked) troubles.push_back("SUP: " + wallet.say(checked.error()));
   // SUP's proofs may have shown that the members have changed.
   if (log_keepers(wallet) != keepers) return read_access_logs(wallet);
-  conclude_with_hospitals(wallet, logs);
+  conclude_with_hospitals(wallet, logs, troubles);
   return troubles;
 }
 

@@ -2,6 +2,7 @@
 #include "client/patient/access_report.h"
 
 #include "client/patient/access_logs.h"
+#include "client/patient/devices.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -34,6 +35,7 @@ constexpr auto concerns = std::to_array<ConcernWords>({
     {pat::AccessConcern::not_in_force, Phrase::concern_not_in_force},
     {pat::AccessConcern::too_many_uses, Phrase::concern_too_many_uses},
     {pat::AccessConcern::not_logged, Phrase::concern_not_logged},
+    {pat::AccessConcern::after_take_back, Phrase::concern_after_take_back},
 });
 
 // Returns nullptr for no concern.
@@ -71,6 +73,8 @@ std::string accessed_in_words(const roles::WriteSet& step, const pat::Access& ac
 // What was done. Nobody knows of a request that no hospital's log has whether it was answered.
 std::string deed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access, const std::string& doctor) {
   const std::string hospital = short_name(access.hospital);
+  if (access.is_listing()) return say(language, Phrase::access_listed, {doctor, hospital, one_line(access.purpose)});
+  if (access.is_by_author()) return say(language, Phrase::access_authored, {doctor, hospital, accessed_in_words(step, access)});
   if (!access.emergency)
     return say(language, Phrase::access_consented, {doctor, hospital, one_line(access.purpose), accessed_in_words(step, access)});
   const std::string reason = access.is_on_sup ? reason_in_words(language, access.reason) : say(language, Phrase::no_reason_known);
@@ -95,12 +99,12 @@ struct AccessesInput : ListInput {
 struct PatientAccessRow {
   Time time;
   std::string sentence, doctor, doctor_of, hospital, purpose;
-  OneOf<"consented", "looked_up", "opened", "read"> kind;
+  OneOf<"consented", "looked_up", "opened", "read", "listed", "authored"> kind;
   std::vector<std::string> records, titles;
   unsigned reason = 0;  // of an emergency: its number in the consortium's list
   bool signed_ = false, on_sup = false, in_log = false, disputed = false;
   OneOf<"", "not_answered", "not_on_sup", "not_granted", "after_revocation", "not_signed", "other_log", "other_records", "not_in_force",
-        "too_many_uses", "not_logged">
+        "too_many_uses", "not_logged", "after_take_back">
       concern;  // in the order of AccessConcern
   Omittable<std::string> grant, htxu;
   Omittable<PatientLock> opened_by;
@@ -150,6 +154,8 @@ PatientAccessRow access_row(Language language, const WriteSet& step, const pat::
   row.concern = access.concern;
   if (access.grant) row.grant = to_hex(*access.grant);
   if (access.htxu) row.htxu = to_hex(*access.htxu);
+  if (access.is_listing()) row.kind = "listed";
+  if (access.is_by_author()) row.kind = "authored";
   if (!access.emergency) return row;
   if (access.is_lookup) {
     row.kind = "looked_up";
@@ -180,9 +186,14 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   if (!input.is_offline) troubles = read_access_logs(wallet);
   const bool is_complete = !input.is_offline && troubles.empty();
 
+  std::vector<pat::Access> shown = pat::accesses_of(wallet.step());
+  // Another device may have released the record, or have shared it again.
+  const bool is_in_doubt = std::ranges::any_of(shown, [](const pat::Access& one) {
+    return one.concern == pat::AccessConcern::other_records || one.concern == pat::AccessConcern::after_take_back;
+  });
+  if (is_in_doubt && !input.is_offline && replicate(wallet, troubles)) shown = pat::accesses_of(wallet.step());
   const WriteSet step = wallet.step();
   const Askers askers(step);
-  std::vector<pat::Access> shown = pat::accesses_of(step);
   Reported<PatientAccessesOutput> report;
   report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
   if (input.newest) {
@@ -234,6 +245,7 @@ Askers::Askers(const roles::WriteSet& step) {
 }
 
 Asker Askers::of(const pat::Access& access) const {
+  if (access.is_by_author()) return {access.concern != pat::AccessConcern::not_signed, access.hospital};
   const auto found = all_.find({access.hospital, access.time, access.doctor, right_used_by(access)});
   if ((access.is_in_log || access.grant) && found != all_.end()) return found->second;
   return {access.is_on_sup, access.hospital};

@@ -8,7 +8,7 @@
 #include "client/patient/recovery.h"
 #include "core/clinical/presentation.h"
 #include "core/roles/patient/lost_records.h"
-#include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/sharing_choices.h"
 
 namespace caduceus {
 namespace {
@@ -121,7 +121,11 @@ std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& targe
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
 Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
   roles::WriteSet step = wallet.step();
-  pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
+  if (target.record) {
+    pat::exclude_record(step, *target.record, is_excluded, wall_clock());
+  } else {
+    pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
+  }
   TRY_VOID(wallet.commit(step));
   std::vector<std::string> troubles;
   for (const Identity& hospital : pat::visited(wallet.step())) {

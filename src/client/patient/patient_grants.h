@@ -6,8 +6,10 @@
 #include <set>
 
 #include "client/operation/operation.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/wallet.h"
 #include "client/words/phrases.h"
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_letters.h"
@@ -43,12 +45,50 @@ template <std::ranges::forward_range Ids>
 // trouble.
 [[nodiscard]] std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::vector<std::string>& troubles);
 
-// Counts how often each grant was used, as far as hospitals have told her.
-[[nodiscard]] std::map<roles::patient::PolicyId, std::size_t> uses_of_grants(const roles::WriteSet& step);
+// Finds a doctor with whom the wallet has agreed on keys, by name.
+[[nodiscard]] Result<Identity> find_doctor(const Wallet& wallet, const std::string& text);
+
+// The option that names a grant. `what`: what is not done if there is none.
+struct GrantNumber {
+  std::string text;
+
+  void declare(const Command& command);
+  [[nodiscard]] Result<roles::patient::HeldGrant> find(const Wallet& wallet, Phrase what) const;
+  [[nodiscard]] Result<std::vector<roles::patient::GrantView>> consent(const Wallet& wallet, Phrase what) const;
+};
+[[nodiscard]] std::map<roles::patient::PolicyId, std::size_t> number_grants(roles::WriteSet& step);
+
+struct GrantReader {
+  std::string doctor;  // "care-team" for a team
+  std::optional<std::string> team;  // its hospital
+  CADUCEUS_KEYS(GrantReader, doctor, team);
+};
+[[nodiscard]] GrantReader grant_reader(const Identity& reader);
+
+struct GivenGrant {
+  std::size_t number = 0;
+  std::string grant;
+  std::optional<std::string> question;  // that it answers
+  Flattened<GrantReader> reader;
+  std::string hospital;
+  std::vector<std::string> records;
+  std::string purpose;
+  Time expires;
+  std::uint32_t uses = 0;
+  std::string sentence;
+  std::optional<RepresentativeName> given_by{};  // null: the patient
+  std::string consent{};  // the same in all grants of one decision
+  std::vector<std::string> follows{};  // topics
+  bool spends_uses = true;
+  bool terms_known = true;  // otherwise `records` and `follows` are empty, although it may have both
+  CADUCEUS_KEYS(GivenGrant, number, grant, question, reader, hospital, records, purpose, expires, uses, sentence, given_by, consent,
+                follows, spends_uses, terms_known);
+};
+[[nodiscard]] GivenGrant given_grant(const Wallet& wallet, const roles::patient::GrantView& grant, std::size_t number);
 
 // Returns "dr-okafor of h4", or the name alone of a doctor who has never written.
 [[nodiscard]] std::string doctor_in_words(Language language, const roles::WriteSet& step, const Identity& doctor);
-// Does the same with the names that people use.
+// Does the same with the names that people use. A hospital stands for its care team.
 [[nodiscard]] std::string doctor_in_words(const Wallet& wallet, const Identity& doctor);
 // Returns "once", or "3 times".
 [[nodiscard]] std::string times_in_words(Language language, std::size_t times);

@@ -22,6 +22,7 @@ void add_summary(std::vector<Operation<Wallet>>& table);
 void add_requests(std::vector<Operation<Wallet>>& table);
 void add_granting(std::vector<Operation<Wallet>>& table);
 void add_grants(std::vector<Operation<Wallet>>& table);
+void add_shared_records(std::vector<Operation<Wallet>>& table);
 void add_accesses(std::vector<Operation<Wallet>>& table);
 void add_disputes(std::vector<Operation<Wallet>>& table);
 void add_error_reports(std::vector<Operation<Wallet>>& table);

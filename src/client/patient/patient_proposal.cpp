@@ -1,13 +1,14 @@
 // caduceus patient proposal: the records that fit a consent request.
 #include "client/patient/patient_proposal.h"
 
+#include "client/patient/following.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/record_heading.h"
 #include "core/roles/consent_request.h"
-#include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/sharing_choices.h"
 
 namespace caduceus {
 namespace {
@@ -17,17 +18,23 @@ namespace pat = roles::patient;
 struct ProposalInput : ListInput {
   std::string question;
   bool is_all = false;
+  std::string reader;
+  std::vector<std::string> topics;
 
   void declare(const Command& command) {
     ListInput::declare(command);
     const Option asked =
         command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
-    command.add_flag("--all", is_all, "Without a request: show what each of your records contains").excludes(asked);
+    const Option all = command.add_flag("--all", is_all, "Without a request: show what each of your records contains").excludes(asked);
+    command.add_option("--reader", reader, "Leave out what you have kept from this doctor, or this hospital's care team").needs(all);
+    declare_topics(command, topics);
   }
 };
 struct RecordProposal {
   std::vector<ProposedRecord> records;
-  CADUCEUS_KEYS(RecordProposal, records);
+  std::string seen;  // the newest record of each hospital, for `grant --seen`
+  FollowingOptions following;
+  CADUCEUS_KEYS(RecordProposal, records, seen, following);
 };
 
 std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const PatientSummary& summary) {
@@ -40,28 +47,63 @@ std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const Patie
   return all;
 }
 
-// Returns the sources that the patient left out of an answer to this doctor, and has not shared with them since.
-std::set<std::size_t> withheld_sources(const roles::WriteSet& step, const PatientSummary& summary, const Identity& doctor) {
-  std::map<std::string, std::size_t> withheld;  // by the record's name
-  std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope;
-  std::set<pat::QuestionId> answered;
-  for (const pat::HeldGrant& grant : pat::grants_of(step)) {
-    if (grant.policy.doctor != doctor) continue;
-    const auto request = step.get(pat::questions, grant.question);
-    if (request && request->scoped.value && answered.insert(grant.question).second) {
-      const roles::RequestScope& scope = request->scoped.value->scope;
-      auto& offered = by_scope[encode(scope)];
-      if (offered.empty()) offered = propose(summary.chart, clinical_scope(scope), {});
-      for (std::size_t i = 0; i < offered.size(); ++i) {
-        if (offered[i].is_proposed && summary.records[i].notice.terms.written < grant.made) withheld[summary.chart.sources[i].name] = i;
-      }
+// Finds the records that the patient left out for a reader or took back, and has not shared with them since.
+class EarlierChoices {
+ public:
+  EarlierChoices(const roles::WriteSet& step, const PatientSummary& summary) : step_(step), summary_(summary) {}
+
+  std::set<std::size_t> withheld_sources(const Identity& reader) {
+    for (pat::HeldGrant& held : pat::grants_of(step_)) {
+      if (held.policy.doctor != reader && held.policy.doctor != care_team()) continue;
+      const pat::GrantView grant = pat::view_of(step_, std::move(held));
+      if (grant.reader() != reader || grant.lacks_terms()) continue;
+      add_left_out(grant);
+      remove_shared(grant);
     }
-    for (const RecordPlace& place : grant.policy.records.items) withheld.erase(to_string(pat::RecordName{grant.policy.hospital, place}));
+    std::set<std::size_t> all;
+    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+      if (withheld_.contains(summary_.records[i].name()) || pat::is_taken_back(step_, reader, summary_.records[i])) all.insert(i);
+    }
+    return all;
   }
-  std::set<std::size_t> all;
-  for (const auto& [name, source] : withheld) all.insert(source);
-  return all;
-}
+
+ private:
+  void add_left_out(const pat::GrantView& grant) {
+    const auto request = step_.get(pat::questions, grant.held.question);
+    if (!request || !request->scoped.value) {
+      const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
+      for (const WithheldRecord& one : named.records.items) withheld_.insert(pat::RecordName{grant.hospital(), one.place});
+      return;
+    }
+    // A hospital where everything was left out has no grant, so the proposal is made again.
+    if (!answered_.insert(grant.held.question).second) return;
+    const roles::RequestScope& scope = request->scoped.value->scope;
+    auto& offered = by_scope_[encode(scope)];
+    if (offered.empty()) offered = propose(summary_.chart, clinical_scope(scope), {});
+    for (std::size_t i = 0; i < offered.size(); ++i) {
+      if (offered[i].is_proposed && summary_.records[i].notice.terms.written < grant.held.made)
+        withheld_.insert(summary_.records[i].name());
+    }
+  }
+
+  void remove_shared(const pat::GrantView& grant) {
+    for (const RecordPlace& place : grant.chosen()) withheld_.erase({grant.hospital(), place});
+    if (!grant.terms) return;
+    const auto said = step_.get(pat::reported_coverage, grant.held.policy.id).value_or(pat::ReportedCoverage{});
+    for (const RecordPlace& place : said.answer.added.items) withheld_.erase({grant.hospital(), place});
+    const Bytes32 policy = policy_hash(grant.held.policy);
+    std::erase_if(withheld_, [&](const pat::RecordName& name) {
+      const auto record = name.hospital == grant.hospital() ? step_.get(pat::held_records, name) : std::nullopt;
+      return record && pat::is_released(step_, policy, *record);
+    });
+  }
+
+  const roles::WriteSet& step_;
+  const PatientSummary& summary_;
+  pat::RecordNames withheld_;
+  std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope_;
+  std::set<pat::QuestionId> answered_;
+};
 
 std::string proposal_note(Language language, const ProposedRecord& row, const clinical::Texts& hidden, bool was_withheld) {
   if (was_withheld) return say(language, Phrase::proposal_withheld);
@@ -71,82 +113,83 @@ std::string proposal_note(Language language, const ProposedRecord& row, const cl
   return row.proposed && !row.fits ? say(language, Phrase::proposal_update) : "";
 }
 
-// Reads records' names. In a request for one hospital, a bare number means that hospital's.
-Result<std::vector<pat::RecordName>> records_named(const Wallet& wallet, const pat::HeldQuestion& request, const std::string& text) {
-  std::vector<pat::RecordName> all;
-  if (text.empty()) return all;
-  if (!request.scoped.value) {
-    TRY(const auto places, parse_places(wallet, request.question.hospital, text));
-    for (const RecordPlace& place : places) all.push_back({request.question.hospital, place});
-    return all;
-  }
-  const auto parsed = parse_records(text);
-  if (!parsed) return wallet.fail(Phrase::bad_place, {parsed.error()});
-  for (const ChosenRecord& one : *parsed) {
-    TRY(const pat::HeldRecord record, find_record(wallet, (one.hospital.empty() ? "" : one.hospital + ":") + to_string(one.place)));
-    all.push_back(record.name());
-  }
-  return all;
+// A wallet without records has seen "none".
+constexpr std::string_view no_records = "none";
+
+std::string seen_text(const roles::WriteSet& step) {
+  std::vector<std::string> all;
+  for (const auto& [hospital, place] : pat::newest_records(step)) all.push_back(to_string(pat::RecordName{hospital, place}));
+  return all.empty() ? std::string(no_records) : clinical::joined(all, ",");
 }
 
-std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
-  std::set<std::string> lacking;
-  for (const ProposedRecord& one : offered) {
-    for (const std::string& update : one.updated_by) {
-      if (chosen.contains(one.record) && !chosen.contains(update)) lacking.insert(update);
-    }
-  }
-  return {lacking.begin(), lacking.end()};
+Result<void> read_seen(const Wallet& wallet, const std::string& text, pat::ConsentChoice& choice) {
+  if (text.empty()) return {};
+  TRY(const pat::RecordNames newest, records_named(wallet, {}, text));
+  choice.seen.emplace();
+  for (const pat::RecordName& one : newest) (*choice.seen)[one.hospital] = one.place;
+  return {};
 }
 
-// Returns the allergies, alerts and medicines in force that the doctor asked for, and that no chosen record has.
-clinical::Texts omitted_dangers(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
-  std::set<std::string> wanted, shared;
+// Returns the offered records that are meant, and those that `more` names.
+Result<pat::RecordNames> records_among(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered,
+                                       const std::function<bool(const ProposedRecord&)>& is_meant, const std::string& more) {
+  std::vector<std::string> all;
+  if (!more.empty()) all.push_back(more);
   for (const ProposedRecord& one : offered) {
-    if (one.fits) wanted.insert(one.dangers.begin(), one.dangers.end());
-    if (chosen.contains(one.record)) shared.insert(one.dangers.begin(), one.dangers.end());
+    if (is_meant(one)) all.push_back(one.record);
   }
-  std::erase_if(wanted, [&](const std::string& name) { return shared.contains(name); });
-  return {wanted.begin(), wanted.end()};
+  return records_named(wallet, scope.hospital, clinical::joined(all, ","));
+}
+
+Result<ProposalScope> scope_asked_for(const Wallet& wallet, const ProposalInput& input) {
+  ProposalScope scope;
+  if (!input.is_all) {
+    TRY(const pat::HeldQuestion request, find_open_question(wallet, input.question, Phrase::question));
+    scope = proposal_scope(request);
+  } else if (!input.reader.empty()) {
+    const auto team = wallet.hospital(input.reader);
+    TRY(scope.reader, team ? team : find_doctor(wallet, input.reader));
+  }
+  if (!input.topics.empty()) scope.wanted.topics = clinical::topics_named(input.topics);
+  return scope;
 }
 
 Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& input) {
   if (input.question.empty() && !input.is_all) return wallet.fail(Phrase::which_request);
   Reported<RecordProposal> report;
   report.troubles = look_first(wallet, input.is_offline).troubles;
-  std::optional<pat::HeldQuestion> request;
-  if (!input.is_all) {
-    TRY(request, find_open_question(wallet, input.question, Phrase::question));
-  }
+  TRY(const ProposalScope scope, scope_asked_for(wallet, input));
+  report.output.seen = seen_text(wallet.step());
+  report.output.following = following_options(wallet, scope);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
-  report.output.records = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
+  report.output.records = proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
   for (const ProposedRecord& one : report.output.records) {
     report.say((one.proposed ? "[x] " : "[ ] ") + one.record + "  " + one.date + "  " + one.title);
     for (const std::string& line : {one.contents, one.note}) {
       if (!line.empty()) report.say("    " + one_line(line));
     }
   }
-  if (request) report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
+  for (const std::string& warning : report.output.following.warnings) report.say(warning);
+  if (!input.is_all) report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
   return report;
 }
 
 }  // namespace
 
-std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const std::optional<pat::HeldQuestion>& request,
-                                         LongRecords long_records, Language language, Time now) {
+std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
+                                         Language language, Time now) {
   const PatientSummary summary = for_choosing(step, summary_of(step, std::move(long_records), language, now));
-  const auto* const scoped = request && request->scoped.value ? &*request->scoped.value : nullptr;
   std::set<std::size_t> sensitive = sensitive_sources(step, summary), withheld;
-  if (request) withheld = withheld_sources(step, summary, request->doctor);
+  if (scope.reader) withheld = EarlierChoices(step, summary).withheld_sources(*scope.reader);
   std::erase_if(withheld, [&](std::size_t source) { return sensitive.contains(source); });
   sensitive.insert(withheld.begin(), withheld.end());
-  auto proposals = propose(summary.chart, scoped != nullptr ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive);
+  auto proposals = propose(summary.chart, scope.wanted, sensitive);
   const auto entries = entries_by_source(summary.chart);
   std::vector<ProposedRecord> all;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const clinical::Source& source = summary.chart.sources[i];
     const pat::RecordName record = summary.records[i].name();
-    if (!source.feeds_chart() || (request && scoped == nullptr && record.hospital != request->question.hospital)) continue;
+    if (!source.feeds_chart() || (scope.hospital && record.hospital != scope.hospital)) continue;
     clinical::SourceProposal& one = proposals[i];
     const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
     ProposedRecord row{source.name,
@@ -163,8 +206,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const std:
     row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
                                  one.has_text ? say(language, Phrase::proposal_has_text) : ""},
                                 " ");
-    for (const clinical::Topic topic : clinical::topics_in(one.topics))
-      row.topics.emplace_back(clinical::topic_keys.at(static_cast<std::size_t>(topic)));
+    row.topics = clinical::topic_keys_of(one.topics);
     row.problems = std::move(one.problems);
     row.dangers = std::move(one.dangers);
     for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);
@@ -173,35 +215,102 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const std:
   return all;
 }
 
-Result<std::vector<pat::RecordName>> chosen_records(Wallet& wallet, const pat::HeldQuestion& request, const RecordChoice& choice,
-                                                    std::vector<std::string>& troubles) {
-  TRY(const auto unwanted, records_named(wallet, request, choice.without));
-  const bool takes_proposal = choice.records.empty();
-  std::vector<ProposedRecord> offered;
-  if (request.scoped.value) {
-    LongRecords long_records = fetch_long_records(wallet, troubles);
-    offered = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
+ProposalScope proposal_scope(const pat::HeldQuestion& request) {
+  if (!request.scoped.value) return {request.doctor, request.question.hospital};
+  return {request.doctor, {}, clinical_scope(request.scoped.value->scope)};
+}
+
+void declare_topics(const Command& command, std::vector<std::string>& keys) {
+  Option option = command.add_option("--topics", keys, "The topics to propose and to follow; by default those requested").delimiter(',');
+  std::apply([&](auto... each) { option.one_of({"summary", "all", std::string(each)...}); }, clinical::topic_keys);
+}
+
+Result<pat::RecordNames> records_named(const Wallet& wallet, const std::optional<Identity>& hospital, const std::string& text) {
+  pat::RecordNames all;
+  if (text.empty() || text == no_records) return all;
+  if (hospital) {
+    TRY(const auto places, parse_places(wallet, *hospital, text));
+    for (const RecordPlace& place : places) all.insert(pat::RecordName{*hospital, place});
+    return all;
   }
-  std::vector<std::string> wanted{choice.records, choice.add};
+  const auto parsed = parse_records(text);
+  if (!parsed) return wallet.fail(Phrase::bad_place, {parsed.error()});
+  for (const ChosenRecord& one : *parsed) {
+    TRY(const pat::HeldRecord record, find_record(wallet, (one.hospital.empty() ? "" : one.hospital + ":") + to_string(one.place)));
+    all.insert(record.name());
+  }
+  return all;
+}
+
+std::set<std::string> covered_names(const pat::SharedRecords& shared) {
+  std::set<std::string> all;
+  for (const auto& [name, one] : shared) {
+    if (one.is_covered()) all.insert(to_string(name));
+  }
+  return all;
+}
+
+std::set<std::string> names_shared_with(const roles::WriteSet& step, const Identity& reader) {
+  std::vector<pat::GrantView> all = pat::open_grants(step, wall_clock());
+  std::erase_if(all, [&](const pat::GrantView& one) { return one.reader() != reader; });
+  return covered_names(pat::shared_records(step, all));
+}
+
+std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
+  std::set<std::string> lacking;
   for (const ProposedRecord& one : offered) {
-    if (takes_proposal && one.proposed) wanted.push_back(one.record);
+    for (const std::string& update : one.updated_by) {
+      if (chosen.contains(one.record) && !chosen.contains(update)) lacking.insert(update);
+    }
   }
-  std::erase(wanted, "");
-  TRY(auto chosen, records_named(wallet, request, clinical::joined(wanted, ",")));
-  std::erase_if(chosen, [&](const pat::RecordName& one) { return std::ranges::find(unwanted, one) != unwanted.end(); });
-  if (chosen.empty()) return wallet.fail(Phrase::nothing_chosen);
+  return {lacking.begin(), lacking.end()};
+}
+
+void warn_of_omitted_dangers(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen,
+                             std::vector<std::string>& troubles) {
+  std::set<std::string> wanted, shared;
+  for (const ProposedRecord& one : offered) {
+    if (one.fits) wanted.insert(one.dangers.begin(), one.dangers.end());
+    if (chosen.contains(one.record)) shared.insert(one.dangers.begin(), one.dangers.end());
+  }
+  std::erase_if(wanted, [&](const std::string& name) { return shared.contains(name); });
+  const std::string omitted = clinical::Formatter(wallet.language()).list(clinical::Texts(wanted.begin(), wanted.end()));
+  if (!omitted.empty()) troubles.push_back(wallet.say(Phrase::dangers_not_shared, {one_line(omitted)}));
+}
+
+void RecordChoice::declare(const Command& command) {
+  command.add_option("--records", records, "The records to share, such as h1:1.1,h2:1.2; by default those from caduceus patient proposal");
+  command.add_option("--add", add, "Share these records as well");
+  command.add_option("--without", without, "Do not share these records");
+  command.add_flag("--without-updates", may_lack_updates, "Share records even without the later ones that stop or correct them");
+  command.add_option("--seen", seen, "The value of 'seen' in the proposal that you chose from; newer records count as later ones");
+}
+
+Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered,
+                            const RecordChoice& input, const std::set<std::string>& shared, pat::ConsentChoice& choice,
+                            std::vector<std::string>& troubles) {
+  const bool takes_proposal = input.records.empty();
+  TRY(const pat::RecordNames unwanted, records_named(wallet, scope.hospital, input.without));
+  TRY(const pat::RecordNames named, records_named(wallet, scope.hospital, input.records));
+  TRY(choice.chosen,
+      records_among(wallet, scope, offered, [&](const ProposedRecord& one) { return takes_proposal && one.proposed; }, input.add));
+  choice.chosen.insert(named.begin(), named.end());
+  for (const pat::RecordName& one : unwanted) choice.chosen.erase(one);
 
   std::set<std::string> names;
-  for (const pat::RecordName& one : chosen) names.insert(to_string(one));
-  const std::vector<std::string> lacking = lacking_updates(offered, names);
-  if (!lacking.empty() && !choice.may_lack_updates) return wallet.fail(Phrase::updates_left_out, {clinical::joined(lacking, ",")});
+  for (const pat::RecordName& one : choice.chosen) names.insert(to_string(one));
+  std::vector<std::string> lacking = lacking_updates(offered, names);
+  std::erase_if(lacking, [&](const std::string& name) { return shared.contains(name); });
+  if (!lacking.empty() && !input.may_lack_updates) return wallet.fail(Phrase::updates_left_out, {clinical::joined(lacking, ",")});
+  names.insert(shared.begin(), shared.end());
   for (const ProposedRecord& one : offered) {
     if (takes_proposal && one.unread && !names.contains(one.record))
       troubles.push_back(wallet.say(Phrase::unread_not_shared, {one.record}));
   }
-  const std::string omitted = clinical::Formatter(wallet.language()).list(omitted_dangers(offered, names));
-  if (!omitted.empty()) troubles.push_back(wallet.say(Phrase::dangers_not_shared, {one_line(omitted)}));
-  return chosen;
+  warn_of_omitted_dangers(wallet, offered, names, troubles);
+  const auto is_withheld = [&](const ProposedRecord& one) { return (one.proposed || one.sensitive) && !names.contains(one.record); };
+  TRY(choice.withheld, records_among(wallet, scope, offered, is_withheld, input.without));
+  return read_seen(wallet, input.seen, choice);
 }
 
 void add_proposal(std::vector<Operation<Wallet>>& table) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/patient/patient_summary.h"
+#include "core/roles/patient/shared_records.h"
 
 namespace caduceus {
 
@@ -24,23 +25,46 @@ struct ProposedRecord {
                 dangers, topics);
 };
 
-// Lists the current records that may answer the request, the newest first. A request for one hospital has no topics, so
-// nothing is proposed for it. Without a request, all are listed and none is proposed.
-[[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step,
-                                                       const std::optional<roles::patient::HeldQuestion>& request, LongRecords long_records,
+struct ProposalScope {
+  std::optional<Identity> reader{};
+  std::optional<Identity> hospital{};  // nothing: all
+  clinical::Scope wanted{0};  // without topics nothing is proposed
+};
+[[nodiscard]] ProposalScope proposal_scope(const roles::patient::HeldQuestion& request);
+
+// Lists the current records in the scope's hospitals, the newest first.
+[[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                                        Language language, Time now);
+
+void declare_topics(const Command& command, std::vector<std::string>& keys);
+
+// Reads records' names. With a hospital, all are that hospital's.
+[[nodiscard]] Result<roles::patient::RecordNames> records_named(const Wallet& wallet, const std::optional<Identity>& hospital,
+                                                                const std::string& text);
+[[nodiscard]] std::set<std::string> covered_names(const roles::patient::SharedRecords& shared);
+// Returns the records that any open grant gives to this doctor or care team.
+[[nodiscard]] std::set<std::string> names_shared_with(const roles::WriteSet& step, const Identity& reader);
+// Returns the records that update a chosen one, and are not chosen.
+[[nodiscard]] std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen);
+// Names the allergies, alerts and medicines in force that are in a record that fits, and in no chosen one.
+void warn_of_omitted_dangers(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen,
+                             std::vector<std::string>& troubles);
 
 // Each text names records, with commas between them.
 struct RecordChoice {
-  std::string records;  // empty: those that are proposed
+  std::string records;  // empty: those that are proposed; "none"
   std::string add;
   std::string without;
   bool may_lack_updates = false;
+  std::string seen;  // as a proposal gave it
+
+  void declare(const Command& command);
 };
-// Errors: a record is unknown; none is chosen; a record is chosen without one that updates it.
-[[nodiscard]] Result<std::vector<roles::patient::RecordName>> chosen_records(Wallet& wallet, const roles::patient::HeldQuestion& request,
-                                                                             const RecordChoice& choice,
-                                                                             std::vector<std::string>& troubles);
+// Fills in the chosen and the withheld records. `offered` is the proposal, and `shared` what the reader keeps anyway.
+// Errors: a record is unknown, or is chosen without one that updates it.
+[[nodiscard]] Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered,
+                                          const RecordChoice& input, const std::set<std::string>& shared,
+                                          roles::patient::ConsentChoice& choice, std::vector<std::string>& troubles);
 
 void add_proposal(std::vector<Operation<Wallet>>& table);
 

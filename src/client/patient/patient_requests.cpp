@@ -229,8 +229,8 @@ Result<pat::HeldQuestion> find_open_question(const Wallet& wallet, const std::st
     case pat::QuestionState::denied: return wallet.fail(Phrase::denied_before, {doctor_in_words(wallet.language(), step, held->doctor)});
     case pat::QuestionState::granted: break;
   }
-  if (held->scoped.value) return wallet.fail(Phrase::granted_before, {""});
   const auto grant = pat::grant_for(step, *id);
+  if (held->scoped.value || (grant && !pat::view_of(step, *grant).spends_uses())) return wallet.fail(Phrase::granted_before, {""});
   return wallet.fail(Phrase::granted_before, {grant ? grant_in_words(wallet.language(), step, grant->policy) : text});
 }
 

@@ -9,6 +9,7 @@
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
+#include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_news.h"
@@ -91,7 +92,7 @@ WalletCounts count(const roles::WriteSet& step) {
     ++counts.records;
     if (record.on_med && record.on_med->is_final) ++counts.anchored;
   }
-  auto uses = uses_of_grants(step);
+  auto uses = pat::uses_of_grants(step);
   for (const pat::HeldGrant& grant : pat::grants_of(step)) {
     if (pat::standing_of(grant, uses[grant.policy.id], wall_clock()) == pat::GrantStanding::in_force) ++counts.grants;
   }

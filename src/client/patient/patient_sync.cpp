@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/patient/access_logs.h"
+#include "client/patient/consent_upkeep.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
@@ -110,6 +111,9 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
 }
 
 void send_revocations(Wallet& wallet, std::vector<std::string>& troubles) {
+  WriteSet step = wallet.step();
+  pat::revoke_extensions(step, wallet.self(), wall_clock(), wallet.rng());
+  if (!step.writes().empty()) note(wallet, troubles, wallet.commit(step));
   for (const pat::HeldGrant& grant : pat::grants_of(wallet.step())) {
     if (grant.revocation && !grant.revoked) note(wallet, troubles, send_revocation(wallet, grant.policy.id, *grant.revocation));
   }
@@ -208,6 +212,7 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   refresh_own_entries(wallet, asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
+  synced.checked_grants = look_after_consents(wallet, synced.troubles);
   TRY_VOID(mail);
   send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, asks_all, synced.troubles);
@@ -278,8 +283,9 @@ struct PatientSyncOutput {
   bool enrol_again = false;
   std::string directory{};  // changes when a name does
   std::uint64_t replica = 0;  // changes when any device changes what they share
+  std::size_t checked_grants = 0, unconfirmed_sharing = 0;
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, anchored, unconfirmed_exclusions, not_in_index,
-                unsent, being_revoked, setup, enrol_again, directory, replica);
+                unsent, being_revoked, setup, enrol_again, directory, replica, checked_grants, unconfirmed_sharing);
 };
 
 // Adds what changes without a letter: a page asks again when a round has another report than the one before.
@@ -288,11 +294,15 @@ void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   const auto anchored = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return one.on_med && one.on_med->is_final; });
   const auto grants = pat::grants_of(step);
   const auto revoking = std::ranges::count_if(grants, [](const pat::HeldGrant& one) { return one.revocation && !one.revoked; });
-  std::size_t untold = 0;
-  for (const Identity& hospital : pat::visited(step)) untold += pat::exclusions_to_tell(step, hospital).size();
+  for (const Identity& hospital : pat::visited(step)) {
+    for (const Exclusion& one : pat::exclusions_to_tell(step, hospital))
+      ++(pat::is_about_emergencies(step, one) ? output.unconfirmed_exclusions : output.unconfirmed_sharing);
+  }
+  for (const pat::GrantView& one : pat::open_grants(step, wall_clock())) {
+    if (awaits_delivery(step, one)) ++output.unconfirmed_sharing;
+  }
   output.replica = pat::replica_cursor_of(step).number;
   output.anchored = static_cast<std::size_t>(anchored);
-  output.unconfirmed_exclusions = untold;
   output.not_in_index = pat::count_outside_index(step);
   output.unsent = pat::letters_to_send(step).size() + count_unsent_reports(step);
   output.being_revoked = static_cast<std::size_t>(revoking);
@@ -315,6 +325,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
       .say(wallet.say(Phrase::new_accesses), synced.accesses)
       .say(wallet.say(Phrase::new_replies), synced.replies)
       .say(wallet.say(Phrase::open_questions), synced.questions);
+  report.output.checked_grants = synced.checked_grants;
   add_standing(wallet.step(), report.output);
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);

@@ -2,6 +2,7 @@
 // that invites her, and the successor of one that has gone.
 #include "client/consortium/enrolling.h"
 #include "client/patient/access_logs.h"
+#include "client/patient/consent_upkeep.h"
 #include "client/patient/desk_code.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
@@ -115,6 +116,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   const auto done = pat::visit_acknowledged(active, hospital, ack);
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
   TRY_VOID(wallet.commit(active));
+  static_cast<void>(probe_catalogue(wallet, hospital));  // sync() tries again
   share_changes(wallet);
   static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};

@@ -1,6 +1,7 @@
 #include "client/patient/record_history.h"
 
 #include "client/patient/access_logs.h"
+#include "client/patient/consent_upkeep.h"
 #include "client/patient/error_reports.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_access_list.h"
@@ -106,6 +107,7 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     const Time now = wall_clock();
     if (!is_forced && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
     const auto is_known = wallet.hospitals().has_protocol_3(hospital);
+    if (is_known && *is_known) static_cast<void>(probe_catalogue(wallet, hospital));  // the same answer says it
     const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
     has_asked = has_asked || !is_older;
     const auto accesses = is_older ? std::nullopt : try_comparing(wallet, hospital, is_known, synced);
@@ -134,6 +136,7 @@ Result<void> tell_exclusions(Wallet& wallet, const Identity& hospital) {
         wallet.hospitals().ask<roles::Done>(hospital, roles::sign_exclusion(self.ppub, self.keys.signing, hospital, one, wallet.rng())));
     roles::WriteSet step = wallet.step();
     pat::exclusion_is_told(step, hospital, one);
+    pat::confirm_choice(step, one, wall_clock());
     TRY_VOID(wallet.commit(step));
   }
   return {};

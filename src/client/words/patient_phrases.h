@@ -152,7 +152,7 @@
   X(how_to_revoke, "to revoke it: caduceus patient revoke {0}")                                                                                                                   \
   X(grant_unsent, "the doctor gets it with the next sync")                                                                                                                        \
   X(grant_to_whom, "which request are you answering? See caduceus patient requests. Without a request, give --doctor")                                                            \
-  X(unasked_needs, "without a request, give --hospital, --purpose and --hours")                                                                                                   \
+  X(unasked_needs, "without a request, give --purpose, and --hours or --days")                                                                                                    \
   X(no_keys_with_doctor,                                                                                                                                                          \
     "{0} has to ask you once (caduceus doctor ask), and you both sync: from then on you can share records without a request")                                                     \
   X(several_doctors, "several doctors are called {0}: write one of {1}")                                                                                                          \

@@ -19,6 +19,7 @@
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
 #include "client/words/scan_phrases.h"
+#include "client/words/sharing_phrases.h"
 #include "client/words/submission_phrases.h"
 #include "core/base/language.h"
 
@@ -79,6 +80,7 @@ namespace caduceus {
   CADUCEUS_MEMBER_PHRASES(X)     \
   CADUCEUS_PAGE_PHRASES(X)       \
   CADUCEUS_PATIENT_PHRASES(X)    \
+  CADUCEUS_SHARING_PHRASES(X)    \
   CADUCEUS_RECOVERY_PHRASES(X)   \
   CADUCEUS_SCAN_PHRASES(X)       \
   CADUCEUS_SUBMISSION_PHRASES(X) \

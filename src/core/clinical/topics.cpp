@@ -39,6 +39,24 @@ std::vector<Topic> topics_in(Topics topics) {
   return all;
 }
 
+Topics topics_named(const Texts& keys) {
+  Topics topics = 0;
+  for (const std::string& key : keys) {
+    if (key == "all") return all_topics;
+    if (key == "summary") topics |= summary_topics;
+    for (std::size_t i = 0; i < topic_keys.size(); ++i) {
+      if (key == topic_keys.at(i)) topics |= bit_of(static_cast<Topic>(i));
+    }
+  }
+  return topics;
+}
+
+Texts topic_keys_of(Topics topics) {
+  Texts keys;
+  for (const Topic topic : topics_in(topics)) keys.emplace_back(topic_keys.at(static_cast<std::size_t>(topic)));
+  return keys;
+}
+
 std::string topic_name(const Formatter& format, Topic topic) {
   switch (topic) {
     case Topic::allergies: return format.say("allergies"_t);

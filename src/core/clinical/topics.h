@@ -27,6 +27,9 @@ struct Scope {
 struct Entry;
 [[nodiscard]] Topic topic_of(const Entry& entry);
 [[nodiscard]] std::vector<Topic> topics_in(Topics topics);
+// Reads topic_keys, "summary" and "all".
+[[nodiscard]] Topics topics_named(const Texts& keys);
+[[nodiscard]] Texts topic_keys_of(Topics topics);
 [[nodiscard]] std::string topic_name(const Formatter& format, Topic topic);
 // Returns "allergies, medicines (from 2020)".
 [[nodiscard]] std::string scope_in_words(const Formatter& format, const Scope& scope);

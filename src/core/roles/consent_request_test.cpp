@@ -1,5 +1,6 @@
 #include "core/roles/consent_request.h"
 
+#include "core/roles/patient/consents.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -44,11 +45,10 @@ TEST_F(RequestForAll, takes_one_letter_and_one_more_for_each_256_records) {
   for (const std::uint32_t size : {30U, 300U}) {
     ++request.question.id[0];
     ASSERT_TRUE(from_doctor(request));
-    std::vector<RecordName> chosen;
-    for (std::uint32_t i = size; i > 0; --i) chosen.push_back({hospital_id, {1, i}});
+    ConsentChoice choice{doctor_id, "treatment", request.question.until, 1, request.question.id};
+    for (std::uint32_t i = size; i > 0; --i) choice.chosen.insert(RecordName{hospital_id, {1, i}});
     const std::size_t before = letters_to_send(view()).size();
-    ASSERT_TRUE(
-        step([&](WriteSet& one) { return consent_to_all(one, self, answer_to(request.question, {}), chosen, Sharing::now, world.rng); }));
+    ASSERT_TRUE(step([&](WriteSet& one) { return give_consent(one, self, choice, Sharing::now, world.rng); }));
     EXPECT_EQ(letters_to_send(view()).size() - before, 1 + (size + 255) / 256);
   }
 }

@@ -55,6 +55,7 @@ export function sentenceOf(access: Access) {
   const who = { doctor: loggedName(access.doctor), hospital: hospitalName(access.doctor_of) };
   const n = access.records.length;
   if (access.kind === "consented") return tell("read_consented", { ...who, n });
+  if (access.kind === "listed" || access.kind === "authored") return tell(`read_${access.kind}`, { ...who, n });
   if (access.kind === "looked_up") return tell("looked_up", who);
   if (access.kind === "opened") return tell("opened", { ...who, lock: lockName(access.opened_by ?? "scan") });
   return tell(access.in_log ? "read_emergency" : "asked_emergency", { ...who, n });
@@ -87,7 +88,7 @@ export function AccessCard({ of: access }: { of: Access }) {
       <p class="quiet">
         {[doctorSpeciality(access.doctor), formatTime(access.time), access.signed && say("signed")].filter(Boolean).join(" · ")}
       </p>
-      <p>{tell("for_purpose", { purpose: access.purpose })}</p>
+      {access.purpose && <p>{tell("for_purpose", { purpose: access.purpose })}</p>}
       <Concerns of={[access]} />
       {access.records.length > 0 && (
         <Details summary={say("which_records")}>

@@ -35,13 +35,13 @@ export type Emergency = ReturnType<typeof emergencyOf>;
 
 export const recentAccesses = 50;
 
-// Returns every emergency, and the newest accesses with consent.
+// Returns every emergency, and the newest other accesses.
 export function useHistory(newest = recentAccesses) {
   const live = useReport("accesses", { offline: true, newest });
   const { accesses = [], emergencies = [], disputes = [] } = live.report ?? {};
   return {
     ...live,
-    consented: accesses.filter((one) => one.kind === "consented"),
+    consented: accesses.filter((one) => !one.htxu),
     emergencies: emergencies.map((one) => emergencyOf(one, disputes)),
   };
 }

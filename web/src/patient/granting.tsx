@@ -1,7 +1,7 @@
 // Lets a doctor read records, whether he asked or not: which ones, until when, and how often.
 import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
-import type { GivenConsent, PatientRequestRow, ProposedRecord } from "../api_types.ts";
+import type { GivenConsent, PatientRequestRow } from "../api_types.ts";
 import { formatDuration } from "../format.ts";
 import { doctorName, doctorSpeciality, hospitalName } from "../names.ts";
 import {
@@ -26,17 +26,17 @@ import {
 import { addressOf, go, useHistoryState } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
-import { Disclosures } from "./disclosures.tsx";
+import { useFollowing } from "./following.tsx";
 import { call, useReport } from "./operations.ts";
-import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
-import { GrantedPage, namesIn } from "./sharing.tsx";
+import { useProposal, useSelection } from "./selection.tsx";
+import { GrantedPage } from "./sharing.tsx";
 
 // Answers a doctor's request, by a grant or by no.
 export function AnswerPage({ question }: { question: string }) {
   const { report, error } = useReport("requests", { offline: true });
   const [granted, setGranted] = useState<GivenConsent>();
   const request = report?.requests.find((one) => one.question === question);
-  if (granted) return <GrantedPage consents={[granted]} />;
+  if (granted) return <GrantedPage consent={granted} />;
   if (request) return <Answer to={request} onGranted={setGranted} />;
   return (
     <Page title={say("sharing")} up={["sharing"]}>
@@ -76,60 +76,20 @@ function RequestFacts({ of: request }: { of: PatientRequestRow }) {
   );
 }
 
-// Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
-function useProposal(input: { question: string } | { all: true }) {
-  const held = useReport("proposal", { ...input, offline: true });
-  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? input : undefined);
-  return whole.report ? whole : held;
-}
-
-// Holds the choice of records. `fields` shows it with its consequences, and `check` throws while it cannot be shared.
-// `owner` is the request or the patient, since a family shares the browser's history.
-function useSelection(owner: string, records: ProposedRecord[], isPreselected: (record: ProposedRecord) => boolean) {
-  const [ownChoice, setChosen] = useHistoryState<Chosen | undefined>(`chosen for ${owner}`, undefined);
-  const [waived, setWaived] = useState<readonly string[]>([]);
-  const picked = records.filter((one) => (ownChoice ? ownChoice.has(one.record) : isPreselected(one)));
-  const chosen = new Set(picked.map((one) => one.record));
-  const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
-  const isWaived = lacking.every((name) => waived.includes(name));
-  const check = () => {
-    if (chosen.size === 0) throw new Error(say("choose_some"));
-    if (!isWaived) throw new Error(sayConsent("decide_updates"));
-  };
-  const fields = (
-    <>
-      <RecordPicker
-        of={records}
-        hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}
-        chosen={chosen}
-        onChoose={setChosen}
-      />
-      <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
-      {lacking.length > 0 && (
-        <Notice tone="warning" title={sayConsent("outdated")}>
-          <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
-          <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
-        </Notice>
-      )}
-    </>
-  );
-  return { chosen, lacking, check, fields };
-}
-
 function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: (granted: GivenConsent) => void }) {
   const { hours, question, uses } = request;
   const doctor = doctorName(request.doctor);
   const { report, ...rest } = useProposal({ question });
-  const { chosen, lacking, check, fields } = useSelection(question, report?.records ?? [], (one) => one.proposed);
+  const { chosen, input, fields } = useSelection(question, report?.records ?? [], (one) => one.proposed);
+  const following = useFollowing({ owner: question, reader: request.doctor, proposal: report, chosen });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
 
   const allow = async () => {
-    check();
-    const input = { question, records: [...chosen].join(","), ...terms, yes: isSure, "without-updates": lacking.length > 0 };
-    onGranted((await call("grant", input)).report);
+    const choice = { ...input(following.isOn), ...following.input(terms.uses), hours: terms.hours };
+    onGranted((await call("grant", { question, ...choice, yes: isSure })).report);
   };
   return (
     <Page title={say("answer_title", { doctor })} up={["sharing"]}>
@@ -146,41 +106,20 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
       {!report && !rest.error && <Loading />}
       {report && (
         <Form
-          send={chosen.size > 0 ? say("allow", { doctor, n: chosen.size }) : say("allow_none")}
+          send={following.send(chosen.size > 0 ? say("allow", { doctor, n: chosen.size }) : "")}
           onSend={allow}
           beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
         >
           {fields}
-          <Details summary={sayConsent("terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
-            <TermsFields asked={{ hours, uses }} value={terms} onChange={setTerms} />
+          {following.fields}
+          <Details summary={sayConsent(following.isOn ? "terms_following" : "terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
+            <TermsFields asked={{ hours, uses }} hasUses={!following.isOn} value={terms} onChange={setTerms} />
           </Details>
           <p>{say("seen_stays")}</p>
         </Form>
       )}
       {isDenying && <DenyDialog to={request} onClose={() => setDenying(false)} />}
     </Page>
-  );
-}
-
-function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {
-  const offered = new Map(among.map((one) => [one.record, one]));
-  const addable = names.filter((name) => offered.has(name));
-  return (
-    <>
-      <p>{sayConsent("outdated_why")}</p>
-      <ul class="updates">
-        {names.map((name) => (
-          <li key={name}>
-            {offered.has(name) ? (
-              <RecordWords of={offered.get(name)!} />
-            ) : (
-              tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0]!) })
-            )}
-          </li>
-        ))}
-      </ul>
-      {addable.length > 0 && <Button onPress={() => onAdd(addable)}>{sayConsent("add_updates")}</Button>}
-    </>
   );
 }
 
@@ -218,40 +157,32 @@ const another = "?"; // no doctor is called so
 // `first` is the record from whose page she came.
 export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: string }) {
   const status = useReport("status", { offline: true });
-  const { report, error } = useProposal({ all: true });
   const doctors = status.report?.doctors;
   const [doctor, setDoctor] = useState(forDoctor);
+  const to = doctor ?? doctors?.[0] ?? another;
+  const reader = to === another ? undefined : to;
+  const { report, error } = useProposal(doctors && { all: true, reader });
   const preselected = new Set(first?.split(","));
   const [file, setFile] = useState<File>();
   const [purpose, setPurpose] = useState(say("usual_purpose"));
-  const { chosen, check, fields } = useSelection(status.report?.identity ?? "", report?.records ?? [], (one) => preselected.has(one.record));
+  const owner = status.report?.identity ?? "";
+  const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => preselected.has(one.record));
+  const following = useFollowing({ owner, reader, proposal: report, chosen });
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
-  const [granted, setGranted] = useState<GivenConsent[]>([]);
-  const [isDone, setDone] = useState(false);
-  const to = doctor ?? doctors?.[0] ?? another;
+  const [granted, setGranted] = useState<GivenConsent>();
 
-  // A permission is about records of one hospital: for several there are several.
   const allow = async () => {
-    check();
+    const choice = { ...input(following.isOn), ...following.input(terms.uses), hours: terms.hours };
     const who = to === another ? { card: await upload(file!) } : { doctor: to };
-    // Another attempt goes on where the last one failed.
-    const done = granted.filter((one) => to === another || one.doctor === to).flatMap(namesIn);
-    const left = [...chosen].filter((name) => !done.includes(name));
-    const hospitals = new Set(left.map((name) => name.split(":")[0]!));
-    for (const hospital of hospitals) {
-      const records = left.filter((name) => name.startsWith(`${hospital}:`));
-      const { report: made } = await call("grant", { ...who, hospital, purpose, records: records.join(","), ...terms });
-      setGranted((before) => [...before, made]);
-    }
-    setDone(true);
+    setGranted((await call("grant", { ...who, purpose, ...choice })).report);
   };
 
-  if (isDone) return <GrantedPage consents={granted} />;
+  if (granted) return <GrantedPage consent={granted} />;
   return (
     <Page title={say("give_title")} up={["sharing"]}>
       <Troubles of={{ error: error || status.error }} />
-      {report && doctors ? (
-        <Form send={chosen.size > 0 ? say("allow_these", { n: chosen.size }) : say("allow_none")} onSend={allow}>
+      {doctors ? (
+        <Form send={following.send(chosen.size > 0 ? say("allow_these", { n: chosen.size }) : "")} onSend={allow}>
           {doctors.length === 0 && <p>{say("no_doctor_yet")}</p>}
           <Select
             label={say("which_doctor")}
@@ -261,12 +192,13 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
           />
           {to === another && <FileField label={say("doctor_file")} required onFiles={([chosenFile]) => setFile(chosenFile)} />}
           <TextField label={say("purpose")} value={purpose} onValue={setPurpose} mostBytes={64} required />
-          {fields}
-          <TermsFields value={terms} onChange={setTerms} />
+          {report ? fields : !error && <Loading />}
+          {following.fields}
+          <TermsFields hasUses={!following.isOn} value={terms} onChange={setTerms} />
           <p>{say("seen_stays")}</p>
         </Form>
       ) : (
-        !error && <Loading />
+        !status.error && <Loading />
       )}
     </Page>
   );
@@ -280,6 +212,7 @@ export interface Terms {
 
 interface TermsInput {
   asked?: Terms; // what the doctor asked for
+  hasUses: boolean;
   value: Terms;
   onChange: (terms: Terms) => void;
 }
@@ -289,7 +222,7 @@ function options(asked: Option<string> | undefined, others: Option<string>[]): O
   return asked ? [asked, ...others.filter((one) => one.value !== asked.value)] : others;
 }
 
-function TermsFields({ asked, value, onChange }: TermsInput) {
+function TermsFields({ asked, hasUses, value, onChange }: TermsInput) {
   const hours = options(
     asked && { value: String(asked.hours), label: sayConsent("as_asked", { duration: formatDuration(asked.hours) }) },
     [24, 168, 720, 8760].map((one) => ({ value: String(one), label: formatDuration(one) })),
@@ -307,13 +240,15 @@ function TermsFields({ asked, value, onChange }: TermsInput) {
         options={hours}
         onValue={(chosen) => onChange({ ...value, hours: Number(chosen) })}
       />
-      <Choice
-        label={say("how_often")}
-        hint={say("how_often_why")}
-        value={String(value.uses)}
-        options={uses}
-        onValue={(chosen) => onChange({ ...value, uses: Number(chosen) })}
-      />
+      {hasUses && (
+        <Choice
+          label={say("how_often")}
+          hint={say("how_often_why")}
+          value={String(value.uses)}
+          options={uses}
+          onValue={(chosen) => onChange({ ...value, uses: Number(chosen) })}
+        />
+      )}
     </>
   );
 }

@@ -1,19 +1,18 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
 
 import { formatTime } from "../format.ts";
-import { doctorName } from "../names.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
-import { call, described, isRevocable, isSafe, nameOfRecord, useReport } from "./operations.ts";
+import { call, described, isRevocable, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
-import { unsharedCorrections } from "./unshared_corrections.ts";
 
 const few = 3;
 
@@ -38,7 +37,7 @@ export function HomePage() {
         <AccessCard of={one} />
       ))}
       <RepresentativeNotice />
-      <Corrections />
+      <Offers />
       <ToDo />
       <NewRecords />
       <RecentReaders />
@@ -46,18 +45,18 @@ export function HomePage() {
   );
 }
 
-function Corrections() {
-  const grants = useReport("grants", { offline: true }).report?.grants.filter(isRevocable) ?? [];
-  const records = useReport("records", grants.length > 0 ? { offline: true } : undefined).report?.records ?? [];
+function Offers() {
+  const isSharing = useReport("grants", { offline: true }).report?.grants.some(isRevocable);
+  const offers = useReport("offers", isSharing ? { offline: true } : undefined).report?.offers ?? [];
   return (
     <Menu>
-      {[...unsharedCorrections(grants, records)].map(([doctor, names]) => (
+      {offers.map((one) => (
         <MenuLink
-          key={doctor}
-          href={addressOf("sharing", "give", names.join(","), doctor)}
+          key={one.offer}
+          href={addressOf("sharing", "offer", one.offer)}
           icon="share"
-          title={say("share_correction", { doctor: doctorName(doctor) })}
-          hint={say("share_correction_why")}
+          title={say("offer", { doctor: readerName(one) })}
+          hint={say(`offer_${one.kind}`, { hospital: hospitalName(one.hospital), n: one.records.length })}
         />
       ))}
     </Menu>

@@ -3,13 +3,16 @@ import type { ComponentChildren } from "preact";
 import type { Path } from "../route.ts";
 import { AccountPage, DevicesPage, NotificationsPage, RecoveryPage } from "./account.tsx";
 import { AddDocumentPage } from "./add_document.tsx";
+import { CareTeamPage } from "./care_team.tsx";
 import { EmergencyPage, FingerPage, HiddenPage, PreviewPage } from "./emergency.tsx";
 import { AnswerPage, GivePage } from "./granting.tsx";
 import { HealthPage, TopicPage, topics } from "./health.tsx";
 import { HistoryPage } from "./history.tsx";
+import { OfferPage } from "./offer.tsx";
 import { RecordPage } from "./record.tsx";
 import { RecordsPage } from "./records.tsx";
 import { ResultsPage } from "./results.tsx";
+import { SharedRecordsPage } from "./shared_records.tsx";
 import { OwnCardPage, SharingPage } from "./sharing.tsx";
 import { SummaryPage } from "./summary.tsx";
 
@@ -24,6 +27,9 @@ export function health([what, which]: Path) {
 
 export function sharing([what, which, doctor]: Path) {
   if (what === "answer" && which) return <AnswerPage question={which} />;
+  if (what === "offer" && which) return <OfferPage id={which} />;
+  if (what === "records" && which) return <SharedRecordsPage grant={which} />;
+  if (what === "team") return <CareTeamPage />;
   if (what === "history") return <HistoryPage />;
   if (what === "card") return <OwnCardPage />;
   return what === "give" ? <GivePage first={which} forDoctor={doctor} /> : <SharingPage />;

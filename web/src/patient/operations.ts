@@ -4,7 +4,9 @@ import { client } from "../api.ts";
 import type * as Api from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
+import { doctorName, hospitalName } from "../names.ts";
 import { addressOf } from "../route.ts";
+import { say } from "../words/patient.ts";
 
 export type Status = Api.PatientStatusOutput;
 export type HeldRecord = Api.PatientRecordRow;
@@ -45,6 +47,9 @@ export function useChart(input: { emergency?: boolean } = {}) {
   const whole = useReport("summary", needsNetwork ? input : undefined);
   return { ...(whole.report ? whole : held), needsNetwork };
 }
+
+export const readerName = ({ doctor, team }: { doctor: string; team: string | null }) =>
+  team ? say("care_team", { hospital: hospitalName(team) }) : doctorName(doctor);
 
 // A doctor keeps the copies of a used-up grant until it expires.
 export const isRevocable = (grant: Api.PatientGrantRow) => grant.state === "in_force" || grant.state === "used_up";

@@ -2,15 +2,17 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GivenConsent, GivenGrant, PatientGrantRow } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
-import { doctorName, doctorSpeciality, hospitalName, listedDoctor, loggedName } from "../names.ts";
+import { doctorSpeciality, hospitalName, listedDoctor, loggedName } from "../names.ts";
 import { GivenBy } from "../parts/given_by.tsx";
 import { Button, Card, Details, Empty, List, Loading, Notice, Page, Qr, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";
+import { say as sayFollowing } from "../words/following.ts";
 import { say, tell } from "../words/patient.ts";
+import { Followed } from "./following.tsx";
 import { Menu, MenuLink } from "./menu.tsx";
-import { type Access, call, isRevocable, useReport } from "./operations.ts";
+import { type Access, call, isRevocable, readerName, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 import { Requests } from "./requests.tsx";
 
@@ -23,12 +25,13 @@ function answersOf(grants: readonly PatientGrantRow[]): Answer[] {
   return [...answers.values()];
 }
 
-const keyOf = ([first]: Answer) => first!.question ?? first!.grant;
+const keyOf = ([first]: Answer) => first!.consent;
+const readerOf = ([first]: Answer) => `${first!.doctor} ${first!.team}`;
 const isOpen = (answer: Answer) => answer.some((grant) => isRevocable(grant) || grant.state === "being_revoked");
 
 function factsOf(grants: readonly GivenGrant[]) {
   return {
-    doctor: doctorName(grants[0]!.doctor),
+    doctor: readerName(grants[0]!),
     hospital: formatList([...new Set(grants.map((grant) => hospitalName(grant.hospital)))].sort()),
     n: grants.reduce((sum, grant) => sum + grant.records.length, 0),
   };
@@ -44,7 +47,7 @@ function useDismissed(isWanted: boolean): readonly string[] {
   return doctors;
 }
 
-export const namesIn = (grant: GivenGrant) => grant.records.map((place) => `${grant.hospital}:${place}`);
+const namesIn = (grant: GivenGrant) => grant.records.map((place) => `${grant.hospital}:${place}`);
 
 export function SharingPage() {
   const { report, again, error } = useReport("grants", { offline: true });
@@ -52,7 +55,7 @@ export function SharingPage() {
   const answers = answersOf(report?.grants ?? []).reverse();
   const open = answers.filter(isOpen);
   const over = answers.filter((answer) => !isOpen(answer));
-  const doctors = [...new Set(open.map(([first]) => first!.doctor))];
+  const readers = [...new Set(open.map(readerOf))];
   const accesses = useReport("accesses", open.length > 0 ? { offline: true } : undefined).report?.accesses;
   const dismissed = useDismissed(open.length > 0);
   // A hospital that does not answer must not keep the other answers in force.
@@ -76,18 +79,18 @@ export function SharingPage() {
           <p>{say("no_grants_why")}</p>
         </Empty>
       )}
-      {doctors.map((doctor) => (
+      {readers.map((reader) => (
         <PersonCard
-          key={doctor}
-          doctor={doctor}
-          answers={open.filter(([first]) => first!.doctor === doctor)}
-          reads={accesses?.filter((one) => one.doctor === doctor && one.kind === "consented")}
-          hasLeft={dismissed.includes(doctor)}
+          key={reader}
+          answers={open.filter((answer) => readerOf(answer) === reader)}
+          accesses={accesses}
+          dismissed={dismissed}
           onStop={stop}
         />
       ))}
       <Menu>
         <MenuLink href={addressOf("sharing", "give")} icon="share" title={say("give_title")} />
+        <MenuLink href={addressOf("sharing", "team")} icon="people" title={sayFollowing("team_title")} hint={sayFollowing("team_hint")} />
         <MenuLink href={addressOf("sharing", "card")} icon="person" title={say("own_card")} hint={say("own_card_hint")} />
         <MenuLink href={addressOf("sharing", "history")} icon="eye" title={say("accesses_title")} />
       </Menu>
@@ -102,20 +105,24 @@ export function SharingPage() {
 }
 
 interface PersonInput {
-  doctor: string;
   answers: readonly Answer[];
-  reads?: readonly Access[]; // the oldest first
-  hasLeft: boolean;
+  accesses?: readonly Access[]; // the oldest first
+  dismissed: readonly string[];
   onStop: (answers: readonly Answer[]) => Promise<void>;
 }
 
-function PersonCard({ doctor, answers, reads, hasLeft, onStop }: PersonInput) {
+function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
   const grants = answers.flat();
   const waiting = grants.filter((grant) => grant.state === "being_revoked");
+  const { doctor, team } = grants[0]!;
+  const hasLeft = dismissed.includes(doctor);
+  const reads = accesses?.filter(
+    (one) => one.kind === "consented" && (one.doctor === doctor || grants.some(({ grant }) => grant === one.grant)),
+  );
   const last = reads?.at(-1);
   return (
     <Card
-      title={<bdi>{loggedName(doctor)}</bdi>}
+      title={<bdi>{doctor === "care-team" ? readerName({ doctor, team }) : loggedName(doctor)}</bdi>}
       tone={hasLeft || waiting.length > 0 ? "warning" : undefined}
       actions={
         grants.some(isRevocable) && (
@@ -128,12 +135,18 @@ function PersonCard({ doctor, answers, reads, hasLeft, onStop }: PersonInput) {
       <p class="quiet">{[doctorSpeciality(doctor), hospitalName(listedDoctor(doctor)?.hospital ?? "")].filter(Boolean).join(" · ")}</p>
       {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(grants))}</Notice>}
       {waiting.length > 0 && <Notice tone="warning">{tell("being_revoked", factsOf(waiting))}</Notice>}
+      {grants.some((grant) => grant.undelivered) && <Notice tone="warning">{sayFollowing("unconfirmed")}</Notice>}
       {reads && <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>}
       {answers.map((answer) => (
         <div key={keyOf(answer)} class="grant">
           <GrantWords of={answer} />
           <GivenBy of={answer[0]!.given_by} />
-          <p class="hint">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses: answer[0]!.uses })}</p>
+          {answer.every((grant) => grant.spends_uses) && (
+            <p class="hint">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses: answer[0]!.uses })}</p>
+          )}
+          <a class="button plain" href={addressOf("sharing", "records", answer[0]!.grant)}>
+            {sayFollowing("manage")}
+          </a>
           {!hasLeft && answer.some((grant) => grant.state === "used_up") && <p>{tellConsent("keeps_copies", factsOf(answer))}</p>}
           {answers.length > 1 && answer.some(isRevocable) && (
             <Button kind="plain" onPress={() => onStop([answer])}>
@@ -164,20 +177,24 @@ function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
     <>
       <p>{tellConsent("shared", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
       <p>{tell("for_purpose", { purpose })}</p>
-      <Details summary={say("which_records")}>
-        <NamedRecords names={grants.flatMap(namesIn)} />
-      </Details>
+      <Followed of={grants} />
+      {factsOf(grants).n > 0 && (
+        <Details summary={say("which_records")}>
+          <NamedRecords names={grants.flatMap(namesIn)} />
+        </Details>
+      )}
     </>
   );
 }
 
-export function GrantedPage({ consents }: { consents: readonly GivenConsent[] }) {
+export function GrantedPage({ consent }: { consent: GivenConsent }) {
   return (
     <Page title={say("allowed")} up={["sharing"]} lead={say("allowed_back")}>
-      <Card tone="good" title={<bdi>{doctorName(consents[0]!.doctor)}</bdi>}>
-        <GrantWords of={consents.flatMap((one) => one.grants)} />
+      <Card tone="good" title={<bdi>{readerName(consent)}</bdi>}>
+        <GrantWords of={consent.grants} />
       </Card>
-      {consents.some((one) => !one.sent) && <Notice tone="warning">{say("allowed_unsent")}</Notice>}
+      <Troubles of={{ troubles: consent.shortfalls }} />
+      {!consent.sent && <Notice tone="warning">{consent.team ? sayFollowing("unconfirmed") : say("allowed_unsent")}</Notice>}
       <div class="actions">
         <a class="button" href={addressOf("sharing")}>
           {say("to_sharing")}

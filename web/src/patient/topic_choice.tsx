@@ -4,7 +4,7 @@ import type { ProposedRecord } from "../api_types.ts";
 import { Choice, Tick } from "../parts/index.ts";
 import { say } from "../words/consent.ts";
 
-const allTopics = [
+export const allTopics = [
   "allergies",
   "alerts",
   "medicines",

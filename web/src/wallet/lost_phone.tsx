@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { formatList } from "../format.ts";
 import { useProgress } from "../live.ts";
-import { doctorName, hospitalName } from "../names.ts";
+import { memberName, hospitalName } from "../names.ts";
 import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Troubles } from "../parts/index.ts";
 import { plainWords } from "../plain_words.ts";
 import { addressOf } from "../route.ts";
@@ -73,7 +73,7 @@ function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
     <>
       <p>{say("you_keep")}</p>
       <ul class="steps">
-        {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(doctorName)) })}</li>}
+        {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(memberName)) })}</li>}
         <li>{say("ends_code")}</li>
         {ending.had_card && <li>{say("ends_card")}</li>}
         {ending.had_fingers && <li>{say("ends_fingers")}</li>}
@@ -144,7 +144,7 @@ export function ShutOutNotice({ person }: Input) {
       {!isDone && <HeldUp person={person} />}
       {shutOut.stage !== "enrolling" && (
         <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
-          {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(doctorName)) })}</p>}
+          {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(memberName)) })}</p>}
           <p>{say("show_new_code")}</p>
           <p>
             <strong>{say("family_title")}</strong> {say("family_still_open")}

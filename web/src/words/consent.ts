@@ -66,6 +66,7 @@ export const { say, tell, table } = wordsOf({
     "请一并共享提示中的病历，或确认不共享。",
   ],
   terms: ["For {duration}, {n} {n|time|times} (change)", "有效期 {duration}，可查看 {n} 次（更改）"],
+  terms_following: ["For {duration} (change)", "有效期 {duration}（更改）"],
   as_asked: ["{duration}, as asked", "{duration}（按医生请求）"],
   shared: ["You shared {n} {n|record|records} until {time}.", "您已共享 {n} 份病历，有效期至 {time}。"],
   keeps_copies: [

@@ -20,8 +20,14 @@ export const { say, tell, table } = wordsOf({
   prepare: ["Be ready for an accident", "为意外做好准备"],
   protect: ["Keep access to your records", "防止病历无法找回"],
   protect_why: ["If you lost this device, not everything could be restored yet.", "如果丢失本设备，目前还无法找回全部内容。"],
-  share_correction: ["Share a correction with {doctor}", "把更正后的病历共享给{doctor}"],
-  share_correction_why: ["A record that you shared was corrected. The doctor cannot see the new version yet.", "您共享过的病历已被更正，医生还看不到新版本。"],
+  care_team: ["Care team of {hospital}", "{hospital}的诊疗团队"],
+  offer: ["Share more with {doctor}?", "是否向{doctor}共享更多病历？"],
+  offer_held_back: ["{hospital} held back {n} new {n|record|records} for you to decide.", "{hospital}有 {n} 份新病历暂未共享，等您决定。"],
+  offer_update: [
+    "{hospital} recorded an allergy, or changed something that you shared. Without it, the doctor sees outdated information.",
+    "{hospital}记录了新的过敏，或更改了您共享过的内容。不共享的话，医生看到的是过时的信息。",
+  ],
+  offer_hospital: ["New records at {hospital} are not shared automatically yet.", "{hospital}的新病历目前不会自动共享。"],
   new_records: ["New records", "新病历"],
   nothing_new: ["You have no new records", "没有新病历"],
   see_more: ["See all", "查看全部"],
@@ -34,6 +40,8 @@ export const { say, tell, table } = wordsOf({
   nobody_read: ["Nobody has read your records", "没有人看过您的病历"],
   nobody_read_why: ["When a doctor does, you will see who it was and why.", "一旦有医生查看，这里会显示是谁、为什么。"],
   read_consented: ["{doctor} of {hospital} read {n} {n|record|records}", "{hospital}的{doctor}查看了 {n} 份病历"],
+  read_listed: ["{doctor} of {hospital} saw the titles of your shared records", "{hospital}的{doctor}查看了已共享病历的标题"],
+  read_authored: ["{doctor} of {hospital} read {n} {n|record|records} that they wrote", "{hospital}的{doctor}查看了自己书写的 {n} 份病历"],
   read_emergency: [
     "{doctor} of {hospital} read {n} {n|record|records} in an emergency",
     "{hospital}的{doctor}在紧急情况下查看了 {n} 份病历",
@@ -78,6 +86,7 @@ export const { say, tell, table } = wordsOf({
     "{hospital}先前出示的日志与现在不同：可能是从备份恢复，也可能有所隐瞒。请向该医院询问。",
   ],
   other_records: ["{hospital} gave out more than you had allowed. Ask it why.", "{hospital}提供的病历超出了您的授权。请向该医院询问原因。"],
+  after_take_back: ["{hospital} gave out a record that you had taken back. Ask it why.", "{hospital}提供了您已收回的病历。请向该医院询问原因。"],
   not_in_force: [
     "{hospital} gave this out at a time that you had not allowed. Ask it why.",
     "{hospital}在授权时间之外提供了病历。请向该医院询问原因。",
@@ -144,7 +153,7 @@ export const { say, tell, table } = wordsOf({
   ],
 
   // Sharing.
-  sharing_why: ["The hospital that stores a record and the doctor who wrote it also have it. Only the doctor you choose can open what you share.", "保存病历的医院和书写病历的医生也持有该病历。您共享的内容只有您选定的医生能打开。"],
+  sharing_why: ["The hospital that stores a record and the doctor who wrote it also have it. Only the doctor or care team you choose can open what you share.", "保存病历的医院和书写病历的医生也持有该病历。您共享的内容只有您选定的医生或诊疗团队能打开。"],
   own_card: ["Show your card", "出示就诊卡"],
   own_card_hint: ["For a doctor or a front desk to scan", "供医生或前台扫描"],
   own_card_why: ["With this card a doctor can ask for your records and write new ones, but cannot read any.", "医生可凭就诊卡向您请求查看病历或为您书写病历，但无法凭它打开任何内容。"],

@@ -6,6 +6,8 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/lookup.h"
+#include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/patient_succession.h"
 
 namespace caduceus::roles::patient {
@@ -21,43 +23,7 @@ std::vector<RecordName> names(const Identity& hospital, std::span<const RecordPl
   return all;
 }
 
-// Which request used each grant first, which second, and so on, as the hospitals' logs tell. A request that is answered again uses nothing.
-class GrantUses {
- public:
-  GrantUses(const WriteSet& step, std::span<const LoggedAccess> entries) {
-    std::multimap<Time, const LoggedGrantRequest*> by_time;
-    for (const LoggedAccess& entry : entries) {
-      const auto* const request = entry.consented();
-      const bool is_made_up = step.get(verified_requests, entry_hash(entry.entry)) == false;
-      if (request != nullptr && !is_made_up) by_time.emplace(entry.entry.time, request);
-    }
-    std::map<Bytes32, std::uint32_t> used;  // by H(policy)
-    for (const auto& [time, request] : by_time) {
-      const auto [place, is_new] = places_.try_emplace(request_hash(*request), 0);
-      if (is_new) place->second = ++used[policy_hash(request->policy)];
-    }
-  }
-
-  [[nodiscard]] bool is_too_many(const LoggedGrantRequest& request) const {
-    const auto found = places_.find(request_hash(request));
-    return found != places_.end() && found->second > request.policy.uses;
-  }
-
- private:
-  std::map<Bytes32, std::uint32_t> places_;  // by H(request), from 1
-};
-
-AccessConcern concern_of(const WriteSet& step, const GrantUses& uses, const LoggedGrantRequest& request, Time answered) {
-  const auto grant = step.get(grants, request.policy.id);
-  if (!grant || grant->policy != request.policy) return AccessConcern::not_granted;
-  const Policy& policy = grant->policy;
-  if (!std::ranges::includes(policy.records.items, request.records.items)) return AccessConcern::other_records;
-  if (grant->revoked && answered > *grant->revoked + request_window) return AccessConcern::after_revocation;
-  if (answered < policy.not_before || answered >= policy.expires) return AccessConcern::not_in_force;
-  return uses.is_too_many(request) ? AccessConcern::too_many_uses : AccessConcern::none;
-}
-
-Access claimed_access(const WriteSet& step, const GrantUses& uses, const LoggedAccess& signed_entry) {
+Access claimed_access(const WriteSet& step, const GrantAudit& audit, const LoggedAccess& signed_entry) {
   const LoggedEntry& entry = signed_entry.entry;
   Access access;
   access.doctor = signed_entry.licence().doctor;
@@ -65,12 +31,12 @@ Access claimed_access(const WriteSet& step, const GrantUses& uses, const LoggedA
   access.time = entry.time;
   access.is_in_log = true;
   if (const auto* const request = signed_entry.consented()) {
-    access.records = names(signed_entry.hospital, request->records.items);
+    if (!is_listing(request->records)) access.records = names(signed_entry.hospital, request->records.items);
     access.purpose = request->policy.purpose.value;
     access.grant = request->policy.id;
     // A grant that is unknown here may be another device's, until the request has been verified.
     if (step.get(grants, request->policy.id) || step.get(verified_requests, entry_hash(entry)).has_value())
-      access.concern = concern_of(step, uses, *request, entry.time);
+      access.concern = audit.concern_of(*request, entry.time);
     return access;
   }
   const LoggedEmergencyRequest& request = signed_entry.emergency();
@@ -90,8 +56,8 @@ Access claimed_access(const WriteSet& step, const GrantUses& uses, const LoggedA
 }
 
 // A request that nobody signed proves nothing of what it says.
-Access access_of(const WriteSet& step, const GrantUses& uses, const LoggedAccess& entry) {
-  Access access = claimed_access(step, uses, entry);
+Access access_of(const WriteSet& step, const GrantAudit& audit, const LoggedAccess& entry) {
+  Access access = claimed_access(step, audit, entry);
   const Bytes32 hash = entry_hash(entry.entry);
   if (step.get(verified_requests, hash) == false) {
     access.concern = AccessConcern::not_signed;
@@ -122,10 +88,22 @@ Access access_of(const WriteSet& step, const ReportedAccess& reported) {
   access.doctor = reported.doctor;
   access.hospital = reported.hospital;
   access.time = reported.report.time;
-  access.records = names(reported.hospital, reported.report.records.items);
+  if (!is_listing(reported.report.records)) access.records = names(reported.hospital, reported.report.records.items);
   access.grant = reported.report.grant;
   if (const auto grant = step.get(grants, reported.report.grant)) access.purpose = grant->policy.purpose.value;
   if (reported.is_compared) access.concern = AccessConcern::not_logged;
+  return access;
+}
+
+Access access_of(const WriteSet& step, const AuthorRead& read) {
+  Access access;
+  access.doctor = read.doctor;
+  access.hospital = read.hospital;
+  access.time = read.time;
+  access.records = names(read.hospital, read.records.items);
+  access.is_in_log = true;
+  if (has_other_author(step, read)) access.concern = AccessConcern::other_records;
+  if (!read.is_signed) access.concern = AccessConcern::not_signed;
   return access;
 }
 
@@ -167,11 +145,11 @@ std::vector<Access> accesses_of(const WriteSet& step) {
   const auto add = [&](Access one) { by_time.emplace(one.time, std::move(one)); };
   std::set<TransactionHash> in_log;
   const std::vector<LoggedAccess> entries = logged_accesses(step);
-  const GrantUses uses(step, entries);
+  const GrantAudit audit(step, entries);
   // Each holder of a quorum (§13), and each hospital that lists its records, logs the one opening. An entry with a concern always stands alone.
   std::set<std::pair<TransactionHash, Identity>> openings;
   for (const LoggedAccess& entry : entries) {
-    Access one = access_of(step, uses, entry);
+    Access one = access_of(step, audit, entry);
     if (one.htxu) in_log.insert(*one.htxu);
     const bool is_plain_opening = one.emergency == EmergencyKind::open && one.concern == AccessConcern::none;
     if (is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
@@ -182,6 +160,7 @@ std::vector<Access> accesses_of(const WriteSet& step) {
     add(std::move(one.access));
   }
   for (const ReportedAccess& one : unlogged_reports(step)) add(access_of(step, one));
+  for (const AuthorRead& one : author_reads_of(step)) add(access_of(step, one));
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {
     if (!in_log.contains(htxu)) add(access_of(step, htxu, found));
     return true;

@@ -40,10 +40,11 @@ enum class AccessConcern : std::uint8_t {
   not_in_force,      // a hospital answered before her grant began, or after it had ended (R25)
   too_many_uses,     // a hospital answered by a grant whose uses were all used before (R25)
   not_logged,        // the doctor has reported it, and the hospital's log lacks it
+  after_take_back,  // a hospital gave out a record after it had acknowledged that this is taken back (R25)
 };
 
 struct Access {
-  std::optional<EmergencyKind> emergency;  // or with consent
+  std::optional<EmergencyKind> emergency;  // or with consent, or by the author
   Identity doctor;
   Identity hospital;  // whose log has it; where none has it, that backed the doctor
   Time time;
@@ -58,6 +59,10 @@ struct Access {
   AccessConcern concern = AccessConcern::none;
   threshold::LockName lock{};  // that an opening tried
   bool is_lookup = false;  // an opening that only asked who the patient is
+
+  // Says whether the reader saw only a grant's catalogue.
+  [[nodiscard]] bool is_listing() const { return grant && records.empty(); }
+  [[nodiscard]] bool is_by_author() const { return !grant && !emergency; }
 };
 
 // Lists them from the oldest on.

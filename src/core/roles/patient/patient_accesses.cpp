@@ -2,6 +2,7 @@
 #include "core/roles/patient/patient_accesses.h"
 
 #include "core/roles/lookup.h"
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient_access_list.h"
 
 namespace caduceus::roles::patient {
@@ -33,7 +34,8 @@ void advance(WriteSet& step, const Identity& hospital) {
 bool is_signed(const G1& ppub, const VerificationKey& doctor, const SignedLogEntry& entry) {
   if (const auto* const consented = std::get_if<GrantRequest>(&entry.entry.request)) {
     const Policy& policy = consented->policy;
-    return policy.doctor == doctor.identity && policy.hospital == entry.hospital && verify(ppub, doctor, *consented).has_value();
+    return (policy.doctor == doctor.identity || policy.doctor == care_team()) && policy.hospital == entry.hospital &&
+           verify(ppub, doctor, *consented).has_value();
   }
   const auto& request = std::get<EmergencyRequest>(entry.entry.request);
   return request.scope.hospital == entry.hospital && verify(ppub, doctor, request).has_value();
@@ -68,8 +70,15 @@ Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const Verifica
 Checked<void> take_report(WriteSet& step, const Identity& doctor, const AccessReport& report) {
   const auto grant = step.get(grants, report.grant);
   if (!grant || step.get(reported_accesses, {report.grant, report.request})) return {};
-  if (grant->policy.doctor != doctor) return reject(Reject::letter_parties);
-  std::uint32_t room = 2 * grant->policy.uses;  // a restored hospital counts uses anew
+  if (grant->policy.doctor != doctor) {
+    const GrantView view = view_of(step, *grant);
+    const auto party = step.get(correspondents, doctor);
+    if (view.lacks_terms()) return {};
+    if (!party || party->relay != view.reader()) return reject(Reject::letter_parties);
+  }
+  // A restored hospital counts uses anew. Reads under a catalogue grant may spend none.
+  constexpr std::uint32_t most_reports = 16'384;
+  std::uint32_t room = is_catalogue_grant(grant->policy) ? most_reports : 2 * grant->policy.uses;
   step.for_each_under(reported_accesses, report.grant, [&](const auto& /*key*/, const ReportedAccess& /*one*/) { return --room > 0; });
   if (room == 0) return reject(Reject::grant_used_up);
   step.put(reported_accesses, {report.grant, report.request}, ReportedAccess{doctor, grant->policy.hospital, report, false});

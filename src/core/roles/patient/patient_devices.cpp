@@ -5,6 +5,7 @@
 #include "core/base/sort_by.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_locks.h"
+#include "core/roles/patient/replication.h"
 
 namespace caduceus::roles::patient {
 
@@ -13,6 +14,10 @@ void note_device_use(WriteSet& step, const Text<0, 128>& name, Time now, Rng& rn
   auto id = step.get(own_device, only);
   if (!id) step.put(own_device, only, id.emplace(rng.bytes<16>()));
   const auto before = step.get(devices, *id);
+  if (!step.get(catalogue_devices, *id)) {
+    step.put(catalogue_devices, *id, true);
+    if (before) forget_host(step);
+  }
   Device device = before.value_or(Device{{}, now, now, 0, 0, {}});
   if (!name.value.empty()) device.name = name;
   if (distance(device.used, now) >= precision) device.used = now;
@@ -36,6 +41,15 @@ std::vector<std::pair<DeviceId, Device>> devices_of(const WriteSet& step) {
     return true;
   });
   sort_by(all, [](const auto& one) { return one.second.added; });
+  return all;
+}
+
+std::vector<Device> outdated_devices(const WriteSet& step, Time now) {
+  constexpr std::uint64_t recent = 30ULL * 86'400'000;  // ms
+  std::vector<Device> all;
+  for (const auto& [id, device] : devices_of(step)) {
+    if (id != step.get(own_device, only) && !step.get(catalogue_devices, id) && distance(device.used, now) < recent) all.push_back(device);
+  }
   return all;
 }
 

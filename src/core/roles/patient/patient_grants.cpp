@@ -5,13 +5,6 @@
 namespace caduceus::roles::patient {
 namespace {
 
-Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id) {
-  auto question = step.get(questions, id);
-  if (!question || question->state != QuestionState::open || !step.get(correspondents, question->doctor))
-    return reject(Reject::request_unknown);
-  return *std::move(question);
-}
-
 void close(WriteSet& step, HeldQuestion question, QuestionState state) {
   question.state = state;
   step.put(questions, question.question.id, question);
@@ -32,6 +25,15 @@ Checked<std::vector<Text<0, 256>>> titles_of(const WriteSet& step, const Policy&
     titles.push_back(record.notice.title);
   }
   return titles;
+}
+
+}  // namespace
+
+Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id) {
+  auto question = step.get(questions, id);
+  if (!question || question->state != QuestionState::open || !step.get(correspondents, question->doctor))
+    return reject(Reject::request_unknown);
+  return *std::move(question);
 }
 
 // Makes a policy that is in force a little before now: the hospital's clock may be behind hers.
@@ -67,8 +69,6 @@ Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Co
   return held;
 }
 
-}  // namespace
-
 Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
   std::optional<HeldQuestion> answered;
   if (given.question != QuestionId{}) {
@@ -78,31 +78,6 @@ Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consen
   TRY(HeldGrant held, issue_grant(step, self, given, now, rng));
   if (answered) close(step, *std::move(answered), QuestionState::granted);
   return held;
-}
-
-Checked<std::vector<HeldGrant>> consent_to_all(WriteSet& step, const PatientSelf& self, const Consent& terms,
-                                               std::vector<RecordName> records, Time now, Rng& rng) {
-  TRY(HeldQuestion answered, open_question(step, terms.question));
-  if (answered.doctor != terms.doctor || !answered.scoped.value) return reject(Reject::request_unknown);
-  if (records.empty()) return reject(Reject::policy_records);
-  sort_by(records);
-  records.erase(std::ranges::unique(records).begin(), records.end());
-  std::vector<Consent> parts;
-  for (const RecordName& record : records) {
-    if (parts.empty() || parts.back().hospital != record.hospital || parts.back().records.size() == most_records_at_once) {
-      parts.push_back({terms.doctor, record.hospital, {}, terms.purpose, terms.expires, terms.uses, terms.question});
-    }
-    parts.back().records.push_back(record.place);
-  }
-  send_letter(step, self, correspondent(step, terms.doctor), GrantCount{terms.question, static_cast<std::uint32_t>(parts.size())}, now,
-              rng);
-  std::vector<HeldGrant> all;
-  for (const Consent& part : parts) {
-    TRY(HeldGrant held, issue_grant(step, self, part, now, rng));
-    all.push_back(std::move(held));
-  }
-  close(step, std::move(answered), QuestionState::granted);
-  return all;
 }
 
 Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now, Rng& rng) {

@@ -33,10 +33,10 @@ struct Consent {
 // Grants from now on; the grant goes to the doctor by letter. Errors: agreement_unknown, visit_unknown, record_unknown,
 // record_erased, request_unknown (no open question of this doctor's about this hospital), policy_….
 [[nodiscard]] Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng);
-// Answers a request for all hospitals with as few grants as these records need. The hospital and the records of `terms`
-// are not used. Errors: as consent().
-[[nodiscard]] Checked<std::vector<HeldGrant>> consent_to_all(WriteSet& step, const PatientSelf& self, const Consent& terms,
-                                                             std::vector<RecordName> records, Time now, Rng& rng);
+// These are its steps, which give_consent() uses, too. issue_grant() leaves the request open.
+[[nodiscard]] Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id);
+[[nodiscard]] Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& rng);
+[[nodiscard]] Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng);
 // Says no to an open question. Errors: request_unknown.
 [[nodiscard]] Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now,
                                  Rng& rng);

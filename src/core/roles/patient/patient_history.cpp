@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/sort_by.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_letters.h"
 
@@ -66,6 +67,7 @@ void take_history(WriteSet& step, const Identity& hospital, const AskHistory& as
   step.put(hospital_cursors, hospital, cursor);
   for (const Exclusion& one : page.exclusions.items) {
     const auto own = step.get(held_exclusions, one.subject);
+    if (own && own->hospital == hospital) confirm_choice(step, one, now);
     // Another device of the patient may have chosen later. No hospital has a say in another one's records.
     const bool is_news = !own || (own->exclusion.time < one.time && keeps_records_of(step, hospital, own->hospital));
     if (is_news && one.is_in_reach(now) && !is_of_another(step, hospital, one.subject))
@@ -125,6 +127,7 @@ std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& 
   for (const HeldExclusion& one : all) {
     if (keeps_records_of(step, hospital, one.hospital)) untold.push_back(one.exclusion);
   }
+  sort_by(untold, [&](const Exclusion& one) { return !is_about_emergencies(step, one); });
   return untold;
 }
 
@@ -133,6 +136,14 @@ void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion
   std::erase_if(cursor.exclusions.items, [&](const Exclusion& one) { return one.subject == exclusion.subject; });
   if (cursor.exclusions.items.size() < Exclusion::most) cursor.exclusions.items.push_back(exclusion);
   step.put(hospital_cursors, hospital, cursor);
+}
+
+bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion) { return !step.get(own_choices, exclusion.subject); }
+
+void confirm_choice(WriteSet& step, const Exclusion& exclusion, Time now) {
+  const auto own = step.get(own_choices, exclusion.subject);
+  if (own && !own->confirmed && own->made == exclusion.time)
+    step.put(own_choices, exclusion.subject, OwnChoice{own->is_set, own->made, now});
 }
 
 }  // namespace caduceus::roles::patient

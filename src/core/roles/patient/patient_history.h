@@ -24,6 +24,16 @@ struct HeldExclusion {
   static auto fields(auto& self, auto visit) { return visit(self.exclusion, self.hospital); }
 };
 
+// An Exclusion that is about grants (sharing_choices.h), as one of the patient's devices made it. No hospital can change it.
+struct OwnChoice {
+  bool is_set = false;
+  Time made{};
+  std::optional<Time> confirmed{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_set, self.made, self.confirmed); }
+};
+inline constexpr Table<Bytes32, OwnChoice> own_choices{patient_table::own_choices};  // by subject
+
 // Table 103 is in backups. Table 111 is not: a restored wallet compares everything anew.
 inline constexpr Table<Bytes32, HeldExclusion> held_exclusions{patient_table::held_exclusions};  // by subject
 inline constexpr Table<Identity, HospitalCursor> hospital_cursors{patient_table::hospital_cursors};
@@ -44,8 +54,11 @@ void choose_exclusion(WriteSet& step, const Identity& hospital, const Bytes32& s
 [[nodiscard]] bool is_excluded(const WriteSet& step, const Identity& hospital, const Bytes32& subject);
 // Returns the records that emergencies leave out, by themselves or with their hospital.
 [[nodiscard]] std::set<TransactionHash> excluded_records(const WriteSet& step);
-// Returns the choices that a hospital is to obey and is not known to have.
+// Returns the choices that a hospital is to obey and is not known to have, those about emergencies first.
 [[nodiscard]] std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& hospital);
 void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion& exclusion);
+[[nodiscard]] bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion);
+// Notes when a hospital was first known to have an OwnChoice.
+void confirm_choice(WriteSet& step, const Exclusion& exclusion, Time now);
 
 }  // namespace caduceus::roles::patient

@@ -121,6 +121,12 @@ struct Receiver {
     return outcome;
   }
 
+  Checked<LetterOutcome> operator()(const TakesCatalogueGrants& /*notice*/) {
+    if (!is_from(Role::doctor)) return reject(Reject::letter_kind);
+    note_catalogue_support(step, letter.from, true);
+    return LetterOutcome::nothing_new;
+  }
+
   Checked<LetterOutcome> operator()(const AccessReport& report) {
     if (!is_from(Role::doctor)) return reject(Reject::letter_kind);
     TRY_VOID(take_report(step, letter.from, report));
@@ -182,6 +188,12 @@ struct Receiver {
 };
 
 }  // namespace
+
+bool has_catalogue(const WriteSet& step, const Identity& party) { return step.get(catalogue_support, party).value_or(false); }
+
+void note_catalogue_support(WriteSet& step, const Identity& party, bool has_it) {
+  if (has_catalogue(step, party) != has_it) step.put(catalogue_support, party, has_it);
+}
 
 Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now, Rng& rng) {
   if (letter.to != self.identity()) return reject(Reject::letter_parties);

@@ -10,6 +10,8 @@ using SeenTable = Table<TransactionHash, bool>;
 inline constexpr SeenTable seen_records{patient_table::seen_records};      // by htxM
 inline constexpr SeenTable seen_emergencies{patient_table::seen_emergencies};  // by htxU
 inline constexpr SeenTable seen_answers{patient_table::seen_answers};      // by the htxU that was disputed
+// By an offer's id: the record up to which the patient does not want to share more.
+inline constexpr Table<Bytes32, RecordPlace> declined_offers{patient_table::declined_offers};
 // One, under 0: for printing, if no hospital registered a name.
 inline constexpr Table<Byte, Text<0, 256>> own_names{patient_table::own_names};
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_locks.h"
@@ -67,12 +68,11 @@ void carry_orphaned_records(WriteSet& step, const WriteSet& old) {
 }  // namespace
 
 void note_what_ends(KeyReplacement& replacement, const WriteSet& old, Time now) {
-  const std::vector<Access> accesses = accesses_of(old);
+  auto uses = uses_of_grants(old);
   std::vector<Identity>& ended = replacement.doctors.items;
-  for (const HeldGrant& grant : grants_of(old)) {
-    const auto used = std::ranges::count_if(accesses, [&](const Access& one) { return one.grant == grant.policy.id; });
-    const bool is_in_force = standing_of(grant, static_cast<std::size_t>(used), now) == GrantStanding::in_force;
-    if (is_in_force && std::ranges::count(ended, grant.policy.doctor) == 0) ended.push_back(grant.policy.doctor);
+  for (const GrantView& grant : open_grants(old, now)) {
+    const bool is_in_force = standing_of(grant.held, uses[grant.held.policy.id], now) == GrantStanding::in_force;
+    if (is_in_force && std::ranges::count(ended, grant.reader()) == 0) ended.push_back(grant.reader());
   }
   for (const threshold::LockName& lock : own_locks(old)) {
     (lock.kind == threshold::ScanKind::card ? replacement.had_card : replacement.had_fingers) = true;
@@ -95,6 +95,7 @@ void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std
   carry_disputes(step, old);
   carry_orphaned_records(step, old);
   carry_rows(step, old, held_exclusions);
+  carry_rows(step, old, own_choices);
   carry_rows(step, old, own_error_reports);
   carry_rows(step, old, seen_error_answers);
 }

@@ -7,7 +7,7 @@
 
 namespace caduceus::roles::patient {
 
-constexpr bool is_known(AccessConcern concern) { return concern <= AccessConcern::not_logged; }
+constexpr bool is_known(AccessConcern concern) { return concern <= AccessConcern::after_take_back; }
 
 // An Access under an earlier identity, as that wallet had verified it. The new keys cannot read those audit logs.
 struct EarlierAccess {
@@ -31,7 +31,7 @@ struct KeyReplacement {
   List<Identity, 1024> waiting{};  // hospitals at which the old keys still work
   List<Identity, 1024> moved{};    // that have moved records
   List<Identity, 1024> unread{};   // of those, where the audit log could not be read to its end first
-  List<Identity, 1U << 16U> doctors{};  // whose grants were in force
+  List<Identity, 1U << 16U> doctors{};  // whose grants were in force, and the hospitals of such care teams
   bool had_card = false, had_fingers = false;
 
   static auto fields(auto& self, auto visit) {

@@ -17,12 +17,17 @@
   X(68, doctors, backed_up, shared, 2)                                                        \
   X(69, questions, backed_up, shared, 13)                                                     \
   X(70, grants, backed_up, shared, 6)                                                         \
+  X(255, grant_terms, backed_up, shared)                                                      \
+  X(254, catalogue_support, backed_up, shared)                                                \
+  X(253, own_choices, backed_up, shared)                                                      \
+  X(252, declined_offers, backed_up, shared)                                                  \
   X(140, reported_accesses, backed_up, shared)                                                \
   X(75, disputes, backed_up, shared, 7)                                                       \
   X(76, disputes_by_hash, backed_up, shared, 8)                                               \
   X(103, held_exclusions, backed_up, shared, 5)                                               \
   /* A backup would bring back a removed device, a cancelled code or an abandoned address. */ \
   X(153, devices, local, shared)                                                              \
+  X(251, catalogue_devices, local, shared)                                                    \
   X(157, newest_code, local, shared)                                                          \
   X(194, email_choices, local, shared)                                                        \
   /* Accesses under earlier keys, and error reports. */                                       \
@@ -40,6 +45,7 @@
   X(66, batch_sizes, backed_up, per_device)                                                   \
   X(71, log_letters, backed_up, per_device)                                                   \
   X(72, log_heads, backed_up, per_device)                                                     \
+  X(250, author_reads, backed_up, per_device)                                                 \
   X(73, found_emergencies, backed_up, per_device)                                             \
   X(74, scanned_up_to, backed_up, per_device)                                                 \
   X(77, vaults, backed_up, per_device, 3)                                                     \
@@ -67,10 +73,13 @@
   X(224, held_hospital_names, cache, per_device)                                              \
   X(225, held_doctor_names, cache, per_device)                                                \
   X(226, doctor_name_salt, cache, per_device)                                                 \
+  X(249, reported_coverage, cache, per_device)                                                \
   X(229, record_losses, cache, per_device)                                                    \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \
   X(111, hospital_cursors, cache, per_device)                                                 \
+  X(248, last_author_reads, cache, per_device)                                                \
+  X(247, delivered_team_grants, cache, per_device)                                            \
   X(149, sent_choices, cache, per_device)                                                     \
   X(155, hosted_rows, cache, per_device)                                                      \
   X(156, replica_cursor, cache, per_device)                                                   \

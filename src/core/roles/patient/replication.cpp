@@ -117,7 +117,8 @@ void merge_row(WriteSet& step, const RowHeader& header, RowValue incoming, Hoste
   hosted.value = value;
 }
 
-// The host is a new one, or was restored from a backup. The device reads all that it has, and then sends what it lacks.
+}  // namespace
+
 void forget_host(WriteSet& step) {
   std::vector<std::pair<RowPlace, HostedRow>> all;
   step.for_each_under(hosted_rows, {}, [&](RowPlace place, const HostedRow& hosted) {
@@ -127,8 +128,6 @@ void forget_host(WriteSet& step) {
   for (const auto& [place, hosted] : all) step.put(hosted_rows, place, hosted);
   step.erase(replica_cursor, only);
 }
-
-}  // namespace
 
 ReplicaCursor replica_cursor_of(const WriteSet& step) { return step.get(replica_cursor, only).value_or(ReplicaCursor{}); }
 

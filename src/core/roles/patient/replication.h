@@ -7,6 +7,10 @@
 
 namespace caduceus::roles::patient {
 
+// Makes the device read all that the host has, and then send what it lacks. That is for a new or restored host, and for rows
+// that an earlier release skipped.
+void forget_host(WriteSet& step);
+
 [[nodiscard]] ReplicaCursor replica_cursor_of(const WriteSet& step);
 // Returns the next request, with a page of the changes that the host lacks.
 [[nodiscard]] ExchangeRows replica_request(const WriteSet& step, const PatientSelf& self, Time now, Rng& rng);

@@ -91,6 +91,17 @@ TEST_F(Replication, AGrantOutranksADenialOnAnotherDevice) {
   EXPECT_EQ(grants_of(WriteSet(tablet)).size(), 1U);
 }
 
+TEST_F(Replication, AnUpgradedDeviceReadsEveryRowAgain) {
+  rename("phone");
+  change([&](WriteSet& one) { one.erase(catalogue_devices, *one.get(own_device, only)); });
+  converge();
+  EXPECT_EQ(outdated_devices(WriteSet(tablet), Sharing::now).size(), 1U);
+  rename("phone");
+  EXPECT_EQ(replica_cursor_of(view()), ReplicaCursor{});
+  converge();
+  EXPECT_TRUE(outdated_devices(WriteSet(tablet), Sharing::now).empty());
+}
+
 TEST_F(Replication, AHelloThatTheHospitalDidNotAnswerYields) {
   change_tables(tablet, [&](WriteSet& one) { must(begin_visit(one, self, hospital.key, card, world.rng)); });
   replicate(tablet);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_grants.h"
@@ -38,6 +39,7 @@ Rank rank_of(const HeldDispute& dispute) {
 }
 Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
 Rank rank_of(const NewestCode& newest) { return newest.drawn.value(); }
+Rank rank_of(const OwnChoice& choice) { return 2 * choice.made.value() + (choice.confirmed ? 1U : 0U); }
 Rank rank_of(const HeldExclusion& held) { return held.exclusion.time.value(); }
 
 // A table without ranks holds plain choices: the last change to reach the host wins, an erasure too.

@@ -1,0 +1,27 @@
+// Tells hospitals what they have to know about the patient's consents, and asks what they hold back (docs/protocol.md §17).
+#pragma once
+
+#include "client/patient/wallet.h"
+#include "core/roles/patient/consents.h"
+
+namespace caduceus {
+
+[[nodiscard]] roles::AskConsent consent_question(const roles::ConsentQuestion& question);
+
+// Asks whether the hospital has catalogues, and remembers the answer. Errors: it does not answer.
+[[nodiscard]] Result<bool> probe_catalogue(Wallet& wallet, const Identity& hospital);
+// Sends the take-backs and releases that wait for these hospitals. Returns whether all were confirmed.
+bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, std::vector<std::string>& troubles);
+
+// Gives each care team's hospital the grants that it lacks, and withdraws revoked ones. A hospital is asked again after each
+// comparison with it, since a restore may have lost them.
+void deliver_team_grants(Wallet& wallet, std::vector<std::string>& troubles);
+// Says whether this is a care team's grant that its hospital is not known to have.
+[[nodiscard]] bool awaits_delivery(const roles::WriteSet& step, const roles::patient::GrantView& grant);
+
+// Asks about all open grants whose coverage may have changed, in one round trip. Returns how many were answered.
+std::size_t check_coverage(Wallet& wallet, std::vector<std::string>& troubles);
+// Does both for a round of sync, and pauses for a minute after a trouble.
+std::size_t look_after_consents(Wallet& wallet, std::vector<std::string>& troubles);
+
+}  // namespace caduceus

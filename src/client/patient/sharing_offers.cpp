@@ -1,0 +1,225 @@
+// caduceus patient offers, decline-offer.
+#include "client/patient/sharing_offers.h"
+
+#include "client/patient/patient_grants.h"
+#include "client/patient/patient_sync.h"
+#include "core/crypto/hash.h"
+#include "core/roles/patient/lost_records.h"
+#include "core/roles/patient/patient_news.h"
+#include "core/roles/patient/shared_records.h"
+#include "core/roles/patient/sharing_choices.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+Bytes32 offer_id(const pat::HeldGrant& grant, OfferKind kind, const Identity& hospital) {
+  return hash({as_bytes("offer"), pat::consent_id(grant), encode(static_cast<Byte>(kind)), encode(hospital)});
+}
+
+class OfferFinder {
+ public:
+  OfferFinder(const roles::WriteSet& step, Time now) : step_(step), now_(now), records_(pat::records_of(step)) {
+    const roles::Revisions revisions = pat::revisions_of(step);
+    std::erase_if(records_, [&](const pat::HeldRecord& one) {
+      return one.erased || pat::state_of(step, revisions, one) != roles::RecordState::current;
+    });
+  }
+
+  // REQUIRES: these are all open grants of one reader.
+  void add_reader(std::span<const pat::GrantView> all) {
+    shared_ = pat::shared_records(step_, all);
+    add_hospitals(all);
+    const pat::GrantView& longest = *std::ranges::max_element(all, {}, [](const pat::GrantView& one) { return one.held.policy.expires; });
+    const auto decided = decided_up_to(all);
+    std::optional<std::set<std::string>> needed;
+    for (const pat::HeldRecord& record : records_) {
+      const pat::RecordName name = record.name();
+      if (const auto known = shared_.find(name); known != shared_.end()) {
+        add_if_held_back(all, name, known->second);
+        continue;
+      }
+      const auto cursor = decided.find(name.hospital);
+      const bool is_later = cursor == decided.end() ? record.notice.terms.written >= all.front().held.made : cursor->second < name.place;
+      if (!is_later || is_declined(longest, OfferKind::update, name) || pat::is_taken_back(step_, longest.reader(), record)) continue;
+      if (!needed) needed = needed_records();
+      if (needed->contains(to_string(name)) || corrects_shared(record)) add(longest, OfferKind::update, name);
+    }
+  }
+
+  [[nodiscard]] std::vector<SharingOffer> offers() const {
+    std::vector<SharingOffer> all;
+    all.reserve(offers_.size());
+    for (const auto& [id, offer] : offers_) all.push_back(offer);
+    return all;
+  }
+
+ private:
+  [[nodiscard]] bool is_declined(const pat::GrantView& grant, OfferKind kind, const pat::RecordName& name) const {
+    return step_.get(pat::declined_offers, offer_id(grant.held, kind, name.hospital)) >= name.place;
+  }
+  void add(const pat::GrantView& grant, OfferKind kind, const pat::RecordName& name) {
+    if (is_declined(grant, kind, name)) return;
+    const Bytes32 id = offer_id(grant.held, kind, name.hospital);
+    if (!offers_.contains(id)) offers_[id] = {kind, grant.held, grant.reader(), name.hospital};
+    if (kind != OfferKind::hospital) offers_[id].records.insert(name.place);
+  }
+
+  void add_if_held_back(std::span<const pat::GrantView> all, const pat::RecordName& name, const pat::SharedRecord& known) {
+    if (!known.reason || known.reason == roles::HeldBackReason::withheld) return;
+    add(*std::ranges::find(all, known.grant, [](const pat::GrantView& one) { return one.held.policy.id; }), OfferKind::held_back, name);
+  }
+
+  void add_hospitals(std::span<const pat::GrantView> all) {
+    const pat::GrantView* following = nullptr;
+    std::set<Identity> followed;
+    for (const pat::GrantView& grant : all) {
+      if (grant.topics() == 0) continue;
+      following = &grant;
+      if (pat::withheld_by(step_, grant)) followed.insert(grant.hospital());
+    }
+    if (following == nullptr) return;
+    for (const Identity& hospital : pat::hospitals_to_follow(step_, {})) {
+      if (!followed.contains(hospital) && pat::has_catalogue(step_, hospital))
+        add(*following, OfferKind::hospital, {hospital, catalogue_place});
+    }
+  }
+
+  // Returns the cursors of the reader's first decision, after which records are new to the patient. At other hospitals, time decides.
+  [[nodiscard]] pat::NewestRecords decided_up_to(std::span<const pat::GrantView> all) const {
+    pat::NewestRecords cursors;
+    for (const pat::GrantView& grant : all) {
+      const auto withheld = grant.held.made == all.front().held.made ? pat::withheld_by(step_, grant) : std::nullopt;
+      if (withheld) cursors.emplace(grant.hospital(), withheld->after.value_or(catalogue_place));
+    }
+    return cursors;
+  }
+
+  [[nodiscard]] bool corrects_shared(const pat::HeldRecord& record) const {
+    return std::ranges::any_of(pat::versions_up_to(step_, record.htxm()), [&](const TransactionHash& version) {
+      const auto found = shared_.find(step_.get(pat::records_by_hash, version).value_or(pat::RecordName{}));
+      return found != shared_.end() && found->second.is_covered();
+    });
+  }
+
+  // Returns the records that update what the reader has, or have an allergy or alert that the reader does not know.
+  std::set<std::string> needed_records() {
+    if (rows_.empty()) rows_ = proposal_for(step_, {}, {}, Language::english, now_);
+    const std::set<std::string> covered = covered_names(shared_);
+    std::set<std::string> known, needed;
+    for (const ProposedRecord& row : rows_) {
+      if (!covered.contains(row.record)) continue;
+      known.insert(row.dangers.begin(), row.dangers.end());
+      needed.insert(row.updated_by.begin(), row.updated_by.end());
+    }
+    for (const ProposedRecord& row : rows_) {
+      const bool warns = (clinical::topics_named(row.topics) & (bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts))) != 0;
+      if (warns && std::ranges::any_of(row.dangers, [&](const std::string& one) { return !known.contains(one); }))
+        needed.insert(row.record);
+    }
+    return needed;
+  }
+
+  const roles::WriteSet& step_;
+  Time now_;
+  std::vector<pat::HeldRecord> records_;  // the current ones
+  std::vector<ProposedRecord> rows_;  // made when they are first needed
+  pat::SharedRecords shared_;  // of the present reader
+  std::map<Bytes32, SharingOffer> offers_;
+};
+
+struct SharingOfferRow {
+  std::string offer;
+  OneOf<"held_back", "update", "hospital"> kind;
+  std::string grant;
+  Flattened<GrantReader> reader;
+  std::string hospital;
+  std::vector<std::string> records{};
+  CADUCEUS_KEYS(SharingOfferRow, offer, kind, grant, reader, hospital, records);
+};
+struct SharingOffers {
+  std::vector<SharingOfferRow> offers;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(SharingOffers, offers, as_of);
+};
+
+Result<Reported<SharingOffers>> list_offers(Wallet& wallet, const ListInput& input) {
+  constexpr std::size_t digits = 8;
+  constexpr std::array phrases{Phrase::offer_held_back, Phrase::offer_update, Phrase::offer_hospital};
+  const Freshness freshness = look_first(wallet, input.is_offline);
+  Reported<SharingOffers> report;
+  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock())) {
+    SharingOfferRow row{to_hex(offer_id(one.grant, one.kind, one.hospital)), one.kind, to_hex(one.grant.policy.id),
+                        grant_reader(one.reader), short_name(one.hospital)};
+    const std::vector<RecordPlace> places(one.records.begin(), one.records.end());
+    for (const RecordPlace& place : places) row.records.push_back(to_string(pat::RecordName{one.hospital, place}));
+    report.say(wallet.say(
+        phrases.at(static_cast<std::size_t>(one.kind)),
+        {doctor_in_words(wallet, one.reader), wallet.display_name(one.hospital), records_in_words(wallet.step(), one.hospital, places)}));
+    const std::string option = places.empty() ? "--hospitals " + row.hospital : "--records " + clinical::joined(row.records, ",");
+    report.say("  " + wallet.say(Phrase::how_to_take_offer, {row.grant.substr(0, digits), option, row.offer.substr(0, digits)}));
+    report.output.offers.push_back(std::move(row));
+  }
+  if (report.output.offers.empty()) report.say(wallet.say(Phrase::nothing_here));
+  report.output.as_of = say_freshness(wallet, freshness, report);
+  return report;
+}
+
+struct DeclineOfferInput {
+  std::string offer;
+
+  void declare(const Command& command) { command.add_option("--offer,offer", offer, "The offer's id, from caduceus patient offers"); }
+};
+struct DeclinedOffer {
+  std::string declined;
+  CADUCEUS_KEYS(DeclinedOffer, declined);
+};
+
+Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferInput& input) {
+  roles::WriteSet step = wallet.step();
+  const std::vector<SharingOffer> all = sharing_offers(step, wall_clock());
+  std::set<Bytes32> ids;
+  for (const SharingOffer& one : all) ids.insert(offer_id(one.grant, one.kind, one.hospital));
+  const auto id = choose_id(input.offer, ids);
+  if (!id) return wallet.fail(Phrase::which_offer);
+  for (const SharingOffer& one : all) {
+    if (offer_id(one.grant, one.kind, one.hospital) == *id) decline_offer(step, one);
+  }
+  TRY_VOID(wallet.commit(step));
+  Reported report(DeclinedOffer{to_hex(*id)});
+  report.say(wallet.say(Phrase::offer_declined));
+  return report;
+}
+
+}  // namespace
+
+std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) {
+  std::map<Identity, std::vector<pat::GrantView>> by_reader;
+  for (const pat::GrantView& grant : pat::open_grants(step, now)) {
+    if (!grant.lacks_terms()) by_reader[grant.reader()].push_back(grant);
+  }
+  if (by_reader.empty()) return {};
+  OfferFinder finder(step, now);
+  for (const auto& [reader, all] : by_reader) finder.add_reader(all);
+  return finder.offers();
+}
+
+void decline_offer(roles::WriteSet& step, const SharingOffer& offer) {
+  step.put(pat::declined_offers, offer_id(offer.grant, offer.kind, offer.hospital),
+           offer.records.empty() ? catalogue_place : *offer.records.rbegin());
+}
+
+void note_following_wish(roles::WriteSet& step, const pat::HeldGrant& grant, const Identity& hospital, bool is_wanted) {
+  if (!is_wanted) return decline_offer(step, {OfferKind::hospital, grant, {}, hospital});
+  step.erase(pat::declined_offers, offer_id(grant, OfferKind::hospital, hospital));
+}
+
+void add_offers(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::reads, "offers", "List what your doctors lack: held-back records, new allergies, stops and corrections",
+                            "patient offers --dir pat-a", list_offers));
+  table.push_back(operation(Effect::writes, "decline-offer", "Decide not to share what an offer names",
+                            "patient decline-offer 5d12ab34 --dir pat-a", run_decline));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,87 @@
+// Gives consent in either form of grant, and reads grants together with their terms (docs/protocol.md §17). A consent is
+// all grants of one decision: one reader, purpose and end, at any number of hospitals.
+#pragma once
+
+#include "core/clinical/topics.h"
+#include "core/roles/grant_messages.h"
+#include "core/roles/patient/patient_grants.h"
+
+namespace caduceus::roles::patient {
+
+using ConsentId = ByteArray<16>;
+using RecordNames = std::set<RecordName>;
+
+inline constexpr Table<PolicyId, GrantTerms> grant_terms{patient_table::grant_terms};
+
+struct GrantView {
+  HeldGrant held{};
+  std::optional<GrantTerms> terms{};  // of a catalogue grant, unless this device has yet to get them
+
+  [[nodiscard]] const Identity& hospital() const { return held.policy.hospital; }
+  // Returns the doctor, or the care team's hospital.
+  [[nodiscard]] const Identity& reader() const { return terms && terms->team ? *terms->team : held.policy.doctor; }
+  [[nodiscard]] clinical::Topics topics() const { return terms ? terms->topics : clinical::Topics{}; }
+  [[nodiscard]] bool lacks_terms() const { return !terms && is_catalogue_grant(held.policy); }
+  [[nodiscard]] bool spends_uses() const { return terms ? terms->spends_uses() : !lacks_terms(); }
+  // A used-up grant is still open, since its reader keeps the copies.
+  [[nodiscard]] bool is_open(Time now) const { return !held.revocation && now < held.policy.expires; }
+  [[nodiscard]] std::span<const RecordPlace> chosen() const;
+};
+[[nodiscard]] GrantView view_of(const WriteSet& step, HeldGrant held);
+// Returns the open grants, the oldest first.
+[[nodiscard]] std::vector<GrantView> open_grants(const WriteSet& step, Time now);
+[[nodiscard]] ConsentId consent_id(const HeldGrant& grant);
+[[nodiscard]] std::vector<GrantView> grants_in(const WriteSet& step, const ConsentId& id);
+// Returns nothing without the terms, and if the hospital has closed or the link was replaced, which ends the grant.
+[[nodiscard]] std::optional<Withheld> withheld_by(const WriteSet& step, const GrantView& grant);
+
+// The number of the newest record at each hospital that has any.
+using NewestRecords = std::map<Identity, RecordPlace>;
+[[nodiscard]] NewestRecords newest_records(const WriteSet& step);
+
+struct ConsentChoice {
+  Identity reader{};  // a doctor, or the hospital of a care team
+  std::string purpose{};
+  Time expires{};
+  std::uint32_t uses = 1;
+  QuestionId question{};  // zeros: none
+  RecordNames chosen{};
+  RecordNames withheld{};  // unticked or sensitive
+  clinical::Topics topics = 0;
+  std::set<Identity> followed{};  // the hospitals whose later records of these topics are covered
+  std::optional<NewestRecords> seen{};  // when the patient chose; nothing: as the wallet is now
+};
+// Returns the linked hospitals, except those that are excluded, and those where something is withheld and nothing chosen.
+[[nodiscard]] std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice);
+
+// A grant before any cryptography. A list grant has only `terms.chosen`.
+struct GrantDraft {
+  Identity hospital{};
+  bool is_list = false;
+  GrantTerms terms{};
+  Withheld withheld{};
+};
+// Divides a choice into grants. Where reader or hospital lacks the catalogue, a doctor gets list grants, and a team none.
+// Errors: record_unknown, record_erased, too_long; policy_records if there would be no grant.
+[[nodiscard]] Checked<std::vector<GrantDraft>> draft_grants(const WriteSet& step, const ConsentChoice& choice);
+
+// Makes the grants, and lifts the take-backs of the chosen records. A doctor's grants go into the outbox.
+// Errors: those of draft_grants() and consent().
+[[nodiscard]] Checked<std::vector<GrantView>> give_consent(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice, Time now,
+                                                           Rng& rng);
+
+// Returns a consent's reader, purpose, end, uses and topics, with nothing chosen.
+// Errors: grant_revoked, grant_expired; right_unknown without the terms.
+[[nodiscard]] Checked<ConsentChoice> extension_of(std::span<const GrantView> consent, Time now);
+// Adds records and hospitals to a consent: a few records by releasing them, and the rest by further grants, which it returns.
+// `choice` began as extension_of(). Errors: as give_consent().
+[[nodiscard]] Checked<std::vector<GrantView>> extend_consent(WriteSet& step, const PatientSelf& self, std::span<const GrantView> consent,
+                                                             ConsentChoice choice, Time now, Rng& rng);
+
+// Begins to revoke the grants that another device added to a consent before it knew of the revocation.
+void revoke_extensions(WriteSet& step, const PatientSelf& self, Time now, Rng& rng);
+
+// Computes what the reader gets, the same each time. REQUIRES: the grant has its terms. Errors: visit_unknown, record_unknown.
+[[nodiscard]] Checked<CatalogueGrantContent> grant_content(const WriteSet& step, const GrantView& grant);
+
+}  // namespace caduceus::roles::patient

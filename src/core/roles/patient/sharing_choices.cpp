@@ -1,0 +1,98 @@
+#include "core/roles/patient/sharing_choices.h"
+
+#include <algorithm>
+
+#include "core/roles/grant_messages.h"
+
+namespace caduceus::roles::patient {
+namespace {
+
+bool has_room_for_choice(const WriteSet& step, const Identity& hospital) {
+  constexpr std::size_t kept_for_emergencies = 1024;
+  std::size_t used = 0;
+  step.for_each_under(held_exclusions, {}, [&](const Bytes32& /*subject*/, const HeldExclusion& one) {
+    if (one.hospital == hospital) ++used;
+    return true;
+  });
+  return used + kept_for_emergencies < Exclusion::most;
+}
+
+bool is_own_choice(const WriteSet& step, const Bytes32& subject) {
+  const auto own = step.get(own_choices, subject);
+  return own && own->is_set;
+}
+
+// Writes only a real change, since a hospital takes a limited number a day.
+void note_choice(WriteSet& step, const HeldRecord& record, const Bytes32& subject, bool is_set, Time now) {
+  const Identity hospital = record.name().hospital;
+  if (is_excluded(step, hospital, subject) == is_set && is_own_choice(step, subject) == is_set) return;
+  choose_exclusion(step, hospital, subject, is_set, now);
+  step.put(own_choices, subject, OwnChoice{is_set, step.get(held_exclusions, subject)->exclusion.time});
+}
+
+Bytes32 take_back_subject_of(const WriteSet& step, const Identity& reader, const HeldRecord& record) {
+  return taken_back_subject(reader, versions_up_to(step, record.htxm()).back());
+}
+
+void note_take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, bool is_set, Time now) {
+  note_choice(step, record, take_back_subject_of(step, reader, record), is_set, now);
+  for (const TransactionHash& version : versions_up_to(step, record.htxm())) {
+    if (const auto digest = held_digest(step, version)) note_choice(step, record, taken_back_subject(reader, *digest), is_set, now);
+  }
+}
+
+}  // namespace
+
+Checked<void> take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, Time now) {
+  if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);
+  note_take_back(step, reader, record, true, now);
+  return {};
+}
+
+void lift_take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, Time now) {
+  if (step.get(held_exclusions, take_back_subject_of(step, reader, record))) note_take_back(step, reader, record, false, now);
+}
+
+bool is_taken_back(const WriteSet& step, const Identity& reader, const HeldRecord& record) {
+  return is_excluded(step, record.name().hospital, take_back_subject_of(step, reader, record));
+}
+
+std::optional<Time> take_back_confirmed(const WriteSet& step, const Identity& reader, const HeldRecord& record) {
+  const auto own = step.get(own_choices, take_back_subject_of(step, reader, record));
+  return own && own->is_set ? own->confirmed : std::nullopt;
+}
+
+Checked<void> release(WriteSet& step, const Policy& policy, const HeldRecord& record, Time now) {
+  if (!has_room_for_choice(step, policy.hospital)) return reject(Reject::too_long);
+  note_choice(step, record, released_subject(policy_hash(policy), record.htxm()), true, now);
+  return {};
+}
+
+bool is_released(const WriteSet& step, const Bytes32& policy, const HeldRecord& record) {
+  return is_own_choice(step, released_subject(policy, record.htxm()));
+}
+
+void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
+  const std::vector<TransactionHash> versions = versions_up_to(step, record.htxm());
+  choose_exclusion(step, record.name().hospital, versions.back(), is_set, now);
+  if (is_set && !has_room_for_choice(step, record.name().hospital)) return;
+  for (const TransactionHash& version : versions) {
+    if (const auto digest = held_digest(step, version)) note_choice(step, record, excluded_content_subject(*digest), is_set, now);
+  }
+}
+
+std::vector<TransactionHash> versions_up_to(const WriteSet& step, const TransactionHash& htxm) {
+  std::vector<TransactionHash> all{htxm};
+  for (auto note = note_of(step, htxm); note && note->replaces; note = note_of(step, all.back())) {
+    if (std::ranges::count(all, *note->replaces) > 0) break;
+    all.push_back(*note->replaces);
+  }
+  return all;
+}
+
+std::optional<RecordDigest> held_digest(const WriteSet& step, const TransactionHash& htxm) {
+  const auto bytes = step.get(record_bytes, htxm);
+  return bytes ? std::optional(record_digest(bytes->value)) : std::nullopt;
+}
+
+}  // namespace caduceus::roles::patient

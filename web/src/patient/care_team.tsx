@@ -1,0 +1,43 @@
+// Shares records with one hospital's clinical staff for some days.
+import { useState } from "preact/hooks";
+import type { GivenConsent } from "../api_types.ts";
+import { formatDuration } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { Choice, Form, Loading, Page, Select, Troubles } from "../parts/index.ts";
+import { useHistoryState } from "../route.ts";
+import { say } from "../words/following.ts";
+import { say as sayPatient } from "../words/patient.ts";
+import { useFollowing } from "./following.tsx";
+import { call, useReport } from "./operations.ts";
+import { useProposal, useSelection } from "./selection.tsx";
+import { GrantedPage } from "./sharing.tsx";
+
+export function CareTeamPage() {
+  const { report: status, error: statusError } = useReport("status", { offline: true });
+  const [team, setTeam] = useHistoryState(`team for ${status?.identity}`, status?.hospitals[0] ?? "");
+  const [days, setDays] = useHistoryState("days", "7");
+  const { report, error } = useProposal(team ? { all: true, reader: team, topics: ["summary"] } : undefined);
+  const owner = status?.identity ?? "";
+  const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
+  const following = useFollowing({ owner, reader: team, isTeam: true, proposal: report, chosen });
+  const [granted, setGranted] = useState<GivenConsent>();
+  const allow = async () => {
+    const terms = { team, days: Number(days), purpose: sayPatient("usual_purpose") };
+    setGranted((await call("grant", { ...terms, ...input(following.isOn), ...following.input() })).report);
+  };
+  if (granted) return <GrantedPage consent={granted} />;
+  return (
+    <Page title={say("team_title")} up={["sharing"]} lead={say("team_why")}>
+      <Troubles of={{ error: error || statusError }} />
+      {status && (
+        <Form send={following.send(chosen.size > 0 ? say("team_allow", { n: chosen.size }) : "")} onSend={allow}>
+          <Select label={say("team_hospital")} value={team} options={status.hospitals.map((one) => ({ value: one, label: hospitalName(one) }))} onValue={setTeam} />
+          {report ? fields : team && !error && <Loading />}
+          {following.fields}
+          <Choice label={sayPatient("until_when")} value={days} options={[3, 7, 30, 90].map((n) => ({ value: String(n), label: formatDuration(24 * n) }))} onValue={setDays} />
+          <p>{sayPatient("seen_stays")}</p>
+        </Form>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,83 @@
+// The choice to keep a reader up to date, and what a consent follows.
+import type { FollowingOptions, GivenGrant, RecordProposal } from "../api_types.ts";
+import { formatList } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { Notice, Tick, Troubles } from "../parts/index.ts";
+import { useHistoryState } from "../route.ts";
+import { say as sayConsent } from "../words/consent.ts";
+import { say, tell } from "../words/following.ts";
+import { say as sayPatient } from "../words/patient.ts";
+import type { Chosen } from "./record_picker.tsx";
+import { allTopics } from "./topic_choice.tsx";
+
+export const topicsAmong = (keys: readonly string[]) => allTopics.filter((one) => keys.includes(one));
+
+// Returns the hospitals that are ticked at first. Naming one where everything is left out would tell the reader of it.
+export function usualHospitals({ following, records }: RecordProposal, chosen: Chosen): string[] {
+  return following.hospitals.filter((hospital) => {
+    const there = records.filter((one) => one.hospital === hospital);
+    const isAtStake = there.some((one) => one.proposed || one.sensitive || one.topics.some((topic) => following.topics.includes(topic)));
+    return !following.excluded.includes(hospital) && (!isAtStake || there.some((one) => chosen.has(one.record)));
+  });
+}
+
+interface Input {
+  owner: string; // as for useSelection
+  reader?: string; // unknown while it is in a file
+  isTeam?: boolean;
+  proposal?: RecordProposal;
+  chosen: Chosen;
+}
+
+type Ticks = Record<string, boolean>; // those that the patient has changed
+
+export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input) {
+  const [ticks, setTicks] = useHistoryState<Ticks>(`following for ${owner}`, {});
+  const options: FollowingOptions = proposal?.following ?? { topics: [], hospitals: [], excluded: [], upgraded: [], warnings: [] };
+  const isUpgraded = (name: string) => options.upgraded.includes(name);
+  const isOffered = options.topics.length > 0 && (!reader || isUpgraded(reader));
+  const isOn = isOffered && !!ticks.follow;
+  const usual = proposal ? usualHospitals(proposal, chosen) : [];
+  const topics = allTopics.filter((one) => ticks[one] ?? options.topics.includes(one));
+  const hospitals = options.hospitals.filter((one) => ticks[`at ${one}`] ?? usual.includes(one));
+  const tick = (key: string, label: string, isTicked: boolean, hint?: string) => (
+    <Tick key={key} label={label} hint={hint} isTicked={isTicked} onTick={(is) => setTicks({ ...ticks, [key]: is })} />
+  );
+  // Returns this part of the input of `grant`, or throws.
+  const input = (uses?: number) => {
+    if (isOn && (topics.length === 0 || hospitals.length === 0)) throw new Error(say("choose_both"));
+    return { seen: proposal?.seen, ...(isOn ? { follow: true, topics, hospitals } : { uses }) };
+  };
+  // Returns the button's label, from the one for the chosen records if there are any.
+  const send = (allow: string) => (isOn ? say(allow ? "and_new" : "only_new", { allow }) : allow || sayPatient("allow_none"));
+  const fields = (
+    <>
+      {isOffered && tick("follow", say(isTeam ? "follow_team" : "follow"), isOn, say("price"))}
+      {!isOffered && options.topics.length > 0 && <p class="hint">{say("old_reader")}</p>}
+      {isOn && (
+        <>
+          <fieldset>
+            <legend>{say("topics")}</legend>
+            <div class="kinds">{allTopics.map((one) => tick(one, sayConsent(`topic_${one}`), topics.includes(one)))}</div>
+          </fieldset>
+          <fieldset>
+            <legend>{say("hospitals")}</legend>
+            <p class="hint">{say("hospitals_hint")}</p>
+            {options.hospitals.map((one) => tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")))}
+          </fieldset>
+        </>
+      )}
+      <Troubles of={{ troubles: options.warnings }} />
+    </>
+  );
+  return { isOn, input, send, fields };
+}
+
+export function Followed({ of: grants }: { of: readonly GivenGrant[] }) {
+  if (grants.some((one) => !one.terms_known)) return <Notice tone="warning">{say("may_follow")}</Notice>;
+  const following = grants.filter((one) => one.follows.length > 0);
+  if (following.length === 0) return <p class="hint">{say("does_not_follow")}</p>;
+  const hospitals = formatList([...new Set(following.map((one) => hospitalName(one.hospital)))].sort());
+  const topics = formatList(topicsAmong(following.flatMap((one) => one.follows)).map((one) => sayConsent(`topic_${one}`)));
+  return <p>{tell("follows", { hospitals, topics })}</p>;
+}

@@ -1,0 +1,80 @@
+// Decides about one offer to share more with somebody who already has consent.
+import type { ProposedRecord, SharedRecordList, SharingOfferRow } from "../api_types.ts";
+import { hospitalName } from "../names.ts";
+import { Button, Empty, Form, Loading, Page, Troubles } from "../parts/index.ts";
+import { addressOf, go } from "../route.ts";
+import { say } from "../words/following.ts";
+import { say as sayPatient } from "../words/patient.ts";
+import { topicsAmong } from "./following.tsx";
+import { call, readerName, useReport } from "./operations.ts";
+import { useProposal, useSelection } from "./selection.tsx";
+import { coveredIn } from "./shared_records.tsx";
+
+export function OfferPage({ id }: { id: string }) {
+  const { report, error } = useReport("offers", { offline: true });
+  const offer = report?.offers.find((one) => one.offer === id);
+  if (offer) return <Offer of={offer} />;
+  return (
+    <Page title={sayPatient("sharing")} up={["home"]}>
+      <Troubles of={{ error }} />
+      {!report && !error && <Loading />}
+      {report && (
+        <Empty title={say("offer_gone")}>
+          <a href={addressOf("sharing")}>{sayPatient("to_sharing")}</a>
+        </Empty>
+      )}
+    </Page>
+  );
+}
+
+// Returns the offer's records and their updates, without what the reader has. Nothing held back or sensitive is proposed.
+export function offeredRecords(offer: SharingOfferRow, all: readonly ProposedRecord[], shared: SharedRecordList): ProposedRecord[] {
+  const covered = coveredIn(shared);
+  const reasons = new Map(shared.records.map((one) => [one.record, one.why]));
+  const named = new Set(offer.kind === "hospital" ? all.filter((one) => one.hospital === offer.hospital).map((one) => one.record) : offer.records);
+  const updates = new Set(all.filter((one) => named.has(one.record)).flatMap((one) => one.updated_by));
+  return all
+    .filter((one) => !covered.has(one.record) && (named.has(one.record) || updates.has(one.record)))
+    .map((one) => ({
+      ...one,
+      note: reasons.get(one.record) ?? one.note,
+      proposed: !one.sensitive && !reasons.has(one.record) && named.has(one.record) && (offer.kind === "update" || one.proposed),
+      updated_by: one.updated_by.filter((name) => !covered.has(name)),
+    }));
+}
+
+function Offer({ of: offer }: { of: SharingOfferRow }) {
+  const { grant, hospital, kind } = offer;
+  const follows = useReport("grants", { offline: true }).report?.grants.find((one) => one.grant === grant)?.follows;
+  const topics = kind === "hospital" ? topicsAmong(follows ?? []) : undefined;
+  const { report, error } = useProposal(follows && { all: true, reader: offer.team ?? offer.doctor, topics });
+  const shared = useReport("shared", { grant, offline: true });
+  const records = report && shared.report && offeredRecords(offer, report.records, shared.report);
+  const { input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
+  const share = async () => {
+    const hospitals = kind === "hospital" ? [hospital] : undefined;
+    await call("extend", { grant, ...input(kind === "hospital"), hospitals, seen: report?.seen });
+    go("sharing", "records", grant);
+  };
+  const decline = async () => {
+    await call("decline-offer", { offer: offer.offer });
+    go("home");
+  };
+  const lead = sayPatient(`offer_${kind}`, { hospital: hospitalName(hospital), n: offer.records.length });
+  return (
+    <Page title={sayPatient("offer", { doctor: readerName(offer) })} up={["home"]} lead={lead}>
+      <Troubles of={{ error: error || shared.error }} />
+      {!records && !error && !shared.error && <Loading />}
+      {records && (
+        <Form send={say("share")} onSend={share} beside={<Button onPress={decline}>{say("decline")}</Button>}>
+          {records.length > 0 && fields}
+          {kind === "hospital" && (
+            <p>
+              {say("price")} {say("hospitals_hint")}
+            </p>
+          )}
+        </Form>
+      )}
+    </Page>
+  );
+}

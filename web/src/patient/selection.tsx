@@ -1,0 +1,72 @@
+// The choice of records for a reader, with its consequences.
+import { useState } from "preact/hooks";
+import type { PatientInputs, ProposedRecord } from "../api_types.ts";
+import { hospitalName } from "../names.ts";
+import { Button, Notice, Tick } from "../parts/index.ts";
+import { useHistoryState } from "../route.ts";
+import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
+import { say } from "../words/patient.ts";
+import { Disclosures } from "./disclosures.tsx";
+import { useReport } from "./operations.ts";
+import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
+
+// Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
+export function useProposal(input: PatientInputs["proposal"] | undefined) {
+  const held = useReport("proposal", input && { ...input, offline: true });
+  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? input : undefined);
+  return whole.report ? whole : held;
+}
+
+// Holds the choice of records. `fields` shows it with its consequences, and `input` returns it for an operation, or throws.
+// `owner` is the request or the patient, since a family shares the browser's history.
+export function useSelection(owner: string, records: ProposedRecord[], isPreselected: (record: ProposedRecord) => boolean) {
+  const [ownChoice, setChosen] = useHistoryState<Chosen | undefined>(`chosen for ${owner}`, undefined);
+  const [waived, setWaived] = useState<readonly string[]>([]);
+  const picked = records.filter((one) => (ownChoice ? ownChoice.has(one.record) : isPreselected(one)));
+  const chosen = new Set(picked.map((one) => one.record));
+  const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
+  const isWaived = lacking.every((name) => waived.includes(name));
+  const input = (mayBeEmpty: boolean) => {
+    if (chosen.size === 0 && !mayBeEmpty) throw new Error(say("choose_some"));
+    if (!isWaived) throw new Error(sayConsent("decide_updates"));
+    const without = records.filter((one) => one.proposed && !chosen.has(one.record)).map((one) => one.record);
+    return { records: [...chosen].join(",") || "none", without: without.join(","), "without-updates": lacking.length > 0 };
+  };
+  const fields = (
+    <>
+      <RecordPicker
+        of={records}
+        hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
+      <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
+      {lacking.length > 0 && (
+        <Notice tone="warning" title={sayConsent("outdated")}>
+          <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
+          <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
+        </Notice>
+      )}
+    </>
+  );
+  return { chosen, input, fields };
+}
+
+function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {
+  const offered = new Map(among.map((one) => [one.record, <RecordWords of={one} />]));
+  const addable = names.filter((name) => offered.has(name));
+  return (
+    <>
+      <p>{sayConsent("outdated_why")}</p>
+      <ul class="updates">
+        {names.map((name) => (
+          <li key={name}>
+{offered.get(name) ?? tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0] ?? "") })}
+          </li>
+        ))}
+      </ul>
+      {addable.length > 0 && <Button onPress={() => onAdd(addable)}>{sayConsent("add_updates")}</Button>}
+    </>
+  );
+}
+

@@ -1,0 +1,60 @@
+// What a patient reads about keeping a reader up to date, care teams, and the single records of a consent.
+import { wordsOf } from "./table.ts";
+
+export const { say, tell, table } = wordsOf({
+  follow: ["Keep this doctor up to date", "持续向这位医生共享新病历"],
+  follow_team: ["Keep the team up to date", "持续向诊疗团队共享新病历"],
+  price: [
+    "New records can then be read before you have seen them, unless they are labelled sensitive.",
+    "此后的新病历除非被标为敏感，否则可能在您看到之前就被查看。",
+  ],
+  topics: ["New records about", "新病历的类别"],
+  hospitals: ["New records from", "新病历的来源医院"],
+  hospitals_hint: [
+    "The reader learns that you use these hospitals. Each can check only its own records, so a new one may name something that you left out at another.",
+    "对方会得知您在这些医院就诊。每家医院只能核对本院的病历，因此新病历可能提到您在其他医院未共享的内容。",
+  ],
+  choose_both: ["Choose at least one topic and one hospital for new records.", "请为新病历至少选择一个类别和一家医院。"],
+  old_reader: ["Later records cannot be included until the reader's program is updated.", "对方的程序升级之前，无法共享今后的新病历。"],
+  old_hospital: ["Not possible until it updates its system", "该医院升级系统后才能实现"],
+  and_new: ["{allow} and new ones", "{allow}及今后的新病历"],
+  only_new: ["Share only new records", "仅共享今后的新病历"],
+  follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],
+  does_not_follow: ["New records are not added.", "新病历不会自动加入。"],
+  may_follow: ["This device does not know yet which records this covers. It may include new ones.", "本设备尚不清楚此授权的范围，其中可能包括新病历。"],
+  unconfirmed: [
+    "The hospital has not confirmed this yet, so it is not in effect. This app keeps trying while it is open.",
+    "医院尚未确认，因此还未生效。本应用打开期间会继续尝试。",
+  ],
+
+  team_title: ["Share with a care team", "授权诊疗团队"],
+  team_hint: ["For a stay in hospital", "适用于住院期间"],
+  team_why: [
+    "Every doctor, nurse and pharmacist of this hospital can read what you choose, not only those on your ward. You see the name of each one who does.",
+    "该医院的所有医生、护士和药师都能查看您选择的病历，不限于您所在的病区。每位查看者的姓名您都能看到。",
+  ],
+  team_hospital: ["Which hospital?", "哪家医院？"],
+  team_allow: ["Let the team read {n} {n|record|records}", "允许诊疗团队查看 {n} 份病历"],
+
+  offer_gone: ["There is nothing left to decide here", "此处已没有需要决定的内容"],
+  share: ["Share", "共享"],
+  decline: ["Do not share", "不共享"],
+
+  manage: ["Review record by record", "逐份查看和收回"],
+  shared_with: ["Shared with {doctor}", "共享给{doctor}的病历"],
+  nothing_yet: ["No record has been shared yet", "尚未共享任何病历"],
+  unchecked: ["{hospitals} may have added newer records that are not listed yet.", "{hospitals}可能已加入更新的病历，此处尚未列出。"],
+  take_back: ["Take back", "收回"],
+  take_back_why: [
+    "The reader's app deletes its copy. What they have seen, saved or written themselves stays with them.",
+    "对方的应用会删除副本，但对方已经看过、另存或自己书写的内容无法收回。",
+  ],
+  take_back_update: [
+    "This record stops or corrects another one that stays shared. The reader may think, for example, that you still take a medicine.",
+    "这份病历停用或更正了另一份仍在共享的病历。收回后对方可能误判，例如以为您仍在服用某种药物。",
+  ],
+  share_outdated: [
+    "Another record stops or corrects this one, and is not shared. Share that one too, or the reader sees outdated information.",
+    "另一份未共享的病历停用或更正了这份病历。请一并共享，否则对方会看到过时的信息。",
+  ],
+});
