@@ -7,6 +7,7 @@
 #include "bench/floor.h"
 #include "bench/rows.h"
 #include "core/base/check.h"
+#include "core/crypto/catalogue_grant.h"
 #include "core/crypto/emergency.h"
 #include "core/crypto/fuzzy_extractor.h"
 #include "core/crypto/grant.h"
@@ -22,7 +23,7 @@ T unless_refused(Checked<T> checked) {
   return std::move(*checked);
 }
 
-// Parties are a patient, a hospital and a doctor who have met, with one batch of ten records of 4 KiB, and what is sent
+// Parties are a patient, a hospital and a doctor who have met, with one batch of 256 records of 4 KiB, and what is sent
 // between them.
 struct Parties {
   static constexpr Time now = Time(1'800'000'000'000);
@@ -54,7 +55,7 @@ struct Parties {
   Parties() {
     confirm = encode(unless_refused(patient_side.receive(ppub, patient, unless_refused(decode<Reply>(reply)), rng)));
     must_hold(patient_side.receive(unless_refused(hospital_side.receive(ppub, unless_refused(decode<Confirm>(confirm))))));
-    factors = unless_refused(encryption_factors(patient_side.factors(), 1, 10));
+    factors = unless_refused(encryption_factors(patient_side.factors(), 1, most_records_at_once));
     for (const auto& factor : factors) {
       tokens.push_back(emergency_token(factor));
       RecordBody body;
@@ -83,31 +84,32 @@ struct Parties {
     return found;
   }
 
-  // Does C's work: makes the grant.
-  Bytes grant(std::size_t n) {
-    const Policy policy{rng.bytes<16>(),
-                        patient.signing.identity,
-                        doctor.signing.identity,
-                        hospital.signing.identity,
-                        places(n),
-                        Time(now.value() - 1),
-                        Time(now.value() + 1'000'000),
-                        {"treatment"},
-                        1};
-    return encode(unless_refused(make_grant(policy, patient_side, pointers(factors, n))));
+  Policy policy(std::size_t n) {
+    return {rng.bytes<16>(),
+            patient.signing.identity,
+            doctor.signing.identity,
+            hospital.signing.identity,
+            places(n),
+            Time(now.value() - 1),
+            Time(now.value() + 1'000'000),
+            {"treatment"},
+            1};
   }
+  // Does C's work: makes the grant.
+  Bytes grant(std::size_t n) { return encode(unless_refused(make_grant(policy(n), patient_side, pointers(factors, n)))); }
   // Does B's work: makes the request, sealed to A.
-  std::pair<GrantRequester, Bytes> ask(const Grant& grant) {
-    auto requester = unless_refused(GrantRequester::begin(ppub, doctor.signing, licence, grant, grant.policy.records, now, rng));
+  std::pair<GrantRequester, Bytes> ask(const Grant& grant) { return ask(grant, grant.policy.records); }
+  std::pair<GrantRequester, Bytes> ask(const Grant& grant, const RecordPlaces& records) {
+    auto requester = unless_refused(GrantRequester::begin(ppub, doctor.signing, licence, grant, records, now, rng));
     const Bytes sealed = encode(seal_to(sealing.identity, sealing.public_key, "req", encode(requester.request()), rng));
     return {std::move(requester), sealed};
   }
   // Does A's work, from the sealed request to the answer.
-  Bytes serve(const Bytes& sealed) {
+  Bytes serve(const Bytes& sealed, const GrantTerms* terms = nullptr) {
     const SecretBytes opened = unless_refused(open_sealed(sealing, "req", unless_refused(decode<SealedTo>(sealed))));
     const auto request = unless_refused(decode<GrantRequest>(opened.expose()));
     const HospitalView view{now, now, doctor.signing.verification_key(), employer.signing.verification_key(), false};
-    auto accepted = unless_refused(AcceptedRequest::check(ppub, hospital.signing.identity, hospital_side, request, view, {}, rng));
+    auto accepted = unless_refused(AcceptedRequest::check(ppub, hospital.signing.identity, hospital_side, request, view, {}, rng, terms));
     accepted.persisted();
     const std::size_t n = request.records.items.size();
     return encode(unless_refused(accepted.answer(pointers(factors, n), pointers(bodies, n))));
@@ -195,6 +197,21 @@ Case share_case(std::size_t n) {
             return requester.open(unless_refused(decode<Answer>(given->serve(sealed)))).has_value();
           },
           recipe_floor(patient_recipe(n) + doctor_recipe(n) + hospital_recipe(n))};
+}
+
+// Its floor is that of one record under a list grant: all further work is symmetric.
+Case catalogue_share_case(std::size_t n) {
+  const auto given = std::make_shared<Parties>();
+  return {[=] {
+            const RecordPlaces places = Parties::places(n);
+            const GrantTerms terms = unless_refused(seal_terms({{}, {places.items}}, {}, given->patient_side.keys(), given->rng));
+            const auto made = unless_refused(make_catalogue_grant(catalogue_policy(given->policy(1), terms), terms, given->patient_side,
+                                                                  Parties::pointers(given->factors, n)));
+            const auto grant = unless_refused(decode<CatalogueGrant>(encode_secret(made).expose()));
+            const auto [requester, sealed] = given->ask(grant.grant, places);
+            return requester.open(unless_refused(decode<Answer>(given->serve(sealed, &terms))), grant.keys_of(places)).has_value();
+          },
+          recipe_floor(patient_recipe(1) + doctor_recipe(1) + hospital_recipe(1))};
 }
 
 Case first_visit_patient_case() {
@@ -317,6 +334,8 @@ std::vector<Row> sharing_rows() {
       {"taka.hospital", [] { return hospital_case(1); }, {}},
       {"taka.share", [] { return share_case(1); }, "pairing"},
       {"taka.share.10", [] { return share_case(10); }, {}},
+      {"taka.share.256", [] { return share_case(256); }, {}},
+      {"catalogue.share.256", [] { return catalogue_share_case(256); }, {}},
       {"first_visit.patient", first_visit_patient_case, {}},
       {"first_visit.hospital", first_visit_hospital_case, {}},
       {"emergency.doctor", emergency_doctor_case, {}},

@@ -62,7 +62,7 @@ wallet_unit(core chains
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
-    replica author_request grant_messages
+    replica author_request grant_messages profession
     front_desk representation
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records

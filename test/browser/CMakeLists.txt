@@ -21,7 +21,7 @@ wallet_unit(tests tests
   ../test/ vectors
   ../test/attacks/ bad_points
   ../test/browser/ heap_test
-  core/crypto/ answer_test group_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
+  core/crypto/ answer_test catalogue_grant_test group_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
     vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_registration_test
   core/base/ check identity_test reject rng_test
   core/door/ session_test x509_test

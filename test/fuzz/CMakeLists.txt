@@ -6,7 +6,7 @@ add_library(fuzz_world STATIC ${fuzz_world_units})
 target_link_libraries(fuzz_world PUBLIC med roles sup sup_world threshold_world caduceus_flags)
 target_include_directories(fuzz_world PUBLIC ${CMAKE_SOURCE_DIR})
 
-caduceus_unit(core_target_units core_targets base_targets.cpp med_targets.cpp roles_targets.cpp sealing_targets.cpp sharing_targets.cpp
+caduceus_unit(core_target_units core_targets base_targets.cpp catalogue_targets.cpp med_targets.cpp roles_targets.cpp sealing_targets.cpp sharing_targets.cpp
   signature_targets.cpp sup_targets.cpp threshold_targets.cpp trie_targets.cpp)
 add_library(fuzz_core_targets OBJECT target.cpp ${core_target_units})
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
@@ -24,7 +24,7 @@ endif()
 
 # The seeds, a folder a target: what make_corpus writes, beside what corpus.tar.xz keeps.
 set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
-caduceus_unit(seeds seeds app_seeds.cpp document_seeds.cpp
+caduceus_unit(seeds seeds app_seeds.cpp catalogue_seeds.cpp document_seeds.cpp
   make_corpus.cpp med_seeds.cpp roles_seeds.cpp sharing_seeds.cpp sup_seeds.cpp threshold_seeds.cpp)
 add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds})
 target_link_libraries(make_corpus PRIVATE fuzz_world hospital)
@@ -60,7 +60,7 @@ caduceus_fuzz_targets(2200
 # These multiply points, pair, seal 64 KiB, or verify blocks.
 caduceus_fuzz_targets(300
   access_request aggregate answer backup_request bls_key card confirm emergency_memory emergency_request
-  emergency_requester envelope
+  emergency_requester envelope author_request catalogue_answer catalogue_grant catalogue_request consent_question
   g1 g2 genesis grant grant_content grant_memory grant_request grant_requester held_record hello helper hospital_visit
   identity_keys individual_signature initiator issued_keys keyslot keystore letter log_entry master_secrets med_body
   intake_request med_message multi_signature notice number_question open_bundle pending_registration quorum_certificate record_request

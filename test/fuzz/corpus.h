@@ -38,6 +38,7 @@ void add_med(const Corpus& corpus);
 void add_sup(const Corpus& corpus);
 void add_app(const Corpus& corpus);
 void add_documents(const Corpus& corpus);
+void add_catalogues(const Corpus& corpus);
 void add_roles(const Corpus& corpus);
 void add_fhir(const Corpus& corpus);
 void add_hospital(const Corpus& corpus);

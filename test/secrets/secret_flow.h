@@ -78,7 +78,7 @@ struct Enrolled {
 IdentityKeys enrol(const Enrolled& authority, const Identity& identity, Rng& rng);
 
 void primitives(const Enrolled& user, Rng& rng);
-void sharing(const Enrolled& hospital, Rng& rng);  // docs/protocol.md §4, §6, §7
+void sharing(const Enrolled& hospital, Rng& rng);  // docs/protocol.md §4, §6, §7, §17
 void sealing_keys(Rng& rng);                       // §2, §6
 void vault(const Enrolled& hospital, Rng& rng);    // §5
 void shared_secrets(Rng& rng);                     // §12, §13

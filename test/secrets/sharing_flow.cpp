@@ -2,6 +2,8 @@
 #include "core/crypto/emergency.h"
 #include "core/crypto/grant.h"
 #include "core/crypto/sealing_key.h"
+#include "core/roles/catalogue_request.h"
+#include "core/roles/history_request.h"
 #include "test/secrets/secret_flow.h"
 
 namespace caduceus {
@@ -172,6 +174,70 @@ void consented(const Parties& p, Rng& rng) {
   CHECK(requester.open(changed).error() == Reject::sealed_invalid);
 }
 
+// A catalogue grant of one chosen record, by which a later one is read, too.
+void followed(const Parties& p, Rng& rng) {
+  const GrantTerms terms = must(seal_terms({{}, {{shared_places.front()}}, 1}, {shared_places.front()}, p.visit.initiator.keys(), rng));
+  publish(terms.salt);
+  publish(terms.withheld.value);
+  CHECK(must(open_withheld(terms, p.visit.responder.keys())).after == shared_places.front());
+  const Policy policy = catalogue_policy(grant(p).policy, terms);
+  const CatalogueGrant granted = must(make_catalogue_grant(policy, terms, p.visit.initiator, std::array{&p.factors.front()}));
+  publish(granted.grant.alpha);
+  still_secret(granted.keys.items.front());
+
+  const auto reader = must(GrantRequester::begin(p.ppub, p.doctor.signing, p.licence, granted.grant, {shared_places}, visit_time, rng));
+  publish(reader.request().t_b);
+  publish(reader.request().alpha_cb);
+  publish_proof(reader.request().proof);
+  auto served = must(AcceptedRequest::check(p.ppub, policy.hospital, p.visit.responder, reader.request(), p.view(), {}, rng, &terms));
+  served.persisted();
+  publish(served.t_a());
+  const Answer answer = must(served.answer(pointers(p.factors), pointers(bodies(rng))));
+  publish_bodies(answer);
+  expect_records(reader.open(answer, granted.keys_of({shared_places})));
+}
+
+// A hand-over's proof, and a page that carries a token.
+void catalogued(const Parties& p, Rng& rng) {
+  const Identity& self = p.doctor.signing.identity;
+  const EmergencyScope scope{p.patient.signing.identity, p.hospital.signing.identity, {}, {7}};
+  const Bytes32 slot{8};
+  roles::EmergencyRight right{
+      must(EmergencyRequester::begin(p.ppub, p.doctor, p.licence, EmergencyKind::open, scope, {9}, {}, visit_time, rng)).request(),
+      {},
+      roles::HandoverChain{{6}, scope.nonce, {{self}}}};
+  publish(right.request.t_b);
+  publish_proof(right.request.proof);
+  const SecretKey token = roles::handover_token(roles::list_token(p.visit.initiator.factors(), slot), *right.handover);
+  right.proof = roles::list_proof(token, right.request);
+  publish(right.proof);
+  const CommittedEmergency unlocked{EmergencyKind::open, self,      scope.hospital, emergency_hash(EmergencyKind::open, scope), {},
+                                    visit_time,          visit_time};
+  const EmergencyView view{visit_time, visit_time, unlocked, p.view().doctor, p.view().licence_issuer, false};
+  CHECK(roles::verify_emergency_right(p.ppub, scope.hospital, right, view, unlocked, &p.visit.responder.factors(), {&slot, 1}).has_value());
+
+  const roles::Party hospital{view.licence_issuer, G1::generator(), scope.hospital};
+  const auto reader =
+      must(roles::CatalogueRequester::begin(p.ppub, p.doctor.signing, p.licence, hospital, {roles::CatalogueQuery{}}, visit_time, rng));
+  publish(reader.request().reply_key);
+  publish_signature(reader.request().signature);
+  roles::CatalogueAnswer answer;
+  answer.results.items.emplace_back().emplace<roles::CataloguePage>().tokens.items.emplace_back(token.copy());
+  publish(roles::seal_catalogue_answer(p.ppub, p.hospital.signing, reader.request(), answer, rng).sealed.value);
+}
+
+void authored(const Parties& p, Rng& rng) {
+  const Identity& hospital = p.hospital.signing.identity;
+  const auto author = must(roles::AuthorRequester::begin(p.ppub, p.doctor.signing, p.licence, hospital, p.patient.signing.identity,
+                                                         {shared_places}, visit_time, rng));
+  publish(author.request().t_b);
+  publish_signature(author.request().signature);
+  const roles::AuthorKeys served = must(roles::accept_author_request(p.ppub, hospital, author.request(), p.view(), rng));
+  publish(served.t_a);
+  still_secret(served.keys.front());
+  still_secret(must(author.record_keys(served.t_a)).front());
+}
+
 void unconscious(const Parties& p, EmergencyKind kind, Rng& rng) {
   const bool reading = kind == EmergencyKind::read;
   const EmergencyScope scope{
@@ -217,6 +283,9 @@ void unconscious(const Parties& p, EmergencyKind kind, Rng& rng) {
 void sharing(const Enrolled& hospital, Rng& rng) {
   const Parties parties(hospital, rng);
   consented(parties, rng);
+  followed(parties, rng);
+  catalogued(parties, rng);
+  authored(parties, rng);
   unconscious(parties, EmergencyKind::open, rng);
   unconscious(parties, EmergencyKind::read, rng);
 }

@@ -9,6 +9,7 @@ import { encode } from './protocol/encoding.mjs';
 import { isPoint } from './protocol/group.mjs';
 import aggregate from './sets/aggregate.mjs';
 import asert from './sets/asert.mjs';
+import catalogue from './sets/catalogue.mjs';
 import certificateless from './sets/certificateless.mjs';
 import emergency from './sets/emergency.mjs';
 import encodings from './sets/encodings.mjs';
@@ -25,7 +26,7 @@ import vault from './sets/vault.mjs';
 // In this order: what a set relies on has been checked by those before it.
 const sets = {
   rfc9380, hashes, encodings, registration, certificateless, aggregate, bls_qc, sealing, first_visit, grant, vault,
-  emergency, tries, asert, index_key, session, threshold, list_qc,
+  emergency, tries, asert, index_key, session, threshold, list_qc, catalogue,
 };
 
 /** Bytes, scalars and points become lower-case hex; numbers stay numbers. */

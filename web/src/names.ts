@@ -57,6 +57,7 @@ export function watchNames(): () => void {
 
 export const listedHospital = (identity: string) => hospitals.get(identity);
 export const listedDoctor = (identity: string) => doctors.get(identity);
+export const professionOf = (identity: string) => listedDoctor(identity)?.profession ?? "doctor";
 
 const inLanguage = (text?: BilingualText) => (text ? text[language()] || text.en || text.zh : "");
 
@@ -87,6 +88,9 @@ function accountOf(doctor: string): string {
 
 export function doctorName(identity: string): string {
   const published = inLanguage(listedDoctor(identity)?.name);
+  const profession = professionOf(identity);
+  if (profession !== "doctor")
+    return say(profession === "nurse" ? "named_nurse" : "named_pharmacist", { name: published || accountOf(identity) });
   if (published || !identity) return published;
   if (/^(doctor:)?desk(#1)?$/.test(identity)) return say("notice_author"); // of a hospital's own notices
   return say("unnamed_doctor", { name: accountOf(identity) });
@@ -96,7 +100,8 @@ export function doctorName(identity: string): string {
 export function loggedName(identity: string): string {
   const [name, account] = [doctorName(identity), accountOf(identity)];
   const published = squeezed(listedDoctor(identity)?.name.en || name);
-  const isShared = nameCounts.has(name) && nameCounts.get(name) !== 1;
+  const bare = inLanguage(listedDoctor(identity)?.name) || name;
+  const isShared = nameCounts.has(bare) && nameCounts.get(bare) !== 1;
   return isShared || account.split(" ").some((word) => !published.includes(squeezed(word))) ? say("with_account", { name, account }) : name;
 }
 

@@ -22,6 +22,7 @@ setDirectory({
     doctor("dr-lee.h1#1", "h1", "Grace"),
     doctor("z#1", "h1", "Gone", 0),
     doctor("z#2", "h1", "Zoe"),
+    { ...doctor("kim#1", "h1", "", 0), profession: "nurse" },
     doctor("a#1", "central", "Al"),
   ],
 });
@@ -33,6 +34,8 @@ test("a name is in the page's language, or in the other one, or made of the iden
   setLanguage("en");
   assert.deepEqual(all(), ["Riverside $&", "Hospital St Mary", "Grace", "Dr New", "Gone", "Zoe"]);
 });
+
+test("a nurse is never called a doctor", () => assert.equal(doctorName("kim"), "Kim (nurse)"));
 
 test("colleagues hold a licence, and those of one's own hospital come first", () => {
   assert.deepEqual(

@@ -2,6 +2,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
+#include "core/roles/profession.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -68,7 +69,7 @@ const roles::ListedDoctor* KnownNames::of_doctor(const Identity& doctor) const {
 std::string KnownNames::display_name(const Identity& who, Language language) const {
   std::string name;
   if (const auto* const hospital = of_hospital(who)) name = one_line(hospital->profile.name.in(language));
-  if (const auto* const doctor = of_doctor(who)) name = one_line(doctor->profile.name.in(language));
+  if (const auto* const doctor = of_doctor(who)) name = roles::listed_name(*doctor, language);
   return name.empty() ? who.name.value : name;
 }
 

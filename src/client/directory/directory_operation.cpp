@@ -1,6 +1,7 @@
 #include "client/directory/directory_operation.h"
 
 #include "core/base/shown_text.h"
+#include "core/roles/profession.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -9,6 +10,14 @@ namespace {
 template <std::size_t Most>
 BilingualText both_of(const roles::Bilingual<Most>& text) {
   return {one_line(text.english.value), one_line(text.chinese.value)};
+}
+
+DirectoryDoctor directory_doctor(const Identity& doctor, const Identity& hospital, const roles::DoctorProfile& profile, Time until) {
+  const roles::DoctorProfile plain = roles::with_profession(profile, roles::Profession::doctor);
+  DirectoryDoctor row{to_string(doctor), to_string(hospital), both_of(plain.name), both_of(plain.speciality), until};
+  if (roles::profession_in(profile) == roles::Profession::nurse) row.profession = "nurse";
+  if (roles::profession_in(profile) == roles::Profession::pharmacist) row.profession = "pharmacist";
+  return row;
 }
 
 }  // namespace
@@ -40,7 +49,7 @@ Reported<DirectoryOutput> list_directory(const Session& session, const Identity&
     for (const auto& [doctor, licensed_until, profile] : directory.doctors.items) {
       if (names.of_doctor(doctor) == nullptr) continue;
       const Time until = is_member ? licensed_until : Time();
-      report.output.doctors.push_back({to_string(doctor), to_string(hospital), both_of(profile.name), both_of(profile.speciality), until});
+      report.output.doctors.push_back(directory_doctor(doctor, hospital, profile, until));
       rows.push_back({"  " + doctor.name.value, said(profile.name), said(profile.speciality),
                       until > wall_clock() ? "" : session.say(Phrase::listed_as_unlicensed)});
     }

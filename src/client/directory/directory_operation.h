@@ -23,7 +23,8 @@ struct DirectoryDoctor {
   std::string doctor, hospital;
   BilingualText name, speciality;
   Time licensed_until;  // 0 after a dismissal, or once the hospital has left
-  CADUCEUS_KEYS(DirectoryDoctor, doctor, hospital, name, speciality, licensed_until);
+  OneOf<"doctor", "nurse", "pharmacist"> profession{};
+  CADUCEUS_KEYS(DirectoryDoctor, doctor, hospital, name, speciality, licensed_until, profession);
 };
 struct DirectoryOutput {
   std::string identity;  // of who asks

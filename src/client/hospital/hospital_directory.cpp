@@ -3,6 +3,7 @@
 #include "client/directory/directory_operation.h"
 #include "client/hospital/kept_licences.h"
 #include "core/base/shown_text.h"
+#include "core/roles/profession.h"
 
 namespace caduceus {
 namespace {
@@ -73,6 +74,13 @@ Result<roles::UpdateDirectory> licences_update(const KeptLicences& kept, const I
   return update;
 }
 
+Result<void> send_update(const HospitalFolder& folder, const MemberSecrets& hospital, roles::UpdateDirectory update, Language language) {
+  TRY(const sup::Genesis genesis, folder.genesis(language));
+  TRY(const Network network, folder.network(genesis));
+  TRY_VOID(RecordsClient(network, hospital.credentials()).ask<roles::Done>(hospital.known.identity, std::move(update)));
+  return {};
+}
+
 void refresh_directory(Desk& desk, std::vector<std::string>& troubles) {
   if (const auto done = desk.directory().refresh(desk.records(), desk.sup(), desk.self()); !done)
     troubles.push_back(desk.say(done.error()));
@@ -82,8 +90,9 @@ Result<Reported<PublishedNameOutput>> publish_name(Desk& desk, roles::UpdateDire
                                                    const std::string& name) {
   TRY_VOID(desk.ask<roles::Done>(std::move(update)));
   Reported<PublishedNameOutput> report({to_string(who), one_line(name)});
-  report.say(desk.say(Phrase::display_name_published, {who.name.value, report.output.name}));
   refresh_directory(desk, report.troubles);
+  if (name.empty()) report.output.name = desk.display_name(who);
+  report.say(desk.say(Phrase::display_name_published, {who.name.value, report.output.name}));
   return report;
 }
 
@@ -95,10 +104,11 @@ Result<Reported<PublishedNameOutput>> set_profile(Desk& desk, const HospitalProf
 }
 
 Result<Reported<PublishedNameOutput>> name_doctor(Desk& desk, const NameDoctorInput& input) {
-  if (!input.is_given()) return desk.fail(Phrase::display_name_missing);
+  if (!input.is_given() && input.profession.empty()) return desk.fail(Phrase::display_name_missing);
   TRY_VOID(input.check(Speaker(desk.language())));
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   TRY(const Identity doctor, doctor_named(kept, input.doctor, desk.language()));
+  TRY_VOID(register_profession(desk.folder(), desk.member(), doctor, input, desk.language()));
   TRY(auto update, licences_update(kept, doctor, input.profile));
   return publish_name(desk, std::move(update), doctor, input.profile.name.in(desk.language()));
 }
@@ -119,6 +129,10 @@ void DoctorProfileInput::declare(const Command& command) {
   command.add_option("--full-name-zh", profile.name.chinese.value, "The doctor's name as patients see it, in Chinese");
   command.add_option("--speciality", profile.speciality.english.value, "The doctor's speciality in English");
   command.add_option("--speciality-zh", profile.speciality.chinese.value, "The doctor's speciality in Chinese");
+  command
+      .add_option("--profession", profession,
+                  "The profession; nurses and pharmacists write only notes and allergies. New staff are doctors by default")
+      .one_of({"doctor", "nurse", "pharmacist"});
 }
 
 Result<void> DoctorProfileInput::check(const Speaker& speaker) const {
@@ -127,14 +141,20 @@ Result<void> DoctorProfileInput::check(const Speaker& speaker) const {
   return check_length(speaker, "--speciality", profile.speciality);
 }
 
+Result<void> register_profession(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& doctor,
+                                 const DoctorProfileInput& given, Language language) {
+  const auto* const key = std::ranges::find(roles::profession_keys, given.profession);
+  if (key == roles::profession_keys.end()) return {};
+  const auto profession = static_cast<roles::Profession>(key - roles::profession_keys.begin());
+  return send_update(folder, hospital, {{}, {}, {std::pair(doctor, profession)}}, language);
+}
+
 void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& doctor, const DoctorProfileInput& given,
                       Language language, std::vector<std::string>& troubles) {
   const Identity& self = hospital.known.identity;
-  const auto done = [&]() -> Result<roles::Done> {
-    TRY(const sup::Genesis genesis, folder.genesis(language));
-    TRY(const Network network, folder.network(genesis));
+  const auto done = [&]() -> Result<void> {
     TRY(auto update, licences_update(kept_licences(folder.licences(), self), doctor, given.profile));
-    return RecordsClient(network, hospital.credentials()).ask<roles::Done>(self, std::move(update));
+    return send_update(folder, hospital, std::move(update), language);
   }();
   if (!done && given.is_given()) troubles.push_back(say(language, Phrase::display_name_waits, {in_words(language, done.error())}));
 }

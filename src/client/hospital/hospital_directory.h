@@ -9,12 +9,17 @@ namespace caduceus {
 
 struct DoctorProfileInput {
   roles::DoctorProfile profile;
+  std::string profession;  // empty: as before
 
   void declare(const Command& command);
   [[nodiscard]] bool is_given() const { return !profile.name.empty() || !profile.speciality.empty(); }
   // Errors: a text is too long; there is a speciality without a name.
   [[nodiscard]] Result<void> check(const Speaker& speaker) const;
 };
+
+// Has the node enforce the profession, if one is given. It precedes the licence, so that a nurse never holds a doctor's.
+[[nodiscard]] Result<void> register_profession(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& doctor,
+                                               const DoctorProfileInput& given, Language language);
 
 // Has the node publish who holds a licence now, and this doctor's profile if one is given. Licences are given without a
 // node, too, and each call lists them all: so only a profile that does not arrive is a trouble. REQUIRES: it was checked.

@@ -356,7 +356,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
     return failure("a miner or a hospital needs --name, and --out for its token file");
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
   if (roles::origin_of({Role::doctor, {name}, version}) != roles::RecordOrigin::doctor) return speaker.fail(Phrase::signer_name_reserved);
-  if (!is_doctor && doctor.is_given()) return speaker.fail(Phrase::display_name_of_doctors);
+  if (!is_doctor && (doctor.is_given() || !doctor.profession.empty())) return speaker.fail(Phrase::display_name_of_doctors);
   TRY_VOID(doctor.check(speaker));
   if ((!patient.empty() || !representative.name.empty()) && (!is_patient || !folder.is_made()))
     return speaker.fail(Phrase::desk_code_patients_only);
@@ -379,6 +379,7 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   TRY(const InvitedPatient invited, invited_patient(known, hospital, input, speaker));
   TRY(GivenToken found, get_token(known, hospital, input, speaker));
   Invitation& given = found.token;
+  TRY_VOID(register_profession(folder, hospital, given.identity, input.doctor, speaker.language()));
   const bool is_doctor = input.role == "doctor";
   StartInvitation invitation{given.identity, self, {found.address}, given.server, std::move(given.secret), {}, {}, {}};
   if (!known || (!is_doctor && input.role != "patient")) {

@@ -75,6 +75,7 @@ Result<Reported<HireOutput>> hire(Desk& desk, const HireInput& input) {
   constexpr std::uint64_t day = 86'400'000;
   const Time now = wall_clock();
   TRY(const std::uint8_t device, device_for(desk, input, doctor.identity, now));
+  TRY_VOID(register_profession(desk.folder(), desk.member(), doctor.identity, input.named, desk.language()));
   const Licence licence{desk.self(), doctor.identity, device, now, now + input.days * day};
   SystemRandom random;
   const auto issued = issue_licence(doctor.authority.parameters.signing, desk.member().keys.signing, licence, random);

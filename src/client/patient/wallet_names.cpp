@@ -6,6 +6,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_tables.h"
+#include "core/roles/profession.h"
 
 namespace caduceus {
 namespace {
@@ -197,7 +198,7 @@ std::string Wallet::display_name(const Identity& who) const {
   if (!tables_) return who.name.value;
   std::string published;
   if (const auto head = step().get(held_hospital_names, who)) published = one_line(head->profile.name.in(language()));
-  if (const auto held = held_name_of(step(), who); held && held->listed) published = one_line(held->listed->profile.name.in(language()));
+  if (const auto held = held_name_of(step(), who); held && held->listed) published = roles::listed_name(*held->listed, language());
   return published.empty() ? who.name.value : published;
 }
 

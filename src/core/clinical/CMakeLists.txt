@@ -1,8 +1,8 @@
 caduceus_library(clinical
-  HEADERS base64.h mentions.h original.h plain_names.h record_heading.h record_origin.h search.h
+  HEADERS base64.h mentions.h notes_only.h original.h plain_names.h record_heading.h record_origin.h search.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h
           proposal.h topics.h versions.h
-  SOURCES base64.cpp mentions.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
+  SOURCES base64.cpp mentions.cpp notes_only.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
           proposal.cpp topics.cpp value.cpp

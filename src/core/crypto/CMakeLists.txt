@@ -15,7 +15,7 @@ caduceus_library(crypto
   PRIVATE_USES blst OpenSSL::Crypto ${ARGON2} ${SODIUM} ${CRYPTOPP} ${FEC})
 
 caduceus_test(crypto
-  SOURCES aead_test.cpp answer_test.cpp fuzzy_extractor_test.cpp group_test.cpp keystore_test.cpp one_time_string_test.cpp
+  SOURCES aead_test.cpp answer_test.cpp catalogue_grant_test.cpp fuzzy_extractor_test.cpp group_test.cpp keystore_test.cpp one_time_string_test.cpp
           point_list_test.cpp secret_test.cpp sharing_test.cpp vectors_aggregate_test.cpp vectors_emergency_test.cpp
           vectors_first_visit_test.cpp vectors_grant_test.cpp vectors_hash_test.cpp vectors_registration_test.cpp vectors_vault_test.cpp
   USES crypto nlohmann_json::nlohmann_json)

@@ -1,14 +1,14 @@
 caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
           notification_request.h
-          author_request.h catalogue_request.h emergency_right.h grant_messages.h
+          author_request.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h directory_excerpt.h front_desk.h number_request.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
-          author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp
+          author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
           directory_excerpt.cpp front_desk.cpp number_request.cpp representation.cpp
@@ -16,7 +16,7 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
-          hospital/hospital_desk_codes.h hospital/hospital_representatives.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
@@ -27,7 +27,7 @@ caduceus_library(hospital_roles
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
-          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
@@ -78,8 +78,9 @@ caduceus_test(roles
           patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/emergency_scan_test.cpp
+          catalogue_request_test.cpp vectors_catalogue_test.cpp hospital/hospital_professions_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp
           doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp
-  USES hospital_roles doctor_roles patient_roles attacks)
+  USES hospital_roles doctor_roles patient_roles attacks nlohmann_json::nlohmann_json)

@@ -30,6 +30,9 @@ struct HospitalProfile {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.address, self.telephone); }
 };
 
+enum class Profession : std::uint8_t { doctor, nurse, pharmacist };
+constexpr bool is_known(Profession profession) { return profession <= Profession::pharmacist; }
+
 struct DoctorProfile {
   Bilingual<96> name{}, speciality{};
 
@@ -70,8 +73,9 @@ struct SignedDirectory {
 struct UpdateDirectory {
   std::optional<HospitalProfile> profile;
   List<ListedDoctor, Directory::most_doctors> doctors;
+  Tail<std::pair<Identity, Profession>> profession{};  // protocol 4; it is in the journal, too, before the answer
 
-  static auto fields(auto& self, auto visit) { return visit(self.profile, self.doctors); }
+  static auto fields(auto& self, auto visit) { return visit(self.profile, self.doctors, self.profession); }
 };
 
 // Any member's. Answered by Directories, of those that the caller lacks or has in an earlier version.

@@ -70,7 +70,10 @@ bool needs_protocol_3(const RecordRequest& request) {
   return request.index() >= RecordRequest(AskStatuses{}).index();
 }
 
-bool needs_protocol_4(const RecordRequest& request) { return request.index() >= RecordRequest(AskCatalogue{}).index(); }
+bool needs_protocol_4(const RecordRequest& request) {
+  if (const auto* const update = std::get_if<UpdateDirectory>(&request)) return update->profession.value.has_value();
+  return request.index() >= RecordRequest(AskCatalogue{}).index();
+}
 
 }  // namespace caduceus::roles
 

@@ -15,13 +15,17 @@ void DirectoryExchange::start() {
   if (!roles::held_directories(context_.step()).held.items.empty()) begin_rounds();
 }
 
-void DirectoryExchange::on(const RecordCall& call, roles::UpdateDirectory update) {
+void DirectoryExchange::on(const RecordCall& call, roles::UpdateDirectory update, RecordEndings& endings) {
   for (roles::ListedDoctor& one : update.doctors.items) {
     if (context_.chains().sup().is_revoked(context_.self(), one.doctor)) one.licensed_until = {};
   }
   roles::WriteSet step = context_.step();
   const auto done = roles::update_directory(step, context_.ppub(), context_.keys().keys.signing, update, context_.now(), context_.random());
   if (!done) return context_.refuse(call, done.error());
+  if (update.profession.value) {
+    endings.acknowledge(call, step, roles::Done{});
+    return begin_rounds();
+  }
   context_.write(step, [this, call] {
     context_.answer(call, roles::Done{});
     begin_rounds();

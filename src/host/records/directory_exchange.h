@@ -2,7 +2,7 @@
 // names from one hospital (docs/protocol.md §2, "Directories"). A network that has published none exchanges nothing.
 #pragma once
 
-#include "host/records/record_context.h"
+#include "host/records/record_endings.h"
 
 namespace caduceus {
 
@@ -12,7 +12,7 @@ class DirectoryExchange {
   explicit DirectoryExchange(RecordContext& context) : context_(context) {}
 
   void start();
-  void on(const RecordCall& call, roles::UpdateDirectory update);
+  void on(const RecordCall& call, roles::UpdateDirectory update, RecordEndings& endings);
   void on(const RecordCall& call, const roles::AskDirectories& ask);
 
   void connected(PeerId hospital) { peers_[hospital] = Peer::unknown; }

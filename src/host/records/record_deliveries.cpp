@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -187,12 +188,18 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   if (!visit) return context_.refuse(call, visit.error());
   for (const auto& one : delivery.records.items) arriving_.at({call.caller, one.upload})->is_taken = true;
   const std::uint32_t batch = roles::next_batch(context_.step(), delivery.patient);
+  const bool is_limited = !roles::may_prescribe(context_.step(), call.caller);
+  const auto body_of = [this, uploads](std::size_t i) -> Checked<RecordBody> {
+    if (uploads[i].size > roles::largest_note) return reject(Reject::profession_limit);
+    return context_.read_whole(uploads[i].body, {}, {});
+  };
   using Factors = std::vector<Secret<Scalar>>;
   context_.work(
-      [this, visit = *visit, delivery, batch](RecordContext::Worker& own) -> Checked<Factors> {
+      [this, visit = *visit, delivery, batch, is_limited, body_of](RecordContext::Worker& own) -> Checked<Factors> {
         const VerificationKey self = context_.keys().keys.signing.verification_key();
         TRY_VOID(verify_licence(context_.ppub(), self, delivery.licence, context_.now()));
         if (!own.verifier.invalid_groups(self.identity, {&delivery.group, 1}, own.random).empty()) return reject(Reject::aggregate_invalid);
+        if (is_limited) TRY_VOID(roles::check_without_prescribing(delivery, body_of));
         const auto n = static_cast<std::uint32_t>(delivery.records.items.size());
         return encryption_factors(visit->agreement.factors(), batch, n);
       },

@@ -68,6 +68,12 @@ class RecordEndingsTest : public RecordsWorld {
   store::Batch backup_;
 };
 
+TEST_F(RecordEndingsTest, ARestoreMakesNoDoctorOfANurse) {
+  get<roles::Done>(hospital().identity(), roles::UpdateDirectory{{}, {}, {std::pair(doctor().identity(), roles::Profession::nurse)}});
+  restore();
+  EXPECT_EQ(refusal(doctor().identity(), write(doctor(), {text(3)})), name_of(Reject::profession_limit));
+}
+
 TEST_F(RecordEndingsTest, ARevocationAndAnErasureOutlastARestore) {
   const Grant other = grant(policy({{1, 1}}), 2);
   EXPECT_EQ(revoke(), "");

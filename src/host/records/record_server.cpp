@@ -313,7 +313,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskRegister& one) { history_.on(std::move(call), one); },
                  [&](const roles::AskLetters& one) { letters_.on(std::move(call), one); },
 
-                 [&](roles::UpdateDirectory& one) { directories_.on(call, std::move(one)); },
+                 [&](roles::UpdateDirectory& one) { directories_.on(call, std::move(one), endings_); },
                  [&](const roles::AskDirectories& one) { directories_.on(call, one); },
 
                  [&](const roles::AskEnded& one) {

@@ -1,9 +1,9 @@
 // Forms for what the hospital publishes: its own name and contact details, and each doctor's name and speciality.
 import { useState } from "preact/hooks";
 import type { HospitalInputs } from "../api_types.ts";
-import { directory, doctorName, hospitalName, listedDoctor, listedHospital } from "../names.ts";
+import { directory, doctorName, hospitalName, listedDoctor, listedHospital, professionOf } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
-import { Button, Card, Dialog, Form, TextField } from "../parts/index.ts";
+import { Button, Card, Dialog, Form, Select, TextField } from "../parts/index.ts";
 import { say } from "../words/profiles.ts";
 import { call } from "./operations.ts";
 
@@ -15,7 +15,7 @@ interface FieldsInput<Key extends string> {
   onValue: (value: Partial<Record<Key, string>>) => void;
 }
 
-type Field = keyof Profile | keyof DoctorProfile;
+type Field = keyof Profile | Exclude<keyof DoctorProfile, "profession">;
 
 function Fields({ mostBytes, value, onValue }: FieldsInput<Field> & { mostBytes: Partial<Record<Field, number>> }) {
   return (
@@ -35,8 +35,26 @@ function Fields({ mostBytes, value, onValue }: FieldsInput<Field> & { mostBytes:
 }
 
 // For any form whose operation takes a doctor's name: `invite`, `hire` and `name-doctor`.
-export function DoctorProfileFields(input: FieldsInput<keyof DoctorProfile>) {
-  return <Fields mostBytes={{ "full-name": 96, "full-name-zh": 96, speciality: 96, "speciality-zh": 96 }} {...input} />;
+export function DoctorProfileFields({
+  doctor = "",
+  ...input
+}: {
+  doctor?: string;
+  value: DoctorProfile;
+  onValue: (value: DoctorProfile) => void;
+}) {
+  return (
+    <>
+      <Fields mostBytes={{ "full-name": 96, "full-name-zh": 96, speciality: 96, "speciality-zh": 96 }} {...input} />
+      <Select
+        label={say("profession")}
+        hint={say("profession_why")}
+        value={input.value.profession ?? professionOf(doctor)}
+        options={(["doctor", "nurse", "pharmacist"] as const).map((value) => ({ value, label: say(value) }))}
+        onValue={(profession) => input.onValue({ ...input.value, profession })}
+      />
+    </>
+  );
 }
 
 export function DoctorProfileButton({ doctor }: { doctor: string }) {
@@ -51,7 +69,7 @@ export function DoctorProfileButton({ doctor }: { doctor: string }) {
       {draft && (
         <Dialog title={doctorName(doctor)} onClose={close}>
           <Form send={say("publish")} onSend={() => call("name-doctor", { doctor, ...draft }).then(close)}>
-            <DoctorProfileFields value={draft} onValue={setDraft} />
+            <DoctorProfileFields doctor={doctor} value={draft} onValue={setDraft} />
           </Form>
         </Dialog>
       )}

@@ -24,6 +24,8 @@ export const { say, tell, table } = wordsOf({
   with_account: ["{name} (account: {account})", "{name}（账户：{account}）"],
   notice_author: ["Front desk", "医院服务台"],
   unnamed_doctor: ["Dr {name}", "{name} 医生"],
+  named_nurse: ["{name} (nurse)", "{name}（护士）"],
+  named_pharmacist: ["{name} (pharmacist)", "{name}（药师）"],
   the_patient: ["the patient", "该患者"],
   numbered_at: ["{place} at {hospital}", "{place}（存于{hospital}）"],
   shared_log: ["the hospitals' shared log", "医院共用日志"],

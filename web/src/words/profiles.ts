@@ -17,5 +17,13 @@ export const { say, table } = wordsOf({
   "full-name-zh": ["Full name in Chinese", "中文姓名"],
   speciality: ["Speciality in English", "专科（英文）"],
   "speciality-zh": ["Speciality in Chinese", "专科（中文）"],
+  profession: ["Profession", "职业"],
+  profession_why: [
+    "Nurses and pharmacists can read, and add notes and allergies. They cannot prescribe.",
+    "护士和药师可以查阅病历、添加记录和过敏信息，但不能开处方。",
+  ],
+  doctor: ["Doctor", "医生"],
+  nurse: ["Nurse", "护士"],
+  pharmacist: ["Pharmacist", "药师"],
   one_language: ["One language is enough: it is then shown to everyone.", "可以只填一种语言，届时所有人都会看到该语言的内容。"],
 });

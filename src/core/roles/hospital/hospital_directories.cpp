@@ -3,10 +3,13 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_professions.h"
+#include "core/roles/profession.h"
 
 namespace caduceus::roles {
 
 Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update, Time now, Rng& rng) {
+  if (const auto& given = update.profession.value) set_profession(step, given->first, given->second, now);
   const auto held = step.get(directories, self.identity);
   Directory next = held ? held->directory : Directory{self.identity};
   const Bytes before = encode(next);
@@ -14,9 +17,12 @@ Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey&
   std::vector<ListedDoctor>& doctors = next.doctors.items;
   for (const ListedDoctor& one : update.doctors.items) {
     auto place = std::ranges::lower_bound(doctors, one.doctor, {}, &ListedDoctor::doctor);
-    if (place == doctors.end() || place->doctor != one.doctor) place = doctors.insert(place, one);
+    if (place == doctors.end() || place->doctor != one.doctor)
+      place = doctors.insert(place, {one.doctor, {}, with_profession(one.profile, Profession::doctor)});
     place->licensed_until = one.licensed_until;
-    if (!one.profile.name.empty()) place->profile = one.profile;
+    const auto set = step.get(professions, one.doctor.name);
+    place->profile =
+        with_profession(one.profile.name.empty() ? place->profile : one.profile, set ? set->profession : profession_in(place->profile));
   }
   if (doctors.size() > Directory::most_doctors) return reject(Reject::too_long);
   if (encode(next) == before) return {};

@@ -43,6 +43,7 @@ struct EndingRepeater {
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
+  void operator()(const ProfessionSet& ending) const { restore_profession(step, ending); }
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
 

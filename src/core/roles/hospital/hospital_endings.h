@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/sup/endings.h"
 
@@ -45,7 +46,7 @@ struct RepresentationEnded {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.decided); }
 };
-using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded>;
+using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

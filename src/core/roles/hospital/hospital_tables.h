@@ -74,6 +74,7 @@
   X(182, retired_blobs, backed_up)             \
   X(183, retired_bytes, backed_up)             \
   X(184, older_rows_from, backed_up)           \
+  X(185, professions, backed_up)               \
   X(186, directories, backed_up)               \
   X(187, directory_versions, backed_up)        \
   X(188, announced_notices, backed_up)         \

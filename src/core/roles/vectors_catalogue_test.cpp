@@ -1,0 +1,93 @@
+// Compares the messages of docs/protocol.md §17 with those of tools/vectors.
+#include "core/roles/catalogue_request.h"
+#include "core/roles/grant_messages.h"
+#include "core/roles/history_request.h"
+#include "test/vectors_sharing.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct CatalogueVectors : testing::Test {
+  const Json& file = load_vectors("catalogue");
+  const Json& parties = load_vectors("grant");
+  const AgreedVisit link;
+  const SigningKey reader = signing_key_of(parties.at("doctor"));
+  const SignedLicence licence = value_at<SignedLicence>(parties.at("licence"), "signed");
+  const Time now = time_at(parties, "checked_at");
+  const CatalogueGrant given = value_at<CatalogueGrant>(file, "grant");
+  const Policy& policy = given.grant.policy;
+  const Bytes32 htxm = value_at<Bytes32>(file, "htxm");
+  const RecordDigest digest = record_digest(as_bytes("withheld"));
+  ScriptedRng script;
+
+  // A name of one letter is a scalar's.
+  Rng& draws(std::initializer_list<const char*> names) {
+    for (const char* name : names)
+      std::string_view(name).size() == 1 ? script.scalar(bytes_at(file, name)) : script.bytes(bytes_at(file, name));
+    return script;
+  }
+};
+
+TEST_F(CatalogueVectors, Grant) {
+  const Withheld withheld{RecordPlace{2, 1}, {{{{1, 4}, digest}}}};
+  const GrantTerms terms =
+      must(seal_terms({{}, {{{1, 3}}}, 5, licence.licence.hospital}, withheld, link.patient.keys(), draws({"salt", "nonce"})));
+  const Policy ours = catalogue_policy(value_at<Grant>(parties.at("grant"), "grant").policy, terms);
+  const CatalogueGrant made = must(make_catalogue_grant(ours, terms, link.patient, link.factors({{1, 3}})));
+  EXPECT_EQ(to_hex(encode_secret(made).expose()), text_at(file, "grant"));
+}
+
+TEST_F(CatalogueVectors, Read) {
+  const RecordPlaces places{{{1, 3}, {3, 2}}};
+  const auto requester = must(GrantRequester::begin(link.ppub, reader, licence, given.grant, places, now, draws({"b", "fresh32"})));
+  EXPECT_EQ(encode(requester.request()), bytes_at(file.at("read"), "request"));
+  const HospitalView view{now, now, reader.verification_key(), registered(licence.licence.hospital)};
+  auto accepted =
+      must(AcceptedRequest::check(link.ppub, policy.hospital, link.hospital, requester.request(), view, {}, draws({"a"}), &given.terms));
+  accepted.persisted();
+  const auto keys = must(requester.record_keys(accepted.t_a(), given.keys_of(places)));
+  for (std::size_t i = 0; i < places.items.size(); ++i) {
+    EXPECT_EQ(keys.at(i).expose(), value_of<Bytes32>(file.at("read").at("keys").at(i)));
+    EXPECT_EQ(must(accepted.record_key(i, link.factor(places.items[i]))).expose(), keys[i].expose());
+  }
+}
+
+TEST_F(CatalogueVectors, Listing) {
+  const ShownRight right = GrantRight{must(show_grant(link.ppub, reader, licence, given.grant, now, draws({"b", "fresh32"}))), given.terms};
+  const Party hospital{registered(policy.hospital), value_at<G1>(parties.at("hospital_sealing_key"), "public_key"), policy.hospital};
+  const CatalogueQuery query{right_id(right, reader.identity), {}, right, {{htxm}}};
+  const auto requester =
+      must(CatalogueRequester::begin(link.ppub, reader, licence, hospital, {query}, now, draws({"b", "fresh32", "u", "nonce"})));
+  EXPECT_EQ(encode(requester.sealed()), bytes_at(file.at("listing"), "request"));
+
+  const CatalogueAnswer answer = must(requester.open(link.ppub, value_at<SealedTo>(file.at("listing"), "answer")));
+  const auto& page = std::get<CataloguePage>(answer.results.items.at(0));
+  EXPECT_TRUE(page.is_from_beginning && !page.has_more);
+  EXPECT_EQ(page.items.items.at(0).title.value, "Allergy");
+  EXPECT_EQ(page.outdated_tags.items.at(0), outdated_tag(policy_hash(policy), "ab/0"));
+  const SealedTo ours =
+      seal_catalogue_answer(link.ppub, link.responder.signing, requester.request(), answer, draws({"fresh32", "u", "nonce"}));
+  EXPECT_EQ(encode(ours), bytes_at(file.at("listing"), "answer"));
+}
+
+TEST_F(CatalogueVectors, AuthorsRead) {
+  const Json& expected = file.at("authored");
+  const auto requester =
+      must(AuthorRequester::begin(link.ppub, reader, licence, policy.hospital, policy.patient, {{{3, 2}}}, now, draws({"b", "fresh32"})));
+  EXPECT_EQ(encode(requester.request()), bytes_at(expected, "request"));
+  EXPECT_EQ(must(requester.record_keys(value_at<G1>(expected, "t_a"))).at(0).expose(), value_at<Bytes32>(expected, "key"));
+}
+
+TEST_F(CatalogueVectors, Hashes) {
+  const std::array ours{emergency_right_id(policy.patient, htxm),
+                        author_right_id(policy.patient, reader.identity),
+                        taken_back_subject(reader.identity, htxm),
+                        taken_back_subject(reader.identity, digest),
+                        released_subject(htxm, htxm),
+                        excluded_content_subject(digest),
+                        handover_token(list_token(link.patient.factors(), htxm), htxm, reader.identity).expose()};
+  for (std::size_t i = 0; i < ours.size(); ++i) EXPECT_EQ(ours[i], value_of<Bytes32>(file.at("hashes").at(i))) << i;
+}
+
+}  // namespace
+}  // namespace caduceus::roles

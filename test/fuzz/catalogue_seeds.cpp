@@ -1,0 +1,53 @@
+// Writes the seeds of catalogue_targets.cpp.
+#include "core/roles/catalogue_request.h"
+#include "core/roles/grant_messages.h"
+#include "test/fuzz/corpus.h"
+#include "test/fuzz/sharing_world.h"
+
+namespace caduceus::fuzz {
+
+void add_catalogues(const Corpus& corpus) {
+  const World& w = world();
+  const SharingWorld& s = sharing_world();
+  const G1& ppub = w.parameters.signing;
+  const Identity& hospital = w.hospital.signing.identity;
+  const Identity& patient = s.patient.signing.identity;
+  const SigningKey& doctor = w.doctor.signing;
+  SeededRng rng(9);
+
+  const GrantTerms terms = must(seal_terms({{}, {{{1, 1}}}, 1}, {RecordPlace{1, 3}}, s.initiator.keys(), rng));
+  const Policy policy = catalogue_policy(s.grant.policy, terms);
+  roles::CatalogueGrantContent content{{1}, {2}, {{hospital}}};
+  content.grant = must(make_catalogue_grant(policy, terms, s.initiator, of_places(s.factors, terms.chosen.items)));
+  corpus.add_value("catalogue_grant", content);
+  content.grant.terms.topics = 3;
+  corpus.add_value("catalogue_grant", content, "widened");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, terms}), "valid_held_back");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, content.grant.terms}), "widened");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskTeamGrants{w.licence, patient}), "valid_team");
+
+  std::vector<roles::CatalogueQuery> queries;
+  const auto show = [&](const roles::ShownRight& right) { queries.push_back({roles::right_id(right, doctor.identity), {}, right}); };
+  show(roles::GrantRight{must(show_grant(ppub, doctor, w.licence, content.grant.grant, World::now, rng)), terms});
+  show(roles::EmergencyRight{s.opening.requester.request(), {3}, roles::HandoverChain{{4}, {5}, {{doctor.identity}}}});
+  show(roles::AuthorRight{patient});
+  const roles::Party party{w.hospital.signing.verification_key(), s.sealing.public_key, hospital};
+  auto request = must(roles::CatalogueRequester::begin(ppub, doctor, w.licence, party, queries, World::now, rng)).request();
+  corpus.add_value("catalogue_request", request);
+  request.queries.items[0].cursor.change = 1;
+  corpus.add_value("catalogue_request", request, "other_cursor");
+
+  roles::CatalogueAnswer answer{World::now};
+  answer.results.items.emplace_back(Refusal::of(Reject::grant_revoked));
+  auto& page = answer.results.items.emplace_back().emplace<roles::CataloguePage>();
+  page.items.items.push_back({{1, 1}, roles::ItemState::current, RecordTerms{doctor.identity, hospital, {6}, World::now}});
+  page.tokens.items.emplace_back(s.tokens[0].copy());
+  corpus.add_value("catalogue_answer", answer);
+  page.tokens.items.emplace_back();
+  corpus.add_value("catalogue_answer", answer, "spare_token");
+
+  const auto author = must(roles::AuthorRequester::begin(ppub, doctor, w.licence, hospital, patient, {{{1, 1}}}, World::now, rng));
+  corpus.add_value("author_request", author.request());
+}
+
+}  // namespace caduceus::fuzz

@@ -1,0 +1,40 @@
+// Fuzzes the messages of docs/protocol.md §17, as they are once they have been unsealed.
+#include "core/roles/catalogue_request.h"
+#include "core/roles/grant_messages.h"
+#include "test/fuzz/mutator.h"
+#include "test/fuzz/sharing_world.h"
+
+namespace caduceus::fuzz {
+namespace {
+
+FUZZ_DECODER(catalogue_grant, roles::CatalogueGrantContent) {
+  CHECK(is_catalogue_grant(value.grant.grant.policy));
+  for (const SecretKey* key : value.grant.keys_of({value.grant.terms.chosen.items})) CHECK(key != nullptr);
+  accepted = open_withheld(value.grant.terms, sharing_world().responder.keys()).has_value();
+}
+
+FUZZ_DECODER(catalogue_request, roles::CatalogueRequest) {
+  accepted = roles::verify(world().parameters.signing, world().hospital.signing.identity, value, sharing_world().view()).has_value();
+  CHECK(!accepted || value.time == World::now);
+}
+
+FUZZ_DECODER(catalogue_answer, roles::CatalogueAnswer) {
+  for (const roles::CatalogueResult& result : value.results.items) {
+    const auto* const page = std::get_if<roles::CataloguePage>(&result);
+    if (page == nullptr) continue;
+    for (const roles::CatalogueItem& item : page->items.items) CHECK(item.terms || item.state == roles::ItemState::gone);
+  }
+}
+
+FUZZ_DECODER(author_request, roles::AuthorRequest) {
+  accepted = roles::verify(world().parameters.signing, world().doctor.signing.verification_key(), value).has_value();
+  CHECK(!accepted || value.records.items.size() == 1);
+}
+
+FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
+  const auto* const asked = std::get_if<roles::AskHeldBack>(&value);
+  if (asked != nullptr && asked->terms) accepted = check_terms(asked->policy, *asked->terms).has_value();
+}
+
+}  // namespace
+}  // namespace caduceus::fuzz
