@@ -34,18 +34,9 @@ std::string with_newest(const std::string& members, const std::map<std::string, 
 
 // Returns the entries that say of themselves that they are in force, while the chart knows better.
 std::vector<std::size_t> outdated_entries(const clinical::Chart& chart) {
-  using clinical::Status;
   std::vector<std::size_t> all;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (chart.fates[i] == clinical::Fate::outweighed || chart.entries[i].is_ended_by_tag) all.push_back(i);
-  }
-  for (const std::vector<clinical::Line>& section : chart.sections) {
-    for (const clinical::Line& line : section) {
-      const clinical::Entry& head = chart.entries[line.entry];
-      if (head.status == Status::current || head.kind < clinical::Kind::allergy || head.kind > clinical::Kind::problem) continue;
-      std::ranges::copy_if(line.merged, std::back_inserter(all),
-                           [&](std::size_t i) { return chart.entries[i].status == Status::current && !chart.entries[i].is_ended_by_tag; });
-    }
   }
   return all;
 }

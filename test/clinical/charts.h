@@ -101,6 +101,11 @@ inline Texts all_texts(const Chart& chart) {
   }
   return all;
 }
+// Does the same for the lines of the Summary.
+inline Texts summary_texts(Chart chart) {
+  for (std::vector<Line>& lines : chart.sections) std::erase_if(lines, [](const Line& line) { return !line.is_on_summary; });
+  return all_texts(chart);
+}
 // Returns the lines of the chart that these records make.
 inline Texts charted(const std::vector<Written>& records) { return all_texts(chart_from(records)); }
 

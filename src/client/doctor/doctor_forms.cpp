@@ -3,6 +3,7 @@
 #include "client/doctor/doctor_writing.h"
 #include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/fhir/forms.h"
@@ -62,6 +63,20 @@ struct EndingFormInput : FormInput {
     command.add_option("--entry", entry, "The chart entry's id, or a unique part of its name").required();
     command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors");
   }
+};
+struct ResolveFormInput : EndingFormInput {
+  bool is_allergy = false;
+
+  void declare(const Command& command) {
+    EndingFormInput::declare(command);
+    command.add_flag("--allergy", is_allergy, "End an allergy instead; this needs --reason");
+  }
+};
+
+struct Prescribed {
+  Flattened<WriteOutput> written;
+  std::vector<std::string> before_prescribing;  // as the chart has it
+  CADUCEUS_KEYS(Prescribed, written, before_prescribing);
 };
 
 enum class Need : std::uint8_t { optional, required };
@@ -137,12 +152,20 @@ Result<Reported<WriteOutput>> sign_allergy(DoctorSession& session, const Allergy
   });
 }
 
-Result<Reported<WriteOutput>> sign_order(DoctorSession& session, const OrderFormInput& input) {
+Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormInput& input) {
   TRY(const std::string medicine, field(session, "--medicine", input.medicine, Need::required));
   TRY(const std::string dosage, field(session, "--dosage", input.dosage, Need::required));
   TRY(const std::string reason, field(session, "--reason", input.reason));
-  return sign_form(session, input, session.say(Phrase::form_order),
-                   [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); });
+  const auto make = [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); };
+  TRY(const Identity patient, input.patient.read_identity(session));
+  TRY(const auto written, sign_form(session, input, session.say(Phrase::form_order), make));
+  const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
+  Reported<Prescribed> report(Prescribed{written.output, {}});
+  static_cast<Report&>(report) = static_cast<const Report&>(written);
+  if (chart) report.output.before_prescribing = clinical::ChartPresenter(chart->chart).before_prescribing();
+  for (const std::string& text : report.output.before_prescribing) report.say("! " + one_line(text));
+  report.say(session.say(Phrase::form_check_yourself));
+  return report;
 }
 
 // Returns null if no current line matches.
@@ -152,10 +175,10 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
   const std::u32string part = clinical::folded_text(text);
   std::vector<const clinical::Line*> found;
   std::string names;
-  for (const clinical::Section section : {medicines, paused_medicines, planned_medicines, problems}) {
+  for (const clinical::Section section : {medicines, paused_medicines, planned_medicines, problems, pregnancy, allergies}) {
     for (const clinical::Line& line : chart.lines(section)) {
       const clinical::Entry& entry = chart.entries[line.entry];
-      if (entry.kind != kind || !is_endable(entry)) continue;
+      if ((section == pregnancy ? clinical::Kind::problem : entry.kind) != kind || !is_endable(chart, line)) continue;
       if (handle_of(chart, entry) == text) return &line;
       if (clinical::folded_text(entry.name).find(part) == std::u32string::npos) continue;
       found.push_back(&line);
@@ -174,10 +197,10 @@ std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, co
   return std::make_shared<const DoctorChart>(chart_of(std::move(records), session.language(), session.now(), {}));
 }
 
-template <clinical::Kind kind>
-Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input) {
+Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input, clinical::Kind kind, Phrase title) {
   TRY(const std::string entry, field(session, "--entry", input.entry, Need::required));
-  TRY(const std::string reason, field(session, "--reason", input.reason));
+  TRY(const std::string reason,
+      field(session, "--reason", input.reason, kind == clinical::Kind::allergy ? Need::required : Need::optional));
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY_VOID(check_may_read(session));
   auto chart = chart_of(session, patient);
@@ -187,8 +210,17 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     TRY(line, line_to_end(session, chart->chart, kind, entry));
   }
   if (line == nullptr) return session.fail(Phrase::form_no_line);
-  return sign_form(session, input, session.say(kind == clinical::Kind::medicine ? Phrase::form_stop : Phrase::form_resolve),
+  return sign_form(session, input, session.say(title),
                    [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
+}
+
+Result<Reported<WriteOutput>> sign_stop(DoctorSession& session, const EndingFormInput& input) {
+  return sign_ending(session, input, clinical::Kind::medicine, Phrase::form_stop);
+}
+
+Result<Reported<WriteOutput>> sign_resolution(DoctorSession& session, const ResolveFormInput& input) {
+  if (input.is_allergy) return sign_ending(session, input, clinical::Kind::allergy, Phrase::form_allergy);
+  return sign_ending(session, input, clinical::Kind::problem, Phrase::form_resolve);
 }
 
 }  // namespace
@@ -202,10 +234,9 @@ void add_forms(std::vector<Operation<DoctorSession>>& table) {
                             "doctor prescribe --dir dr-lee --patient card --medicine 'Ramipril 5 mg' --dosage '1 tablet every morning'",
                             sign_order));
   table.push_back(operation(Effect::writes, "stop", "Stop a medicine in the chart, whichever hospital started it",
-                            "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough",
-                            sign_ending<clinical::Kind::medicine>));
-  table.push_back(operation(Effect::writes, "resolve", "Mark a problem in the chart as resolved",
-                            "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_ending<clinical::Kind::problem>));
+                            "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough", sign_stop));
+  table.push_back(operation(Effect::writes, "resolve", "Mark a problem, pregnancy or allergy in the chart as ended",
+                            "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_resolution));
 }
 
 }  // namespace caduceus

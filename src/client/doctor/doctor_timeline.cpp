@@ -34,7 +34,8 @@ struct Timeline {
   std::vector<TimelineRecord> records;
   std::uint64_t not_searched = 0;  // records that do not match, but could not be searched whole
   std::optional<ChartCutoff> cutoff;
-  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff);
+  std::vector<ChartStay> stays;  // none in a search
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays);
 };
 
 struct TimelineInput : ChartScopeInput {
@@ -98,6 +99,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
+  say_stays(report.output.stays, session.language(), report);
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
 }
 
@@ -131,6 +133,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
   report.output.cutoff = chart_cutoff(chart->chart);
+  if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));
   say_timeline(session, report);
   return report;
 }

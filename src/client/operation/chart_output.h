@@ -55,8 +55,10 @@ struct ChartLine {
   std::string when;
   std::vector<EarlierEntry> earlier;
   std::string plain_name;  // what patients call a common test; otherwise empty
+  bool is_normal = false;  // a result that its laboratory or its range calls normal
+  bool is_on_summary = false;
   CADUCEUS_KEYS(ChartLine, id, record, hospital, place, title, text, headline, name, type, codes, status, certainty, criticality, flag,
-                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name);
+                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name, is_normal, is_on_summary);
 };
 
 struct ChartPatient {
@@ -66,7 +68,18 @@ struct ChartPatient {
   std::string sex;
   std::string line;
   std::vector<std::string> warnings;
-  CADUCEUS_KEYS(ChartPatient, name, birth_date, age, sex, line, warnings);
+  FactPairs record_numbers{};  // hospital and medical record number
+  CADUCEUS_KEYS(ChartPatient, name, birth_date, age, sex, line, warnings, record_numbers);
+};
+
+struct ChartStay {
+  std::string record;
+  std::string hospital;
+  std::string title;
+  std::string start;
+  std::string end;
+  std::string when;
+  CADUCEUS_KEYS(ChartStay, record, hospital, title, start, end, when);
 };
 
 struct ChartSection {
@@ -139,8 +152,10 @@ struct ChartSummary {
   std::vector<LeftOutRecord> left_out;
   std::vector<ChartSection> sections;
   Flattened<ChartLines> lines;
+  std::vector<ChartStay> stays{};
+  std::vector<std::string> before_prescribing{};
   CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, cutoff, unread_allergies, unread_keywords, set_aside, left_out,
-                sections, lines);
+                sections, lines, stays, before_prescribing);
 };
 
 struct ViewAttachment {
@@ -154,7 +169,8 @@ struct ViewEntry {
   Flattened<ChartLine> line;
   std::vector<ViewEntry> parts;
   std::vector<ViewAttachment> attachments;
-  CADUCEUS_KEYS(ViewEntry, line, parts, attachments);
+  FactPairs elements;  // those that no rule used
+  CADUCEUS_KEYS(ViewEntry, line, parts, attachments, elements);
 };
 
 struct ViewedSection {
@@ -168,7 +184,8 @@ struct ViewedSection {
 struct ViewedContent {
   FactPairs facts;
   std::vector<ViewedSection> sections;
-  CADUCEUS_KEYS(ViewedContent, facts, sections);
+  FactPairs elements;  // of people, products, specimens and visits
+  CADUCEUS_KEYS(ViewedContent, facts, sections, elements);
 };
 
 struct ViewedRecord {

@@ -6,6 +6,8 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/plain_names.h"
+#include "core/clinical/scopes.h"
+#include "core/clinical/stops.h"
 
 namespace caduceus {
 namespace {
@@ -22,7 +24,7 @@ FactPairs fact_pairs(const clinical::Facts& facts) {
   return all;
 }
 
-ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const clinical::Source& source, const std::string& date) {
+ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const clinical::Source& source) {
   const Entry& entry = *shown.entry;
   ChartLine line;
   line.record = source.name;
@@ -48,31 +50,34 @@ ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const 
   for (const clinical::Facts& dose : entry.doses) line.doses.push_back(fact_pairs(dose));
   line.facts = fact_pairs(shown.facts);
   line.notes = entry.notes;
-  line.date = date;
-  line.when = clinical::shown_time(date);
+  line.date = entry.time;
+  line.when = clinical::shown_time(entry.time);
+  line.is_normal = entry.assessment == clinical::Assessment::normal && !stands_out(entry);
   return line;
 }
 
 ChartLine chart_line(const ChartPresenter& presenter, const clinical::Line& line, ChartExtent extent) {
   const clinical::Chart& chart = presenter.chart();
   const Entry& entry = chart.entries[line.entry];
-  ChartLine made = entry_line(presenter.format(), presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
-  if (is_endable(entry)) made.id = handle_of(chart, entry);
+  ChartLine made = entry_line(presenter.format(), presenter.shown(line), chart.sources[entry.source]);
+  made.when = presenter.when_of(entry);
+  made.is_on_summary = line.is_on_summary;
+  if (is_endable(chart, line)) made.id = handle_of(chart, entry);
   // Beside "stopped", the bare date of an order would read as that of its end.
   const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
   if (is_ended_order && entry.lineage.asserted && entry.lineage.asserted == clinical::seconds_of(entry.time))
     made.when = presenter.format().say("ordered {0}"_t, {clinical::shown_time(entry.time)});
-  if (entry.time.empty() && !made.when.empty()) made.when = presenter.format().say("in a record of {0}"_t, {made.when});
   // The last laboratory may have named a test in another language.
-  const auto renamed =
-      std::ranges::find_if(line.merged, [&](std::size_t i) { return chart.entries[i].is_named && chart.entries[i].name != made.name; });
+  const auto renamed = std::ranges::find_if(line.merged, [&](std::size_t i) {
+    return chart.entries[i].is_named && !chart.entries[i].is_quoted && chart.entries[i].name != made.name;
+  });
   if (!entry.value.empty() && renamed != line.merged.end())
     made.facts.push_back({presenter.format().say("Also named"_t), chart.entries[*renamed].name});
   if (extent == ChartExtent::brief) return made;
   for (const std::size_t i : line.merged) {
     const Entry& other = chart.entries[i];
-    made.earlier.push_back(
-        {shown_entry(presenter.format(), other).text, clinical::shown_time(presenter.date_of(other)), chart.sources[other.source].name});
+    if (other.is_quoted) continue;
+    made.earlier.push_back({shown_entry(presenter.format(), other).text, presenter.when_of(other), chart.sources[other.source].name});
   }
   return made;
 }
@@ -81,8 +86,7 @@ std::vector<ChartLine> section_lines(const ChartPresenter& presenter, Section se
   const bool is_cut = extent == ChartExtent::brief && section > Section::vital_signs;
   std::vector<ChartLine> all;
   for (const clinical::Line& line : presenter.chart().lines(section)) {
-    const bool is_recent_note = section == Section::documents && all.size() < 3;
-    if (!is_cut || is_recent_note || presenter.shown(line).tone == clinical::Tone::danger)
+    if (!is_cut || line.is_on_summary || presenter.shown(line).tone == clinical::Tone::danger)
       all.push_back(chart_line(presenter, line, extent));
   }
   return all;
@@ -92,10 +96,11 @@ ChartPatient chart_patient(const ChartPresenter& presenter) {
   const clinical::Person& patient = presenter.chart().patient;
   return {patient.name(),
           patient.birth_date,
-          age_of(presenter.format(), patient.birth_date, presenter.chart().now),
+          age_until(presenter.format(), patient.birth_date, presenter.chart().died, presenter.chart().now),
           presenter.format().code(patient.sex),
           presenter.patient_line(),
-          presenter.patient_warnings()};
+          presenter.patient_warnings(),
+          fact_pairs(record_numbers(presenter.chart()))};
 }
 
 // Names the records in which entries were set aside, by reason and type. The entries' words stay out: they do not hold.
@@ -120,9 +125,8 @@ void say_line(const ChartPresenter& presenter, const clinical::Line& line, std::
   constexpr std::size_t most_earlier = 3;
   const clinical::Chart& chart = presenter.chart();
   const auto add_row = [&](const Entry& entry, const std::string& text) {
-    const std::string date = presenter.date_of(entry);
-    rows.push_back(
-        {"", entry.value.empty() ? date.substr(0, 10) : clinical::shown_time(date), chart.sources[entry.source].name, one_line(text)});
+    const std::string date = entry.value.empty() ? entry.time.substr(0, 10) : clinical::shown_time(entry.time);
+    rows.push_back({"", date.empty() ? presenter.format().say("undated"_t) : date, chart.sources[entry.source].name, one_line(text)});
   };
   const Entry& entry = chart.entries[line.entry];
   add_row(entry, presenter.shown(line).text);
@@ -130,11 +134,16 @@ void say_line(const ChartPresenter& presenter, const clinical::Line& line, std::
   const bool needs_facts = entry.kind == clinical::Kind::implant || entry.kind == clinical::Kind::medicine;
   for (const clinical::Fact& fact : needs_facts ? entry.facts : clinical::Facts())
     rows.push_back({"", "", "", "  " + one_line(presenter.format().labelled(fact.label, fact.value))});
-  for (const std::string& note : entry.kind < clinical::Kind::result ? entry.notes : clinical::Texts())
+  for (const std::string& note : entry.kind <= clinical::Kind::result ? entry.notes : clinical::Texts())
     rows.push_back({"", "", "", "  " + one_line(note)});
+  clinical::Facts context;
+  presenter.format().add(context, "Range"_t, stands_out(entry) ? entry.range : "");
+  presenter.format().add(context, "Its report"_t, entry.report_remarks);
+  for (const clinical::Fact& fact : context)
+    rows.push_back({"", "", "", "  " + one_line(presenter.format().labelled(fact.label, fact.value))});
   for (std::size_t i = 0; entry.kind == clinical::Kind::result && i < std::min(most_earlier, line.merged.size()); ++i) {
     const Entry& other = chart.entries[line.merged[i]];
-    add_row(other, "↳ " + shown_entry(presenter.format(), other).text);
+    if (!other.is_quoted) add_row(other, "↳ " + shown_entry(presenter.format(), other).text);
   }
 }
 
@@ -151,7 +160,7 @@ ShownEntry remarked(const clinical::Formatter& format, const Entry& entry, const
 }
 
 ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
-  ViewEntry made{entry_line(format, remarked(format, entry, remarks), source, entry.time), {}, {}};
+  ViewEntry made{entry_line(format, remarked(format, entry, remarks), source), {}, {}, fact_pairs(entry.elements)};
   for (const Entry& part : entry.parts) made.parts.push_back(view_entry(format, part, source, remarks));
   for (const clinical::Attachment& file : entry.attachments)
     made.attachments.push_back({file.title, file.media_type, file.data == nullptr ? "" : file.data->raw()});
@@ -160,7 +169,10 @@ ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, cons
 
 void say_entry(const clinical::Formatter& format, const Entry& entry, const Remarks& remarks, const std::string& indent, Report& report) {
   report.say(indent + one_line(clinical::joined({clinical::shown_time(entry.time), remarked(format, entry, remarks).text}, " ")));
-  for (const clinical::Fact& fact : entry.facts) report.say(indent + "  " + one_line(format.labelled(fact.label, fact.value)));
+  clinical::Facts facts = entry.facts;
+  format.add(facts, "Range"_t, entry.range);
+  facts.insert(facts.end(), entry.elements.begin(), entry.elements.end());
+  for (const clinical::Fact& fact : facts) report.say(indent + "  " + one_line(format.labelled(fact.label, fact.value)));
   for (const std::string& note : entry.notes) report.say(indent + "  " + one_line(note));
   for (const clinical::Attachment& file : entry.attachments) report.say(indent + "  " + one_line(file.title + " " + file.media_type));
   for (const Entry& part : entry.parts) say_entry(format, part, remarks, indent + "  ", report);
@@ -173,6 +185,24 @@ std::optional<ChartCutoff> chart_cutoff(const clinical::Chart& chart) {
     if (one.cutoff) return ChartCutoff{Time(static_cast<std::uint64_t>(*one.cutoff) * 1000), one.text};
   }
   return std::nullopt;
+}
+
+std::vector<ChartStay> chart_stays(const ChartPresenter& presenter) {
+  std::vector<ChartStay> all;
+  for (const std::size_t i : presenter.chart().stays) {
+    const Entry& stay = presenter.chart().entries[i];
+    const clinical::Source& source = presenter.chart().sources[stay.source];
+    all.push_back(
+        {source.name, source.hospital, presenter.stay_title(stay), stay.time, stay.until, days_of_stay(presenter.format(), stay)});
+  }
+  return all;
+}
+
+void say_stays(std::span<const ChartStay> stays, Language language, Report& report) {
+  std::vector<std::vector<std::string>> rows;
+  rows.reserve(stays.size());
+  for (const ChartStay& one : stays) rows.push_back({"", one_line(one.when), one.record, one_line(one.title)});
+  if (!rows.empty()) report.say(clinical::Formatter(language).say("Hospital stays"_t)).say_in_columns(rows);
 }
 
 ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) {
@@ -199,6 +229,8 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
   }
   const bool is_brief = extent == ChartExtent::brief;
   if (!is_brief) all.set_aside = set_aside_in(presenter.chart());
+  if (!is_brief) all.stays = chart_stays(presenter);
+  all.before_prescribing = presenter.before_prescribing();
   for (const clinical::Source& one : presenter.chart().sources) {
     if (!one.is_left_out() || (is_brief && one.content == clinical::Content::not_fetched)) continue;
     all.left_out.push_back({one.title, one.date, one.name, "document", one.origin});
@@ -220,7 +252,9 @@ void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent exte
     const std::string none = presenter.empty_text(section), title = presenter.format().say(heading_of(section).title);
     if (lines.empty() && none.empty()) continue;
     // Hundreds of orders and notes would push the allergies off the screen.
-    if (section >= (extent == ChartExtent::brief ? Section::planned_medicines : Section::documents)) {
+    const bool is_cut = extent == ChartExtent::brief && section >= Section::planned_medicines &&
+                        std::ranges::none_of(lines, &clinical::Line::is_on_summary);
+    if (is_cut || section >= Section::documents) {
       report.say(presenter.format().labelled(title, std::to_string(lines.size())));
       continue;
     }
@@ -229,6 +263,7 @@ void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent exte
     if (rows.empty()) rows.push_back({"", none});
     report.say(title).say_in_columns(rows);
   }
+  if (extent == ChartExtent::whole) say_stays(chart_stays(presenter), presenter.chart().language, report);
 }
 
 std::string_view name_of(clinical::RecordStatus status) { return RecordStatusName(status).text(); }
@@ -238,7 +273,7 @@ Reported<ViewedRecord> record_report(const clinical::Resources& record, const cl
   const Remarks remarks = ChartPresenter(chart).remarks_on(source.name);
   const clinical::RecordView view = view_of(record, format, chart.now);
   const std::string status = status_text(format, source.status);
-  Reported report(ViewedRecord{source.name, source.status, status, {fact_pairs(view.facts), {}}});
+  Reported report(ViewedRecord{source.name, source.status, status, {fact_pairs(view.facts), {}, fact_pairs(view.elements)}});
   if (!status.empty()) report.say("! " + status);
   for (const clinical::Fact& fact : view.facts) report.say(one_line(format.labelled(fact.label, fact.value)));
   for (const clinical::ViewSection& section : view.sections) {
@@ -250,6 +285,7 @@ Reported<ViewedRecord> record_report(const clinical::Resources& record, const cl
     }
     report.output.view.sections.push_back({std::string(section.key), section.title, section.is_folded, std::move(entries)});
   }
+  for (const clinical::Fact& fact : view.elements) report.say(one_line(fact.label + " — " + fact.value));
   return report;
 }
 

@@ -7,12 +7,15 @@
 
 namespace caduceus {
 
-// A brief chart does not grow with the number of records. It has no earlier entries, `set_aside` or `left_out`, and of
-// the sections of rank "more" only vital signs, the last three documents, and lines that are dangerous.
+// A brief chart does not grow with the number of records. It has no earlier entries, `set_aside`, `left_out` or `stays`, and of
+// the sections of rank "more" only vital signs, the lines of the Summary, and lines that are dangerous.
 enum class ChartExtent : std::uint8_t { whole, brief };
 [[nodiscard]] ChartSummary chart_summary(const clinical::ChartPresenter& presenter, ChartExtent extent = ChartExtent::whole);
 // Adds the chart as lines for people: the patient first, then what the chart covers, then its sections.
 void say_chart(const clinical::ChartPresenter& presenter, Report& report, ChartExtent extent = ChartExtent::whole);
+
+[[nodiscard]] std::vector<ChartStay> chart_stays(const clinical::ChartPresenter& presenter);
+void say_stays(std::span<const ChartStay> stays, Language language, Report& report);
 
 // Returns "current", "corrected", "withdrawn" or "unknown".
 [[nodiscard]] std::string_view name_of(clinical::RecordStatus status);

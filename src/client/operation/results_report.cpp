@@ -11,38 +11,40 @@ namespace {
 ResultValue result_value(const clinical::ChartPresenter& presenter, const clinical::Entry& entry) {
   const clinical::Source& source = presenter.chart().sources[entry.source];
   clinical::ShownEntry shown = shown_entry(presenter.format(), entry);
-  const std::string date = presenter.date_of(entry);
-  ResultValue made{source.name,
-                   source.hospital,
-                   date,
-                   clinical::shown_time(date),
-                   clinical::seconds_of(clinical::first_of({entry.time, source.date})),
-                   entry.value,
-                   entry.range,
-                   entry.flag,
-                   std::move(shown.labels),
-                   std::move(shown.warnings),
-                   {}};
+  ResultValue made{source.name, source.hospital,  entry.time, presenter.when_of(entry), clinical::seconds_of(entry.time),
+                   entry.value, entry.range,      entry.flag, std::move(shown.labels),  std::move(shown.warnings),
+                   {},          stands_out(entry)};
   made.remarks.insert(made.remarks.end(), entry.notes.begin(), entry.notes.end());
+  if (!entry.report_remarks.empty()) made.remarks.push_back(entry.report_remarks);
   if (entry.status != clinical::Status::current || !entry.not_understood.empty() || !made.seconds) return made;
   for (const clinical::Measure& one : entry.measures)
     made.measures.push_back({one.part, one.amount, one.unit, one.low, one.high, one.comparator});
   return made;
 }
 
-ResultSeries series_of(const clinical::ChartPresenter& presenter, const clinical::Line& line) {
+// Returns the entries that are the values of a line, the newest first.
+std::vector<std::size_t> values_of_line(const clinical::Chart& chart, const clinical::Line& line) {
+  std::vector<std::size_t> all{line.entry};
+  std::ranges::copy_if(line.merged, std::back_inserter(all), [&](std::size_t i) { return !chart.entries[i].is_quoted; });
+  std::ranges::stable_sort(all, std::greater(), [&](std::size_t i) { return clinical::seconds_of(chart.entries[i].time); });
+  return all;
+}
+
+ResultSeries series_of(const clinical::ChartPresenter& presenter, const clinical::Line& line, const std::vector<std::size_t>& values) {
   const clinical::Chart& chart = presenter.chart();
   const clinical::Entry& head = chart.entries[line.entry];
   clinical::ShownEntry shown = presenter.shown(line);
-  const std::string name = presenter.format().list({clinical::without_tag(shown.name), head.specimen});
+  const std::string name =
+      presenter.format().list({presenter.format().labelled(head.type_name, clinical::without_tag(shown.name)), head.specimen});
+  // These are among the remarks of the latest value.
+  shown.warnings.erase(shown.warnings.begin(), shown.warnings.begin() + std::ssize(head.cautions));
   ResultSeries made{name, name, head.kind == clinical::Kind::vital_sign, std::move(shown.warnings), result_value(presenter, head), {}};
-  made.values.push_back(made.latest);
-  for (const std::size_t i : line.merged) made.values.push_back(result_value(presenter, chart.entries[i]));
+  for (const std::size_t i : values) made.values.push_back(result_value(presenter, chart.entries[i]));
   const Wording plain = plain_name(head);
   made.plain_name = plain.english.empty() ? name : presenter.format().list({presenter.format().say(plain), head.specimen});
   std::set<std::string> names, words{name, std::string(plain.english), std::string(plain.chinese)};
   const auto add_names = [&](const clinical::Entry& entry) {
-    if (entry.is_named && entry.name != shown.name) names.insert(entry.name);
+    if (entry.is_named && !entry.is_quoted && entry.name != shown.name) names.insert(entry.name);
     words.insert(entry.name);
     words.insert(entry.synonyms.begin(), entry.synonyms.end());
     for (const clinical::Code& one : entry.codes) words.insert(one.code);
@@ -51,9 +53,59 @@ ResultSeries series_of(const clinical::ChartPresenter& presenter, const clinical
   for (const std::size_t i : line.merged) add_names(chart.entries[i]);
   made.other_names.assign(names.begin(), names.end());
   made.search_words = clinical::joined({words.begin(), words.end()}, " ");
-  std::ranges::stable_sort(made.values, std::greater(), &ResultValue::seconds);
   return made;
 }
+
+class ResultPanels {
+ public:
+  explicit ResultPanels(const clinical::ChartPresenter& presenter) : presenter_(presenter), chart_(presenter.chart()) {}
+
+  void add(std::size_t series, const std::vector<std::size_t>& values) {
+    for (std::size_t value = 0; value < values.size(); ++value) {
+      const clinical::Entry& entry = chart_.entries[values[value]];
+      if (entry.kind != clinical::Kind::result) continue;
+      const auto report = entry.type == "DiagnosticReport" ? values[value] : entry.report;
+      const clinical::Entry& head = report ? chart_.entries[*report] : entry;
+      const Key key(head.time.substr(0, 10), report ? clinical::seconds_of(head.time) : std::nullopt, head.source, report);
+      rows_[key][{entry.line_number, values[value]}] = {series, value, name_in_panel(entry)};
+    }
+  }
+
+  [[nodiscard]] std::vector<ResultPanel> finish(const std::vector<ResultSeries>& series) const {
+    std::vector<ResultPanel> all;
+    for (const auto& [key, rows] : rows_) {
+      const auto& [day, time, source, report] = key;
+      const clinical::Entry& head = chart_.entries[report.value_or(rows.begin()->first.second)];
+      ResultPanel panel{report ? name_in_panel(head) : "",
+                        chart_.sources[source].name,
+                        chart_.sources[source].hospital,
+                        head.time,
+                        presenter_.when_of(head),
+                        {},
+                        {}};
+      std::map<std::string, std::size_t> counts;
+      for (const auto& [place, row] : rows) {
+        panel.rows.push_back(row);
+        for (const std::string& remark : series[static_cast<std::size_t>(row.series)].values[static_cast<std::size_t>(row.value)].remarks) {
+          if (++counts[remark] == rows.size() && rows.size() > 1) panel.remarks.push_back(remark);
+        }
+      }
+      all.push_back(std::move(panel));
+    }
+    return all;
+  }
+
+ private:
+  using Key = std::tuple<std::string, std::optional<clinical::Seconds>, std::size_t, std::optional<std::size_t>>;
+
+  [[nodiscard]] std::string name_in_panel(const clinical::Entry& entry) const {
+    return presenter_.format().list({clinical::without_tag(entry.name), entry.specimen});
+  }
+
+  const clinical::ChartPresenter& presenter_;
+  const clinical::Chart& chart_;
+  std::map<Key, std::map<std::pair<std::size_t, std::size_t>, ResultRow>, std::greater<>> rows_;  // by line number and entry
+};
 
 }  // namespace
 
@@ -61,11 +113,13 @@ ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_
   ChartResults all{{}, chart_cutoff(presenter.chart())};
   const std::u32string wanted = clinical::folded_text(test);
   std::map<std::string, std::size_t> namesakes;
+  ResultPanels panels(presenter);
   report.say(one_line(presenter.patient_line()));
   for (const std::string& gap : presenter.gaps()) report.say("! " + one_line(gap));
   for (const clinical::Section section : {clinical::Section::results, clinical::Section::vital_signs}) {
     for (const clinical::Line& line : presenter.chart().lines(section)) {
-      ResultSeries series = series_of(presenter, line);
+      const std::vector<std::size_t> values = values_of_line(presenter.chart(), line);
+      ResultSeries series = series_of(presenter, line, values);
       if (const std::size_t count = ++namesakes[series.name]; count > 1) series.id += " " + std::to_string(count);
       if (clinical::folded_text(series.search_words).find(wanted) == std::u32string::npos) continue;
       std::vector<std::vector<std::string>> rows;
@@ -76,9 +130,11 @@ ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_
                         one_line(format.clauses({format.clauses(one.labels), format.clauses(one.remarks)}))});
       }
       report.say(one_line(series.name)).say_in_columns(rows);
+      panels.add(all.series.size(), values);
       all.series.push_back(std::move(series));
     }
   }
+  all.panels = panels.finish(all.series);
   if (all.series.empty()) report.say(say(presenter.chart().language, Phrase::nothing_here));
   return all;
 }

@@ -26,7 +26,8 @@ struct ResultValue {
   std::vector<std::string> labels;
   std::vector<std::string> remarks;  // warnings and notes
   std::vector<ResultMeasure> measures;  // empty if it cannot be drawn
-  CADUCEUS_KEYS(ResultValue, record, hospital, date, when, seconds, value, range, flag, labels, remarks, measures);
+  bool stands_out = false;  // it has a flag, or a label says why it needs a look
+  CADUCEUS_KEYS(ResultValue, record, hospital, date, when, seconds, value, range, flag, labels, remarks, measures, stands_out);
 };
 struct ResultSeries {
   std::string id;
@@ -40,10 +41,28 @@ struct ResultSeries {
   std::string plain_name{};  // for patients; the same as `name` if there is none
   CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values, other_names, search_words, plain_name);
 };
+struct ResultRow {
+  std::uint64_t series = 0;  // an index of ChartResults::series
+  std::uint64_t value = 0;   // an index of its values
+  std::string name;          // as this report has it
+  CADUCEUS_KEYS(ResultRow, series, value, name);
+};
+// A report, or the results of one record and day that have none.
+struct ResultPanel {
+  std::string title;  // empty without a report
+  std::string record;
+  std::string hospital;
+  std::string date;
+  std::string when;
+  std::vector<std::string> remarks;  // on all of its rows, which repeat them
+  std::vector<ResultRow> rows;  // in the sender's order
+  CADUCEUS_KEYS(ResultPanel, title, record, hospital, date, when, remarks, rows);
+};
 struct ChartResults {
   std::vector<ResultSeries> series;
   std::optional<ChartCutoff> cutoff{};
-  CADUCEUS_KEYS(ChartResults, series, cutoff);
+  std::vector<ResultPanel> panels{};  // the newest first, without vital signs
+  CADUCEUS_KEYS(ChartResults, series, cutoff, panels);
 };
 
 // Adds the tests that have `test` in a name as lines for people, and returns them.

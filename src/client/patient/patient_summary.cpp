@@ -74,6 +74,9 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
   source.status = pat::status_in_wallet(step, record, state);
   source.is_unconfirmed = source.status == clinical::RecordStatus::unknown;
   source.id = to_hex(record.htxm());
+  if (source.feeds_chart()) {
+    for (const TransactionHash& one : revisions.earlier_versions(record.htxm())) source.earlier_ids.push_back(to_hex(one));
+  }
   source.origin = roles::origin_of(notice.terms.doctor);
   const bool is_notice = state == roles::RecordState::withdrawal || roles::is_desk_notice(notice.terms.doctor);
   source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;

@@ -1,8 +1,10 @@
 caduceus_library(clinical
   HEADERS base64.h mentions.h original.h plain_names.h record_heading.h record_origin.h search.h
+          allergens.h line_groups.h links.h names.h ranges.h reports.h scopes.h stops.h summary.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h
           proposal.h topics.h versions.h
   SOURCES base64.cpp mentions.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
+          allergens.cpp elements.cpp line_groups.cpp links.cpp names.cpp ranges.cpp reports.cpp scopes.cpp stops.cpp summary.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
           proposal.cpp topics.cpp value.cpp
@@ -11,5 +13,6 @@ caduceus_library(clinical
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
+          context_test.cpp summary_test.cpp
           plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
   USES clinical)

@@ -6,8 +6,14 @@
 #include <ranges>
 #include <tuple>
 
+#include "core/clinical/allergens.h"
+#include "core/clinical/links.h"
 #include "core/clinical/merging.h"
 #include "core/clinical/missed_entries.h"
+#include "core/clinical/reports.h"
+#include "core/clinical/scopes.h"
+#include "core/clinical/stops.h"
+#include "core/clinical/summary.h"
 #include "core/clinical/versions.h"
 
 namespace caduceus::clinical {
@@ -38,7 +44,7 @@ void choose_patient(Chart& chart, const std::vector<Person>& people) {
   }
 }
 
-// Labels the entries of each record in which every Patient has another birth date than the chart's.
+// Labels the entries of each record in which every Patient has another birth date than the chart's. Takes a death from the others.
 void label_strangers(Chart& chart) {
   std::map<std::size_t, bool> is_strange;
   for (const Entry& entry : chart.entries) {
@@ -48,6 +54,7 @@ void label_strangers(Chart& chart) {
   }
   const std::string label = Formatter(chart.language).say("its record names another person"_t);
   for (Entry& entry : chart.entries) {
+    if (entry.person && !is_strange[entry.source] && entry.until.size() >= chart.died.size()) chart.died = entry.until;
     if (is_strange[entry.source]) entry.labels.push_back(label);
   }
 }
@@ -91,6 +98,9 @@ void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vec
   for (Entry& entry : record.entries) {
     entry.source = source;
     for (std::size_t& member : entry.members) member += first;
+    for (Link& link : entry.links) {
+      if (link.entry) *link.entry += first;
+    }
     if (entry.person) people.push_back(*entry.person);
     chart.entries.push_back(std::move(entry));
   }
@@ -112,6 +122,7 @@ RecordEntries record_entries(std::string_view json, Language language, Seconds n
     const Value& resource = *record.all()[i].value;
     if (resource["resourceType"].raw() != "Patient" || !read.entries[i].is_whole_resource) continue;
     read.entries[i].person = person_of(resource);
+    read.entries[i].until = death_of(resource);
     for (std::string& warning : warnings_about(format, resource)) read.patient_warnings.push_back(std::move(warning));
   }
   return read;
@@ -147,32 +158,17 @@ Chart chart_of(ChartInput input) {
   label_strangers(chart);
   chart.fates.assign(chart.entries.size(), Fate::shown);
   chart.newest = reconcile_versions(chart);
+  resolve_links(chart);
+  apply_stops(chart);
+  apply_scopes(chart);
+  give_results_context(chart);
+  assemble_reports(chart);
   merge_entries(chart);
+  mark_allergens(chart);
+  choose_summary(chart);
   warn_of_missed_entries(chart, std::move(missed));
   warn_of_unconfirmed(chart);
   return chart;
-}
-
-std::string handle_of(const Chart& chart, const Entry& entry) {
-  const std::string& id = chart.sources[entry.source].id;
-  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + std::to_string(entry.position);
-}
-
-bool is_endable(const Entry& entry) {
-  const bool is_listed = entry.kind == Kind::medicine || entry.kind == Kind::problem;
-  return is_listed && entry.status <= Status::planned && entry.is_whole_resource && !entry.is_denial && !entry.is_nameless;
-}
-
-Texts handles_to_end(const Chart& chart, const Line& line) {
-  std::vector<bool> is_in_line(chart.entries.size());
-  is_in_line[chart.newest[line.entry]] = true;
-  for (const std::size_t i : line.merged) is_in_line[chart.newest[i]] = true;
-  Texts all;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    if (is_in_line[chart.newest[i]] && is_endable(chart.entries[i])) all.push_back(handle_of(chart, chart.entries[i]));
-  }
-  std::erase(all, "");
-  return all;
 }
 
 Criticality criticality_of(const Chart& chart, const Line& line) {
@@ -188,6 +184,20 @@ const Entry* patient_entry(const Chart& chart) {
     if (entry.person && entry.person->birth_date == chart.patient.birth_date && entry.person->names == chart.patient.names) return &entry;
   }
   return nullptr;
+}
+
+Facts record_numbers(const Chart& chart) {
+  std::map<std::string, std::string> numbers;
+  for (const Entry& entry : chart.entries) {
+    if (!entry.person || compare(chart.patient, *entry.person, {}) == Match::other_birth_date) continue;
+    for (const Identifier& one : std::views::reverse(entry.person->identifiers)) {
+      const bool is_record_number = one.type == "MR" || (one.type.empty() && entry.person->identifiers.size() == 1);
+      if (is_record_number && identifies(one, {})) numbers[chart.sources[entry.source].hospital] = one.value;
+    }
+  }
+  Facts all;
+  for (const auto& [hospital, number] : numbers) all.push_back({hospital, number});
+  return all;
 }
 
 }  // namespace caduceus::clinical

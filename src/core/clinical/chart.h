@@ -42,6 +42,7 @@ struct Source {
   std::string letters{};  // the text of its files, where a caller has read them to look for mentions
   RecordOrigin origin = RecordOrigin::doctor;
   bool is_unconfirmed = false;  // its hospital has answered, and left it out
+  Texts earlier_ids{};  // the ids of the records that it corrects, directly or not; a stop follows its entry through them
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the chart names what it lacks without the record. A system replaces a whole record to change one entry,
@@ -98,6 +99,7 @@ struct Line {
   std::size_t entry = 0;
   std::vector<std::size_t> merged;     // the newest first
   std::vector<std::size_t> conflicts;  // entries that contradict it
+  bool is_on_summary = false;
 };
 
 struct Chart {
@@ -106,12 +108,14 @@ struct Chart {
   std::vector<Source> sources;
   std::vector<Coverage> coverage;
   Person patient;              // from current records only
+  std::string died;  // the date; "?" if a record states a death without one
   std::vector<Person> others;  // whom further current records are about, if they contradict the patient
   Texts patient_warnings;
   std::vector<Entry> entries;  // without attachments
   std::vector<Fate> fates;     // of each entry
   std::vector<std::size_t> newest;  // for each entry, the newest version of its resource
   std::array<std::vector<Line>, section_count> sections;
+  std::vector<std::size_t> stays;  // the admissions among the encounters, the newest first
 
   [[nodiscard]] const std::vector<Line>& lines(Section section) const { return sections.at(static_cast<std::size_t>(section)); }
   // Returns when an entry was, or else when its record was written.
@@ -137,16 +141,11 @@ struct ChartInput {
 };
 [[nodiscard]] Chart chart_of(ChartInput input);
 
-// Returns the code by which update_tag and ending_tag name an entry. Empty if they cannot.
-[[nodiscard]] std::string handle_of(const Chart& chart, const Entry& entry);
-// Says whether a doctor can end an entry: it is a medicine or a problem of its own that has not ended.
-[[nodiscard]] bool is_endable(const Entry& entry);
-// Returns the handles that end a line, those of its entries' older versions included: another reader may have only these.
-[[nodiscard]] Texts handles_to_end(const Chart& chart, const Line& line);
-
 // Returns the highest criticality that any entry of a line has.
 [[nodiscard]] Criticality criticality_of(const Chart& chart, const Line& line);
 // Returns the newest Patient resource that says what Chart::patient does, or null.
 [[nodiscard]] const Entry* patient_entry(const Chart& chart);
+// Returns the newest medical record number at each hospital, by Source::hospital.
+[[nodiscard]] Facts record_numbers(const Chart& chart);
 
 }  // namespace caduceus::clinical

@@ -1,10 +1,10 @@
-// Reads documents and encounters, and shows any other resource element by element.
+// Reads documents, encounters, lists, and the resources that have no rules of their own.
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
+#include "core/clinical/links.h"
 #include "core/clinical/original.h"
 #include "core/clinical/person.h"
 
@@ -39,21 +39,6 @@ constexpr auto type_names = std::to_array<TypeName>({
     {"VisionPrescription", "Glasses or lenses"_t},
 });
 
-// Returns "occurrence" for occurrenceDateTime, and "do not perform" for doNotPerform.
-std::string element_name(std::string key) {
-  for (const std::string_view type : {"DateTime", "CodeableConcept", "Quantity", "Period", "Reference", "String", "Boolean"}) {
-    if (key.ends_with(type)) key.resize(key.size() - type.size());
-  }
-  std::string words;
-  for (const char c : key) words += c >= 'A' && c <= 'Z' && !words.empty() ? std::string{' ', c} : std::string{c};
-  return lower_case(one_line(words));
-}
-
-bool is_for_programs(const std::string& key) {
-  return key.starts_with('_') || is_among(key, {"resourceType", "id", "meta", "identifier", "extension", "modifierExtension", "contained",
-                                                "implicitRules", "language", "reference", "sequence", "data", "linkId"});
-}
-
 std::optional<Kind> kind_of_section(const Value& code) {
   if (has_code(code, {"48765-2"})) return Kind::allergy;
   if (has_code(code, {"10160-0"})) return Kind::medicine;
@@ -69,6 +54,11 @@ bool is_text_only(const Resources& record, const Resource& composition, const Va
   const auto entries = section["entry"].list();
   const auto is_here = [&](const Value& one) { return record.index_of(one, composition).has_value(); };
   return entries.empty() ? section["emptyReason"].is_null() : !std::ranges::all_of(entries, is_here);
+}
+
+// Takes a List or a section. One that is empty because nobody asked omits nothing.
+bool is_whole_list(const Value& list) {
+  return list["mode"].raw() != "changes" && (list["emptyReason"].is_null() || has_code(list["emptyReason"], {"nilknown"}));
 }
 
 bool is_unread_section(const Value& section) { return section["extension"]["url"].raw() == unread_extension; }
@@ -124,8 +114,7 @@ void EntryReader::read_document() {
     if (relation["code"].raw() != "replaces") continue;
     const std::string reference = target["reference"].text().substr(0, target["reference"].text().find("/_history/"));
     if (!reference.empty()) entry_.lineage.replaces.push_back(reference.substr(reference.rfind('/') + 1));
-    if (!target["identifier"].is_null())
-      entry_.lineage.replaces.push_back(target["identifier"]["system"].text() + "|" + target["identifier"]["value"].text());
+    if (!target["identifier"].is_null()) entry_.lineage.replaces.push_back(issued_identifier(target["identifier"]));
   }
 }
 
@@ -153,7 +142,14 @@ void EntryReader::read_composition() {
   time_by({"date"});
   fact("By"_t, referenced_names(resource_["author"]));
   if (const Value& relation = resource_["relatesTo"]; relation["code"].raw() == "replaces")
-    entry_.lineage.replaces.push_back(relation["targetIdentifier"]["system"].text() + "|" + relation["targetIdentifier"]["value"].text());
+    entry_.lineage.replaces.push_back(issued_identifier(relation["targetIdentifier"]));
+  entry_.lineage.document_set = issued_identifier(extension_of(resource_, "caduceus:set-id")["valueIdentifier"]);
+  entry_.lineage.version = number_of(extension_of(resource_, "clinicaldocument-versionNumber")["valueString"]);
+  const auto lists_medicines = [](const Value& section) {
+    return is_medicine_list(section["code"]) && is_whole_list(section) && !(section["entry"].is_null() && section["emptyReason"].is_null());
+  };
+  if (std::ranges::any_of(resource_["section"].list(), lists_medicines))
+    entry_.issuer = first_of({issuer_in(resource_["custodian"]), issuer_in(resource_["author"])});
   entry_.parts = sections_of(resource_);
   entry_.has_unread_text = std::ranges::any_of(entry_.parts, &Entry::has_unread_text);
   for (const Value* const section : all_sections(resource_)) {
@@ -196,9 +192,19 @@ void EntryReader::read_encounter() {
   name_by(resource_["type"]);
   name_by(resource_["class"]["display"]);
   name_by(resource_["class"]["code"]);
-  obey(resource_["status"], {"finished", "arrived", "triaged", "onleave"},
+  obey(resource_["status"], {"finished", "arrived", "triaged", "onleave", "unknown"},
        {{"in-progress", Status::current}, {"planned", Status::planned}, {"cancelled", Status::cancelled}});
   time_by({"period"});
+  const std::string status = status_code(resource_["status"]);
+  entry_.until = resource_["period"]["end"].text();
+  // The end of a stay that is in progress is only expected.
+  const bool is_stated = !is_among(status, {"", "unknown"});
+  if (status == "finished" || (!is_stated && end_of(entry_.until).value_or(now_) < now_)) entry_.status = Status::past;
+  if (is_stated || entry_.status == Status::past) entry_.certainty = Certainty::confirmed;
+  const bool is_overnight =
+      seconds_of(entry_.until) >= seconds_of(entry_.time).value_or(now_) + one_day && !has_code(resource_["class"], {"AMB", "HH", "VR"});
+  entry_.is_admission = is_overnight || has_code(resource_["class"], {"IMP", "ACUTE", "NONAC", "SS", "OBSENC", "EMER"});
+  entry_.reason = reasons();
   Texts people, places;
   for (const Value& one : resource_["participant"].list()) people.push_back(referenced_name(one["individual"]));
   for (const Value& one : resource_["location"].list()) places.push_back(referenced_name(one["location"]));
@@ -207,32 +213,24 @@ void EntryReader::read_encounter() {
   fact("Date"_t, resource_["period"]["end"].is_null() ? shown_time(entry_.time) : format_.period(resource_["period"]));
   fact("Hospital"_t, first_of({referenced_name(resource_["serviceProvider"]), format_.list(places)}));
   fact("Doctor"_t, format_.list(people));
-  fact("Reason"_t, reasons());
+  fact("Reason"_t, entry_.reason);
 }
 
-// Shows a value by what it looks like. Elements of an object keep their names, so that a nested status or doNotPerform is seen.
-std::string EntryReader::any_value(const Value& value) const {
-  if (value.is_number()) return shown_number(value);
-  if (is_among(value.raw(), {"true", "false"})) return value.is_true() ? format_.say("yes"_t) : format_.say("no"_t);
-  if (!value.is_object() && !value.is_array()) {
-    const std::string text = value.text();
-    return text.starts_with("urn:") || text.starts_with("http") ? std::string() : format_.code(shown_time(text));
-  }
-  Texts parts;
-  if (value.is_array()) {
-    for (const Value& one : value.list()) parts.push_back(any_value(one));
-    return format_.clauses(parts);
-  }
-  if (!value["currency"].is_null()) return shown_number(value["value"]) + " " + value["currency"].text();
-  if (!value["reference"].raw().empty()) return referenced_name(value);
-  if (value["value"].is_number()) return shown_quantity(value);
-  if (!value["coding"].is_null() || (!value["system"].is_null() && !value["code"].raw().empty())) return format_.name(value);
-  if (value.members().size() == 1 && !value["text"].raw().empty()) return value["text"].text();
-  for (const Value& member : value.members()) {
-    const std::string shown = is_for_programs(member.key()) ? "" : any_value(member);
-    if (!shown.empty()) parts.push_back(element_name(member.key()) + " " + shown);
-  }
-  return format_.list(parts);
+std::string EntryReader::issuer_in(const Value& reference) const {
+  const Value& found = record_.find(reference, from_);
+  return first_of({issued_identifier(reference["identifier"]), issued_identifier(found["identifier"]), referenced_name(reference),
+                   reference["reference"].text()});
+}
+
+// A list without a code is one of medicines if it has nothing else.
+void EntryReader::read_list() {
+  const auto is_medicine = [&](const Value& one) {
+    return first_of({record_.find(one["item"], from_)["resourceType"].raw(), one["item"]["reference"].raw()}).starts_with("Medication");
+  };
+  const auto items = resource_["entry"].list();
+  const bool is_uncoded = codes_of(resource_["code"]).empty() && !items.empty() && std::ranges::all_of(items, is_medicine);
+  if ((is_medicine_list(resource_["code"]) || is_uncoded) && is_whole_list(resource_)) entry_.issuer = issuer_in(resource_["source"]);
+  if (entry_.is_derived) entry_.kind = Kind::context;
 }
 
 void EntryReader::read_other_status() {
@@ -268,23 +266,9 @@ void EntryReader::read_prohibitions() {
   entry_.value = format_.labelled(format_.say("must not be done"_t), format_.clauses(forbidden));
 }
 
-void EntryReader::read_elements() {
-  const bool is_bill = entry_.kind == Kind::billing;
-  for (const Value& member : resource_.members()) {
-    const bool is_said =
-        is_for_programs(member.key()) || is_among(member.key(), {"subject", "patient", "encounter", "note", "text", "status"});
-    if (is_said || (is_bill && member.key() != "total")) continue;
-    if (std::string shown = any_value(member); !shown.empty() && shown != entry_.name)
-      entry_.facts.push_back({element_name(member.key()), std::move(shown)});
-  }
-  if (std::string text = entry_.facts.empty() && !is_bill ? narrative_text(resource_["text"]) : ""; !text.empty())
-    entry_.notes.push_back(std::move(text));
-}
-
 void EntryReader::read_other() {
   const std::string& type = entry_.type;
-  if (is_among(type, {"Patient", "Practitioner", "PractitionerRole", "Organization", "Location", "Provenance", "Endpoint", "Specimen",
-                      "Substance"})) {
+  if (is_among(type, {"Patient", "Practitioner", "PractitionerRole", "Organization", "Location", "Provenance", "Endpoint", "Substance"})) {
     entry_.kind = Kind::context;
     entry_.name = type == "Patient" ? person_of(resource_).name() : human_name(resource_["name"]);
     entry_.is_named = !entry_.name.empty();

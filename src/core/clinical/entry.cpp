@@ -6,6 +6,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
+#include "core/clinical/links.h"
 #include "core/clinical/original.h"
 #include "core/clinical/person.h"
 
@@ -92,6 +93,13 @@ void follow_references(const Resources& record, std::size_t from, std::vector<En
     if (!used || !is_among(entries[*used].type, {"Medication", "Device"})) continue;
     if (entries[*used].kind == Kind::other || entries[from].type == "DeviceUseStatement") entries[*used].kind = Kind::context;
   }
+  for (const Link& link : entries[from].links) {
+    if (!link.entry) continue;
+    const bool is_line = link.role == Link::Role::line;
+    Entry& result = entries[is_line ? *link.entry : from];
+    if (result.type == "Observation" && result.time.empty() && (is_line || result.lineage.occasion.empty()))
+      result.lineage.occasion = entries[is_line ? from : *link.entry].time;
+  }
   if (entries[from].type != "List") return;
   for (const Value& item : resource["entry"].list()) {
     const auto listed = record.index_of(item["item"], one);
@@ -109,6 +117,8 @@ Entry EntryReader::read() && {
   std::erase(entry_.notes, "");
   read_by_type();
   read_lineage();
+  if (entry_.kind != Kind::billing) entry_.links = links_of(record_, from_, format_);
+  if (entry_.type == "List") read_list();
   for (std::string& one : unknown_modifiers(resource_)) entry_.not_understood.push_back(std::move(one));
   // Older versions of FHIR negate with these elements.
   for (const std::string_view negation : {"notGiven", "wasNotGiven", "wasNotTaken", "notDone", "notPerformed"}) {
@@ -135,6 +145,7 @@ void EntryReader::read_by_type() {
     return read_medicine();
   if (type == "Observation") return read_observation();
   if (type == "DiagnosticReport") return read_report();
+  if (type == "Specimen") return read_specimen();
   if (type == "Flag") return read_flag();
   if (type == "Consent") return read_consent();
   if (type == "Device") return read_device(resource_);
@@ -154,7 +165,7 @@ void EntryReader::read_lineage() {
   for (const Value* identifiers : {&resource_["masterIdentifier"], &resource_["identifier"]}) {
     for (const Value& one : identifiers->list()) {
       const bool counts = !one["value"].raw().empty() && lineage.identifiers.size() < most_identifiers;
-      if (counts) lineage.identifiers.push_back(one["system"].text() + "|" + one["value"].text());
+      if (counts) lineage.identifiers.push_back(issued_identifier(one));
     }
   }
   lineage.asserted = seconds_of(first_of(
@@ -168,9 +179,10 @@ void EntryReader::read_lineage() {
   for (const Value& tag : meta["tag"].list()) {
     if (tag["system"].raw() == update_tag) lineage.updates = tag["code"].text();
     if (tag["system"].raw() == ending_tag) lineage.ends.push_back(tag["code"].text());
+    if (tag["system"].raw() == identity_tag) lineage.ends_identities.push_back(tag["code"].text());
     if (tag["system"].raw() == derived_tag) entry_.is_derived = true;
   }
-  lineage.version = number_of(meta["versionId"]);
+  if (!lineage.version) lineage.version = number_of(meta["versionId"]);
   lineage.updated = seconds_of(meta["lastUpdated"].text());
 }
 

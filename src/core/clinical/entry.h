@@ -49,6 +49,33 @@ enum class Criticality : std::uint8_t { low, not_stated, high };
 enum class Flag : std::uint8_t { none, low, high, abnormal, critical_low, critical_high, critical };
 [[nodiscard]] constexpr bool is_critical(Flag flag) { return flag >= Flag::critical_low; }
 
+// What is known of an entry that has no flag.
+enum class Assessment : std::uint8_t {
+  none,
+  normal,    // its laboratory or its range says so
+  doubtful,  // a label says why it needs a look
+};
+// Says whether a medicine or a diagnosis is only for its stay or visit.
+enum class Tenure : std::uint8_t { not_stated, stay, lasting };
+
+// A reference that gives an entry its context.
+struct Link {
+  enum class Role : std::uint8_t {
+    stay,
+    specimen,
+    line,          // of a report or panel
+    origin,        // the observation that a result is derived from
+    item,          // of a list
+    diagnosis,     // of an encounter
+    prior,         // the order that an order replaces
+    prescription,  // of a dispense
+  };
+  Role role = Role::stay;
+  std::optional<std::size_t> entry{};
+  std::string name{};   // the address or identifier of a resource in another record
+  std::string words{};  // an item's flag, or the name of an origin
+};
+
 struct Attachment {
   std::string title;
   std::string media_type;
@@ -62,8 +89,11 @@ struct Lineage {
   Texts identifiers;  // "system|value"
   std::string updates;  // the resource of which it is a new version, as update_tag has it
   Texts ends;  // the entries that it ends, as ending_tag has them
+  Texts ends_identities;  // the same, as identity_tag has them
+  std::string document_set;  // the identifier that all versions of a document share
   Texts replaces;     // the ids and identifiers of documents that it supersedes
   std::optional<double> version;
+  std::string occasion;  // the time of the report, specimen or visit of a result that has none of its own
   std::optional<Seconds> updated;   // meta.lastUpdated
   std::optional<Seconds> asserted;  // when its author stated it
 };
@@ -71,8 +101,10 @@ struct Lineage {
 // The system of a meta.tag whose code names an earlier version: Source::id, "/", and its position in that record.
 inline constexpr std::string_view update_tag = "caduceus:updates";
 
-// The same for a medicine or problem that a doctor saw in the chart and ended, whichever hospital had recorded it.
+// The same for an entry that a doctor saw in the chart and ended, whichever hospital had recorded it.
 inline constexpr std::string_view ending_tag = "caduceus:ends";
+// Beside it, this names the entry by what a correction of its record keeps.
+inline constexpr std::string_view identity_tag = "caduceus:ends-identity";
 
 inline constexpr std::string_view note_code = "34109-9";  // LOINC's, for a note that a doctor has typed
 
@@ -88,7 +120,7 @@ struct Measure {
 struct Entry {
   Kind kind = Kind::other;
   std::string type;  // FHIR's resourceType
-  std::string type_name;  // "Care plan", where the kind does not say what it is
+  std::string type_name;  // "Care plan", where the kind does not say what it is; for a result in words, its report
   std::vector<Code> codes;
   std::string name;       // never empty: a code or the kind stands in for a missing one
   Texts synonyms;         // what people search it by
@@ -96,38 +128,68 @@ struct Entry {
   Certainty certainty = Certainty::not_stated;
   Criticality criticality = Criticality::not_stated;
   Flag flag = Flag::none;
+  Assessment assessment = Assessment::none;
+  Tenure tenure = Tenure::not_stated;
   bool is_named = false;  // the record states a name in words
   bool is_nameless = false;  // it is clinical, and has neither a name nor a code
   bool has_unread_text = false;  // a letter or report that only a person can read
   bool is_denial = false;  // as in "No known allergy"
+  bool is_unassessed = false;  // a denial that only says that nobody knows
+  bool has_recurred = false;
+  bool has_clinical_time = false;  // a result's time is when it was taken, and not when it was issued
+  bool is_measurement = false;  // its whole value is numbers that can be compared over time
+  bool is_text = false;  // its value may be a line of a report's text
+  bool is_admission = false;  // an encounter on a ward or in an emergency department
   Texts labels;            // status, certainty and flag in words, where they are not the usual ones
   Texts reactions;
   std::vector<Facts> doses;
+  std::string route;  // in lower case, and the same in every language
+  std::string ingredients;
   std::string value;  // with its unit
   std::string unit;
   std::string range;
   std::vector<Measure> measures;
   std::string specimen;  // or the part of the body, or whom it is about if that is not the patient
-  std::string reason;    // why it was stopped, not done or forbidden
+  std::string reason;    // why it was stopped, not done or forbidden; why an encounter took place
   std::string time;      // as FHIR writes it; may be empty
+  std::string until;  // the end of an encounter, or the death of a Patient ("?" without a date)
   std::optional<Seconds> end;
   Facts facts;
   Texts notes;
+  Texts cautions;  // sentences on what its context says against it
+  std::string report_remarks;
+  Facts elements;  // in the view of a record, those that no rule used
   Texts not_understood;
   std::vector<Entry> parts;      // components, or a document's sections
   std::vector<std::size_t> members;  // a report's or a document's entries, by their indexes
   std::vector<Attachment> attachments;
+  std::vector<Link> links;
+  std::optional<std::string> issuer;  // set for a complete list of medicines; empty if the list names none
 
   std::optional<Person> person;  // of a Patient in a chart
 
   Lineage lineage;
   std::size_t source = 0;    // the index of its record in a chart
   std::size_t position = 0;  // of its resource in the record's bundle
+  std::optional<std::size_t> report;  // the outermost report or panel of a result, or of that report itself
+  std::size_t line_number = 0;  // in that report
+  std::optional<std::size_t> changed_by;  // the stop, stay, list or order that ended or marked it
+  bool is_quoted = false;  // its report's value has its text
+  bool is_allergen = false;  // a medicine with the code or name of an allergy in the chart
   bool ends_earlier_version = false;  // a chart has an older version that was in force
   bool is_ended_by_tag = false;  // a chart has an ending that names it
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one
   bool is_derived = false;  // a program translated it from CDA or HL7 v2
 };
+
+[[nodiscard]] inline bool is_observed(const Entry& entry) { return is_among(entry.type, {"Observation", "DiagnosticReport"}); }
+[[nodiscard]] inline bool is_result(const Entry& entry) { return entry.kind == Kind::result || entry.kind == Kind::vital_sign; }
+[[nodiscard]] inline bool is_supply(const Entry& entry) { return is_among(entry.type, {"MedicationDispense", "MedicationAdministration"}); }
+[[nodiscard]] inline bool stands_out(const Entry& entry) { return entry.flag != Flag::none || entry.assessment == Assessment::doubtful; }
+// Says whether a report or panel has no findings of its own.
+[[nodiscard]] inline bool is_only_heading(const Entry& entry) {
+  return entry.value.empty() && !entry.has_unread_text && entry.notes.empty() && !stands_out(entry);
+}
 
 // Returns one entry for each of record.all(), in that order, and then one for each clinical section of a document that has only text.
 [[nodiscard]] std::vector<Entry> entries_of(const Resources& record, const Formatter& format, Seconds now);

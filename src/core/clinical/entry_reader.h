@@ -12,6 +12,8 @@ class EntryReader {
       : record_(record), from_(resource), resource_(*resource.value), format_(format), now_(now) {}
 
   [[nodiscard]] Entry read() &&;
+  // Returns the elements of the resource that are not among the words with which its entry is shown.
+  [[nodiscard]] Facts unused_elements(std::string_view shown) const;
 
  private:
   using Statuses = std::initializer_list<std::pair<std::string_view, Status>>;
@@ -63,6 +65,7 @@ class EntryReader {
   // result_entries.cpp
   void read_observation();
   void read_report();
+  void read_specimen();
   void read_result_status();
   void read_measurement(const Value& measurement, Entry& entry) const;
   void read_components();
@@ -72,12 +75,17 @@ class EntryReader {
   void read_document();
   void read_composition();
   void read_encounter();
+  void read_list();
+  [[nodiscard]] std::string issuer_in(const Value& reference) const;
   void read_other();
   void read_other_status();
   void read_prohibitions();
-  void read_elements();
   void attach(const Value& attachment);
   [[nodiscard]] std::vector<Entry> sections_of(const Value& parent) const;
+
+  // elements.cpp
+  void read_elements();
+  void add_unused(const Value& value, const std::string& path, bool is_used, std::string_view shown, Facts& unused) const;
   [[nodiscard]] std::string any_value(const Value& value) const;
 
   const Resources& record_;

@@ -18,14 +18,6 @@ bool reports_anaphylaxis(const std::string& text) {
   return std::ranges::none_of(negations, [&](std::string_view negation) { return before.find(negation) != std::string::npos; });
 }
 
-// Returns the extension of an element whose URL ends so, or null.
-const Value& extension_of(const Value& element, std::string_view ending) {
-  for (const Value& one : element["extension"].list()) {
-    if (one["url"].raw().ends_with(ending)) return one;
-  }
-  return element[""];
-}
-
 // Adds a substance to an allergy's name, unless one of the two says all that the other does.
 void add_substance(std::string& name, const std::string& substance) {
   if (lower_case(name).find(lower_case(substance)) != std::string::npos) return;
@@ -83,7 +75,9 @@ void EntryReader::read_allergen() {
   name_by(coded);
   if (has_code(extension_of(risk, "exposureRisk")["valueCodeableConcept"], {"no-known-reaction-risk"}))
     become(Status::refuted, format_.say("no known risk of a reaction"_t));
-  entry_.is_denial = is_denial(coded);
+  entry_.is_unassessed = is_unassessed(coded);
+  entry_.is_denial = is_denial(coded) || entry_.is_unassessed;
+  if (entry_.is_unassessed) entry_.labels.push_back(format_.say("allergies not assessed"_t));
   if (entry_.is_denial || !entry_.is_named) return;
   // A text such as "antibiotic" or "see note" must not hide the substance that the code names.
   const bool says_nothing = is_denial_phrase(entry_.name) ||
@@ -168,6 +162,10 @@ void EntryReader::read_condition() {
         {"inactive", Status::past},
         {"resolved", Status::past}});
   read_certainty();
+  const std::string state = status_code(resource_["clinicalStatus"]);
+  entry_.has_recurred = is_among(state, {"recurrence", "relapse"});
+  if (has_code(resource_["category"], {"encounter-diagnosis"})) entry_.tenure = Tenure::stay;
+  if (!is_among(state, {"", "unknown"}) || has_code(resource_["category"], {"problem-list-item"})) entry_.tenure = Tenure::lasting;
   const std::string abatement = format_.choice(resource_, "abatement");
   entry_.end = seconds_of(first_of({resource_["abatementDateTime"].text(), resource_["abatementPeriod"]["end"].text()}));
   const bool has_abated = !abatement.empty() && resource_["abatementBoolean"].raw() != "false" && entry_.end.value_or(now_) <= now_;

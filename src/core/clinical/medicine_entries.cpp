@@ -60,7 +60,8 @@ void EntryReader::read_product() {
     entry_.synonyms = ingredients;
     std::erase(entry_.synonyms, "");
   }
-  fact("Ingredients"_t, format_.list(strengths));
+  entry_.ingredients = format_.list(strengths);
+  fact("Ingredients"_t, entry_.ingredients);
   fact("Form"_t, format_.name(product["form"]));
   entry_.is_denial = is_denial(resource_["medicationCodeableConcept"]) || is_denial(product["code"]);
   if (&product == &resource_) return;
@@ -161,6 +162,8 @@ void EntryReader::read_dosages() {
     const bool has_steps =
         std::ranges::any_of(dosages, [&](const Value& one) { return one["sequence"].raw() != (*element)["sequence"].raw(); });
     for (const Value& dosage : dosages) {
+      if (entry_.route.empty())
+        entry_.route = lower_case(first_of({written_name(dosage["route"]), dosage["route"]["coding"]["code"].text()}));
       Facts parts = dosage_of(format_, dosage);
       if (parts.empty()) continue;
       if (has_steps && !dosage["sequence"].raw().empty()) parts.insert(parts.begin(), {format_.say("Step"_t), dosage["sequence"].text()});
@@ -182,6 +185,8 @@ void EntryReader::read_medicine() {
   entry_.kind = Kind::medicine;
   read_product();
   read_dosages();
+  if (has_code(resource_["category"], {"inpatient"}) || entry_.type == "MedicationAdministration") entry_.tenure = Tenure::stay;
+  if (has_code(resource_["category"], {"discharge", "outpatient", "community", "patientspecified"})) entry_.tenure = Tenure::lasting;
   entry_.reason = format_.list({format_.names(resource_["statusReason"]), format_.name(resource_["statusReasonCodeableConcept"]),
                                 referenced_name(resource_["statusReasonReference"])});
   if (entry_.type == "MedicationRequest") {

@@ -6,41 +6,24 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "core/clinical/line_groups.h"
+#include "core/clinical/names.h"
+#include "core/clinical/reports.h"
+#include "core/clinical/stops.h"
 #include "core/clinical/versions.h"
 
 namespace caduceus::clinical {
 namespace {
 
-using Group = std::vector<std::size_t>;
+using Endings = std::map<std::string, std::size_t>;  // the last of each hospital
 
 constexpr Seconds recently = 180 * one_day;
 constexpr std::size_t most_conflicts = 8;  // that one line spells out; the others are among its merged entries
 
-bool is_observed(const Entry& entry) { return is_among(entry.type, {"Observation", "DiagnosticReport"}); }
 bool is_order(const Entry& entry) { return entry.type == "MedicationRequest"; }
 bool is_dispense(const Entry& entry) { return entry.type == "MedicationDispense"; }
-bool is_supply(const Entry& entry) { return is_dispense(entry) || entry.type == "MedicationAdministration"; }
 bool is_doubtful(const Entry& entry) { return entry.certainty >= Certainty::unconfirmed && entry.certainty <= Certainty::preliminary; }
-bool has_identity(const Entry& entry) { return !entry.lineage.id.empty() || !entry.lineage.identifiers.empty(); }
 bool is_coded(const Entry& entry) { return std::ranges::any_of(entry.codes, is_specific); }
-
-// Says whether an ending can end another resource of its hospital. If it cannot, the two are shown as a conflict.
-bool can_end(const Entry& ending, const Entry& entry) {
-  if (!entry.not_understood.empty()) return false;
-  // A local code may stand for any substance that has none.
-  if (entry.kind == Kind::allergy && entry.is_named && ending.is_named && !is_worded_alike(ending, entry)) return false;
-  if (!has_identity(ending) || !has_identity(entry)) return true;
-  // Stopping one order leaves another in force, and an infarction that is ruled out today leaves an earlier one true.
-  const bool refutes_fact = ending.status == Status::refuted && !is_doubtful(entry);
-  return !(is_order(ending) && is_order(entry)) && entry.kind != Kind::allergy && !refutes_fact;
-}
-
-// Says whether an entry speaks against others of its code. A finished course or a single dose says nothing about them.
-bool is_ending(const Entry& entry) {
-  if (!entry.not_understood.empty() || is_supply(entry)) return false;
-  if (entry.kind != Kind::medicine) return entry.status == Status::past || entry.status == Status::refuted;
-  return entry.status == Status::paused || entry.status == Status::stopped || entry.status == Status::not_done;
-}
 
 // Two concepts that share a class of drugs, and have different codes in another system, are different things.
 bool has_contrary_codes(const Entry& one, const Entry& other) {
@@ -54,70 +37,22 @@ bool has_contrary_codes(const Entry& one, const Entry& other) {
   return !agreeing.empty() && agreeing != shared;
 }
 
-// One list that has two medicines under one code has the wrong code for one of them.
-bool is_listed_apart(const Entry& one, const Entry& other) {
-  const bool is_one_list = one.kind == Kind::medicine && one.source == other.source && one.type == other.type;
-  return is_one_list && one.is_named && other.is_named && !is_worded_alike(one, other);
-}
-
-// A blood group does not change, so two results that differ contradict each other whenever they were taken.
-bool is_blood_group(const Entry& entry) {
-  const auto is_its_code = [](const Code& one) {
-    return is_among(one.code, {"882-1", "883-9", "10331-7", "1305-2", "34530-6", "77397-8"});
-  };
-  const std::string name = " " + lower_case(entry.name);
-  const std::initializer_list<std::string_view> words{"blood group", "blood type", " abo ", " abo/", "血型"};
-  return std::ranges::any_of(entry.codes, is_its_code) ||
-         std::ranges::any_of(words, [&](auto word) { return name.find(word) != std::string::npos; });
-}
-
-// Returns the word with which a medicine's name begins: "warfarin" for "Warfarin Sodium 5 MG", 华法林 for 华法林钠片. It only
-// leads to a warning, and never merges entries. Empty if the name has no such word.
-std::string drug_word(const std::string& name) {
-  constexpr std::size_t shortest = 4, three_characters = 9;
-  std::string rest = lower_case(name);
-  for (const std::string_view salt : {"盐酸", "硫酸", "注射用"}) {
-    if (rest.starts_with(salt)) rest.erase(0, salt.size());
-  }
-  if (!rest.empty() && static_cast<unsigned char>(rest.front()) >= 0xe0) return rest.substr(0, three_characters);
-  constexpr std::string_view ends = " 0123456789,;:/()[]";
-  std::size_t end = std::min(rest.size(), rest.find_first_of(ends));
-  if (is_among(rest.substr(0, end), {"insulin", "vitamin", "sodium", "potassium", "calcium", "magnesium"}))
-    end = std::min(rest.size(), rest.find_first_of(ends, end + 1));
-  return end < shortest ? std::string() : rest.substr(0, end);
-}
-
-// Returns, by each handle that an ending names, that ending.
-std::map<std::string, std::size_t> named_endings(const Chart& chart) {
-  std::map<std::string, std::size_t> all;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    const Entry& entry = chart.entries[i];
-    if (chart.fates[i] != Fate::shown || entry.lineage.ends.empty() || !is_ending(entry) || entry.status == Status::paused) continue;
-    for (const std::string& handle : entry.lineage.ends) all[handle] = i;
-  }
-  return all;
-}
-
 class Merger {
  public:
   explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
 
   void merge() {
     Group uncoded;
-    const auto endings = named_endings(chart_);
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       if (chart_.fates[i] != Fate::shown) continue;
       if (!at(i).not_understood.empty() || at(i).is_nameless) lines(Section::not_understood).push_back({i, {}, {}});
-      const auto ending = is_endable(at(i)) ? endings.find(handle_of(chart_, at(i))) : endings.end();
       if (at(i).kind > Kind::other) {
         chart_.fates[i] = Fate::not_clinical;
       } else if (at(i).status == Status::in_error) {
         chart_.fates[i] = Fate::in_error;
         retractions_[newest_[i]].push_back(i);
-      } else if (ending != endings.end() && at(ending->second).kind == at(i).kind) {
-        ended_by_[ending->second].push_back(i);
-        chart_.entries[i].is_ended_by_tag = true;
-        chart_.entries[i].labels.push_back(Formatter(chart_.language).say("since ended"_t));
+      } else if (at(i).is_ended_by_tag || at(i).is_quoted) {
+        attached_[*(at(i).is_quoted ? at(i).report : at(i).changed_by)].push_back(i);
       } else if (is_coded(at(i))) {
         add_to_group(i);
       } else {
@@ -129,13 +64,16 @@ class Merger {
       std::ranges::sort(group, std::greater(), [&](std::size_t i) {
         return std::tuple(times_[i], at(i).certainty == Certainty::corrected, !is_doubtful(at(i)), i);
       });
-      add_lines(group);
+      add_family(group);
     }
     warn_of_namesakes();
     for (const Section section : {Section::allergies, Section::medicines, Section::problems, Section::implants})
       outweigh_denials(lines(section));
     for (std::vector<Line>& section : chart_.sections) {
-      std::ranges::stable_sort(section, std::greater(), [&](const Line& line) { return std::pair(urgency_of(line), times_[line.entry]); });
+      std::ranges::stable_sort(section, std::greater(), [&](const Line& line) {
+        const Entry& head = at(line.entry);
+        return std::tuple(urgency_of(line), times_[line.entry], SIZE_MAX - head.report.value_or(0), SIZE_MAX - head.line_number);
+      });
     }
   }
 
@@ -152,7 +90,7 @@ class Merger {
   }
 
   [[nodiscard]] static std::string scope_of(const Entry& entry) {
-    return "\n" + std::to_string(static_cast<int>(entry.kind)) + (entry.is_denial ? " denied\n" : "\n") + entry.specimen;
+    return "\n" + std::to_string(static_cast<int>(entry.kind)) + (entry.is_denial ? " denied\n" : "\n") + specimen_key(entry);
   }
   [[nodiscard]] Texts keys_of(const Entry& entry) const {
     if (entry.is_nameless || entry.kind >= Kind::document) return {};
@@ -164,6 +102,7 @@ class Merger {
     const bool is_by_words = (entry.kind <= Kind::implant && !is_observed(entry)) || is_miscoded;
     Texts keys = is_by_words ? Texts{"name|" + lower_case(entry.name) + entry.value} : merge_keys(chart_, entry);
     std::string scope = scope_of(entry);
+    if (entry.kind == Kind::pregnancy) scope += "\n" + entry.type;
     if (entry.kind == Kind::immunization) scope += "\n" + entry.time;
     if (is_observed(entry) && keys.front().starts_with("name|")) scope += "\n" + entry.unit;
     for (std::string& key : keys) key.append(scope);
@@ -177,7 +116,7 @@ class Merger {
     for (const std::string& key : keys) {
       for (const std::size_t candidate : by_key_[key]) {
         const Entry& first = at(groups_[candidate].front());
-        if (group == groups_.size() && !has_contrary_codes(first, at(i)) && !is_listed_apart(first, at(i))) group = candidate;
+        if (group == groups_.size() && !has_contrary_codes(first, at(i))) group = candidate;
       }
     }
     if (group == groups_.size()) groups_.emplace_back();
@@ -202,34 +141,41 @@ class Merger {
   [[nodiscard]] bool is_successor(std::size_t order, std::size_t ending) const {
     return is_order(at(order)) && is_order(at(ending)) && times_[order] > times_[ending];
   }
-  [[nodiscard]] bool ends(std::size_t ending, std::size_t i) const {
-    if (is_dispense(at(i))) return latest_end(ending) >= times_[i];
-    if (!has_one_source(ending, i) || !can_end(at(ending), at(i))) return false;
-    const Seconds when =
-        std::max({times_[ending], at(ending).end.value_or(times_[ending]), at(ending).lineage.asserted.value_or(times_[ending])});
-    const Seconds stated = std::max(times_[i], at(i).lineage.asserted.value_or(times_[i]));
-    return when != stated ? when > stated : ending > i && at(ending).source != at(i).source;
-  }
   [[nodiscard]] bool contradicts(std::size_t ending, std::size_t i) const {
+    if (ending == i) return false;
+    if (at(ending).lineage.asserted > std::max(times_[i], at(i).lineage.asserted.value_or(times_[i]))) return true;
     if (has_one_source(ending, i)) return latest_end(ending) >= times_[i] && !is_successor(i, ending);
     // An illness can come back after it has resolved.
     return at(i).kind == Kind::allergy || at(ending).status != Status::past || latest_end(ending) >= times_[i] ||
            newest_[ending] == newest_[i];
   }
 
-  void add_lines(const Group& group) {
+  [[nodiscard]] Endings endings_in(const Group& group) const {
+    Endings endings;
+    for (const std::size_t i : group) {
+      if (!is_ending(at(i)) || is_observed(at(i))) continue;
+      std::size_t& last = endings.emplace(hospital_of(i), i).first->second;
+      if (latest_end(i) > latest_end(last)) last = i;
+    }
+    return endings;
+  }
+
+  // Makes the lines of one code. What ends or forbids one of them is shown beside the others.
+  void add_family(const Group& family) {
     Group rest, forbidding;
-    for (const std::size_t i : group) (at(i).status == Status::forbidden ? forbidding : rest).push_back(i);
+    for (const std::size_t i : family) (at(i).status == Status::forbidden ? forbidding : rest).push_back(i);
     if (!forbidding.empty()) add_line(Section::alerts, {forbidding.front(), {}, {}}, forbidding);
     if (rest.empty()) return;
-    Line line = is_observed(at(rest.front())) ? observed_line(rest) : reconciled_line(rest);
-    const bool is_in_force = at(line.entry).status <= Status::paused;
-    if (is_in_force && !forbidding.empty()) line.conflicts.insert(line.conflicts.begin(), forbidding.front());
-    if (const auto found = retractions_.find(newest_[line.entry]); found != retractions_.end())
-      line.conflicts.push_back(found->second.front());
-    line.conflicts.resize(std::min(line.conflicts.size(), most_conflicts));
-    const Section section = section_of(line.entry);
-    add_line(section, std::move(line), rest);
+    const Endings endings = endings_in(rest);
+    for (const Group& group : line_groups(chart_, rest)) {
+      Line line = is_observed(at(group.front())) ? observed_line(group) : reconciled_line(group, endings);
+      if (at(line.entry).status <= Status::paused && !forbidding.empty()) line.conflicts.insert(line.conflicts.begin(), forbidding.front());
+      if (const auto found = retractions_.find(newest_[line.entry]); found != retractions_.end())
+        line.conflicts.push_back(found->second.front());
+      line.conflicts.resize(std::min(line.conflicts.size(), most_conflicts));
+      const Section section = section_of(line.entry);
+      add_line(section, std::move(line), group);
+    }
   }
 
   // A test that was cancelled, or has no value yet, does not hide the last value.
@@ -237,65 +183,73 @@ class Merger {
     const auto has_value = [&](std::size_t i) { return at(i).status <= Status::past && !at(i).value.empty(); };
     const auto newest = std::ranges::find_if(group, has_value);
     Line line{newest == group.end() ? group.front() : *newest, {}, {}};
-    const bool is_constant = is_blood_group(at(line.entry));
+    const Entry& head = at(line.entry);
+    const bool is_constant = is_blood_group(head);
+    std::set<std::string_view> names{head.name}, values{head.value};
     for (const std::size_t i : group) {
-      const bool differs =
-          at(i).value != at(line.entry).value || (at(i).source == at(line.entry).source && at(i).name != at(line.entry).name);
-      if (differs && has_value(i) && (is_constant || times_[i] == times_[line.entry])) line.conflicts.push_back(i);
+      const Entry& other = at(i);
+      if (!has_value(i)) continue;
+      const bool differs = other.value != head.value || (other.source == head.source && other.name != head.name);
+      // With another name and scale, the last value may be of another test under the same code.
+      const bool is_other_test =
+          names.insert(other.name).second && stands_out(other) && (other.unit != head.unit || other.range != head.range);
+      // A directive or a pregnancy does not end by a later observation.
+      const bool is_other_state =
+          !is_result(other) && !other.is_measurement && other.status == Status::current && values.insert(other.value).second;
+      if (is_other_test || is_other_state || (differs && (is_constant || times_[i] == times_[line.entry]))) line.conflicts.push_back(i);
     }
     return line;
   }
 
-  [[nodiscard]] Line reconciled_line(const Group& group) const {
-    std::map<std::string, std::size_t> endings;  // each hospital's last
-    for (const std::size_t i : group) {
-      if (!is_ending(at(i))) continue;
-      std::size_t& last = endings.emplace(hospital_of(i), i).first->second;
-      if (latest_end(i) > latest_end(last)) last = i;
-    }
+  [[nodiscard]] Line reconciled_line(const Group& group, const Endings& of_family) const {
+    const Endings endings = endings_in(group);
+    const Status best = at(std::ranges::min(group, {}, [&](std::size_t i) { return at(i).status; })).status;
+    if (best > Status::paused) return {ended_head(group, endings), {}, {}};
     Group in_force;
-    for (const std::size_t i : group) {
-      const bool is_ended = std::ranges::any_of(endings, [&](const auto& ending) { return ends(ending.second, i); });
-      if (at(i).status == Status::current && !is_ended) in_force.push_back(i);
-    }
-    if (in_force.empty()) return {ended_head(group, endings), {}, {}};
+    std::ranges::copy_if(group, std::back_inserter(in_force), [&](std::size_t i) { return at(i).status == best; });
     // A dispense rarely has the dose.
     const auto telling = std::ranges::find_if(in_force, [&](std::size_t i) { return !is_dispense(at(i)); });
     Line line{telling == in_force.end() ? in_force.front() : *telling, {}, {}};
     for (const auto& [hospital, ending] : endings) {
       if (contradicts(ending, line.entry)) line.conflicts.push_back(ending);
     }
+    for (const auto& [hospital, ending] : of_family) {
+      const bool is_new = at(ending).source != at(line.entry).source && std::ranges::count(line.conflicts, ending) == 0;
+      if (is_new && contradicts(ending, line.entry)) line.conflicts.push_back(ending);
+    }
     // A later course that is over leaves it open whether the older entry still holds.
     const std::size_t last = *std::ranges::find_if(group, [&](std::size_t i) { return i == line.entry || !is_supply(at(i)); });
-    if (at(last).kind == Kind::medicine && at(last).status == Status::past && times_[last] > times_[line.entry])
+    if (at(last).kind == Kind::medicine && at(last).status == Status::past && !at(last).changed_by && times_[last] > times_[line.entry])
       line.conflicts.push_back(last);
     add_variants(line, in_force);
     return line;
   }
 
-  // Adds the entries in force that have another dose than the line's, or that state as a fact what it only suspects.
+  // Adds the entries in force that have another dose than the line's, that state as a fact what it only suspects, or that a
+  // list has omitted since.
   void add_variants(Line& line, const Group& in_force) const {
     const auto certain = std::ranges::find_if(in_force, [&](std::size_t i) { return !is_doubtful(at(i)); });
     if (is_doubtful(at(line.entry)) && certain != in_force.end()) line.conflicts.push_back(*certain);
     std::vector<const std::vector<Facts>*> doses{&at(line.entry).doses};
     for (const std::size_t i : in_force) {
       const bool is_known = std::ranges::any_of(doses, [&](const auto* known) { return *known == at(i).doses; });
-      if (at(i).doses.empty() || is_known || doses.size() > most_conflicts) continue;
+      const bool is_omitted =
+          stands_out(at(i)) && !stands_out(at(line.entry)) && times_[at(i).changed_by.value_or(i)] >= times_[line.entry];
+      if (((at(i).doses.empty() || is_known) && !is_omitted) || doses.size() > most_conflicts) continue;
       doses.push_back(&at(i).doses);
       line.conflicts.push_back(i);
     }
   }
 
   // Chooses what heads a line in which nothing is in force: the last ending, unless the thing happened again since.
-  [[nodiscard]] std::size_t ended_head(const Group& group, const std::map<std::string, std::size_t>& endings) const {
-    const auto last_other = std::ranges::find_if(group, [&](std::size_t i) { return at(i).status != Status::current; });
+  [[nodiscard]] std::size_t ended_head(const Group& group, const Endings& endings) const {
     std::optional<std::size_t> last;
     for (const auto& [hospital, ending] : endings) {
       if (!last || latest_end(ending) > latest_end(*last)) last = ending;
     }
-    if (!last) return *last_other;
-    const bool must_be_seen = at(*last).status == Status::paused || !at(*last).reason.empty();
-    return must_be_seen || latest_end(*last) >= times_[*last_other] ? *last : *last_other;
+    if (!last) return group.front();
+    const bool must_be_seen = !at(*last).reason.empty() || at(group.front()).changed_by == last;
+    return must_be_seen || latest_end(*last) >= times_[group.front()] ? *last : group.front();
   }
 
   [[nodiscard]] Section medicine_section(std::size_t i) const {
@@ -334,8 +288,8 @@ class Merger {
   void add_line(Section section, Line line, const Group& group) {
     for (const std::size_t i : group) {
       if (i != line.entry) line.merged.push_back(i);
-      if (const auto ended = ended_by_.find(i); ended != ended_by_.end())
-        line.merged.insert(line.merged.end(), ended->second.rbegin(), ended->second.rend());
+      if (const auto more = attached_.find(i); more != attached_.end())
+        line.merged.insert(line.merged.end(), more->second.rbegin(), more->second.rend());
     }
     for (const std::size_t i : line.merged) chart_.fates[i] = Fate::merged;
     lines(section).push_back(std::move(line));
@@ -382,7 +336,7 @@ class Merger {
     if (std::ranges::all_of(section, is_denial_line)) return;
     const std::vector<Line> all = section;
     std::erase_if(section, [&](const Line& line) {
-      const auto is_plain = [&](std::size_t i) { return at(i).is_denial && at(i).notes.empty(); };
+      const auto is_plain = [&](std::size_t i) { return at(i).is_denial && !at(i).is_unassessed && at(i).notes.empty(); };
       if (!is_plain(line.entry) || !std::ranges::all_of(line.merged, is_plain) || denies_only_others(at(line.entry), all)) return false;
       chart_.fates[line.entry] = Fate::outweighed;
       for (const std::size_t i : line.merged) chart_.fates[i] = Fate::outweighed;
@@ -401,12 +355,13 @@ class Merger {
   std::vector<Seconds> times_ = [this] {
     std::vector<Seconds> all;
     all.reserve(chart_.entries.size());
-    for (const Entry& entry : chart_.entries) all.push_back(chart_.time_of(entry));
+    // An undated result is never the latest.
+    for (const Entry& entry : chart_.entries) all.push_back(is_result(entry) && entry.time.empty() ? INT64_MIN : chart_.time_of(entry));
     return all;
   }();
   std::vector<Group> groups_;
   std::unordered_map<std::string, Group> by_key_;  // indexes of groups_
-  std::map<std::size_t, Group> ended_by_;  // entries that are in no group, by the ending that names them
+  std::map<std::size_t, Group> attached_;  // entries that are in no group, by the stop that ends them or the report that quotes them
   std::map<std::size_t, Group> retractions_;       // entries in error, by their resources' newest versions
 };
 

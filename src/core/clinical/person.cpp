@@ -178,6 +178,17 @@ Texts warnings_about(const Formatter& format, const Value& patient) {
   return all;
 }
 
+std::string death_of(const Value& patient) {
+  return first_of({patient["deceasedDateTime"].text(), patient["deceasedBoolean"].is_true() ? "?" : ""});
+}
+
+std::string age_until(const Formatter& format, const std::string& birth_date, const std::string& death, Seconds now) {
+  if (death.empty()) return age_of(format, birth_date, now);
+  const auto day = seconds_of(death.substr(0, 10));
+  const std::string age = day ? age_of(format, birth_date, *day) : "";
+  return age.empty() ? format.say("deceased"_t) : format.say("died aged {0}"_t, {age});
+}
+
 Person person_behind(const std::string& reference, const std::string& identifier) {
   constexpr std::string_view by_id = "Patient/", by_search = "Patient?", by_identifier = "&identifier=";
   Person person;

@@ -36,6 +36,10 @@ struct Person {
 [[nodiscard]] Person person_of(const Value& patient);
 // Says what the modifier elements of a Patient resource state: a death, or a register entry that is no longer in use.
 [[nodiscard]] Texts warnings_about(const Formatter& format, const Value& patient);
+// Returns the date of a Patient's death, "?" for a death without one, or else an empty text.
+[[nodiscard]] std::string death_of(const Value& patient);
+// Returns the age at that death, or else today.
+[[nodiscard]] std::string age_until(const Formatter& format, const std::string& birth_date, const std::string& death, Seconds now);
 // Reads a reference to a patient who is not in the record: "Patient/7", "Patient?identifier=system|value", or "system|value" beside it.
 [[nodiscard]] Person person_behind(const std::string& reference, const std::string& identifier);
 // Returns everybody whom the record's resources are about, each once.

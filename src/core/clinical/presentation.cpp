@@ -38,12 +38,12 @@ bool is_note(const Entry& entry) { return std::ranges::count(entry.codes, note_c
 
 Tone tone_of(const ShownEntry& shown) {
   const Entry& entry = *shown.entry;
-  if (entry.status == Status::forbidden) return Tone::danger;
+  if (entry.status == Status::forbidden || entry.is_allergen) return Tone::danger;
   if (entry.status > Status::paused) return Tone::ended;
   const bool is_urgent = entry.kind <= Kind::directive || shown.criticality == Criticality::high || is_critical(entry.flag);
   if (is_urgent && !entry.is_denial) return Tone::danger;
   const bool is_allergy = entry.kind == Kind::allergy && !entry.is_denial;
-  return is_allergy || entry.flag != Flag::none || entry.status == Status::paused || !shown.warnings.empty() ? Tone::warning : Tone::plain;
+  return is_allergy || stands_out(entry) || entry.status == Status::paused || !shown.warnings.empty() ? Tone::warning : Tone::plain;
 }
 
 std::string dosages_text(const Formatter& format, const Entry& entry) {
@@ -114,6 +114,8 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
     shown.labels.push_back(format.say("dangerous, high risk"_t));
   }
   shown.labels.insert(shown.labels.end(), entry.labels.begin(), entry.labels.end());
+  shown.warnings.insert(shown.warnings.begin(), entry.cautions.begin(), entry.cautions.end());
+  format.add(shown.facts, "Its report"_t, entry.report_remarks);
   if (!entry.not_understood.empty()) {
     shown.warnings.push_back(
         format.say("Not understood, and it may change the meaning: {0}. Open the record."_t, {format.list(entry.not_understood)}));
@@ -135,14 +137,6 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
 }
 
 }  // namespace
-
-std::string without_tag(std::string name) {
-  for (const std::string_view tag : {" (disorder)", " (procedure)", " (finding)", " (situation)", " (event)", " (substance)", " (product)",
-                                     " (regime/therapy)", " (environment)"}) {
-    if (name.ends_with(tag)) name.resize(name.size() - tag.size());
-  }
-  return name;
-}
 
 std::string words_in(const Entry& entry) {
   std::string words = entry.type + " " + entry.name + " " + entry.value + " " + entry.reason;
@@ -243,7 +237,7 @@ std::string ChartPresenter::patient_line() const {
   const std::string born =
       patient.birth_date.empty() ? format_.say("birth date not recorded"_t) : format_.say("born {0}"_t, {patient.birth_date});
   return format_.list({first_of({patient.name(), format_.say("Name not recorded"_t)}), born,
-                       age_of(format_, patient.birth_date, chart_.now),
+                       age_until(format_, patient.birth_date, chart_.died, chart_.now),
                        first_of({format_.code(patient.sex), format_.say("sex not recorded"_t)})});
 }
 
@@ -256,13 +250,53 @@ Texts ChartPresenter::patient_warnings() const {
 }
 
 std::string ChartPresenter::date_of(const Entry& entry) const {
+  if (is_result(entry)) return entry.time;
   const Source& source = chart_.sources[entry.source];
   return first_of({entry.time, source.date, source.written == 0 ? "" : day_at(source.written)});
 }
 
+std::string ChartPresenter::when_of(const Entry& entry) const {
+  const std::string date = shown_time(date_of(entry));
+  if (date.empty()) return format_.say("undated"_t);
+  return entry.time.empty() ? format_.say("in a record of {0}"_t, {date}) : date;
+}
+
+std::string ChartPresenter::stay_title(const Entry& stay) const {
+  const std::string name = stay.is_named ? format_.code(without_tag(stay.name)) : format_.code("IMP");
+  const std::string title = format_.labelled(name, without_tag(stay.reason));
+  const std::string state = stay.status == Status::current ? format_.say("no end was recorded"_t) : format_.list(stay.labels);
+  return state.empty() ? title : format_.say("{0} ({1})"_t, {title, state});
+}
+
+Texts ChartPresenter::before_prescribing() const {
+  Texts all;
+  const auto add = [&](Section section, const std::string& text) {
+    all.push_back(format_.labelled(format_.say(heading_of(section).title), text));
+  };
+  for (const std::string& name : unread_allergies_) all.push_back(format_.say("Unread records mention: {0}."_t, {name}));
+  if (chart_.lines(Section::allergies).empty()) add(Section::allergies, empty_text(Section::allergies));
+  for (const Section section : {Section::allergies, Section::past_allergies, Section::alerts, Section::pregnancy}) {
+    for (const Line& line : chart_.lines(section)) {
+      const Texts& notes = chart_.entries[line.entry].notes;
+      if (line.is_on_summary)
+        add(section, joined({shown(line).text, chart_.entries[line.entry].is_denial ? "" : format_.clauses(notes)}, " — "));
+    }
+  }
+  std::set<std::string> stops;
+  for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+    const Entry& entry = chart_.entries[i];
+    if (chart_.fates[i] <= Fate::merged && entry.kind == Kind::medicine && entry.status == Status::stopped && !entry.reason.empty())
+      stops.insert(format_.say("Stopped before: {0}."_t, {format_.say("{0} ({1})"_t, {entry.name, entry.reason})}));
+  }
+  all.insert(all.end(), stops.begin(), stops.end());
+  if (!is_complete()) all.push_back(format_.say("Some records are unread or missing, and may name other allergies."_t));
+  return all;
+}
+
 std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other) const {
   const Source& source = chart_.sources[other.source];
-  const bool is_further = source.hospital == chart_.sources[head.source].hospital && other.status == head.status;
+  const bool is_unlike = head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name);
+  const bool is_further = source.hospital == chart_.sources[head.source].hospital && (other.status == head.status || is_unlike);
   const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
   return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
 }
@@ -278,13 +312,14 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   std::set<std::string> seen;
   const auto add_name = [&](const Entry& one) {
     const bool has_room = names.size() < most_names || entry.kind == Kind::allergy;
-    if (one.is_named && has_room && seen.insert(lower_case(without_tag(one.name))).second) names.push_back(one.name);
+    if (one.is_named && has_room && seen.insert(wording_key(one.name)).second) names.push_back(one.name);
   };
   add_name(entry);
   for (const std::size_t i : line.merged) {
     const Entry& other = chart_.entries[i];
     // What has ended under another name must not read as if it were in force.
     const bool stands_alike = (other.status == entry.status && !other.is_ended_by_tag) || entry.status != Status::current;
+    if (other.is_quoted) continue;
     if ((entry.value.empty() && stands_alike) || names.empty()) add_name(other);
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }
@@ -300,7 +335,8 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
     if (is_given && other.status == Status::stopped && reasons.insert(other.reason).second)
       shown.warnings.push_back(format_.say("Stopped before: {0}."_t, {other.reason}));
   }
-  if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
+  if (entry.is_denial && !entry.is_unassessed && entry.status == Status::current &&
+      !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
     shown.warnings.push_back(entry.kind == Kind::allergy && is_allergy_mentioned_
                                  ? format_.say("Do not rely on this: other entries mention an allergy."_t)
                                  : format_.say("Do not rely on this: some records are unread or missing."_t));
@@ -323,15 +359,9 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     if (!is_here(i) || chart_.entries[i].kind > Kind::other) continue;
     if (chart_.fates[i] == Fate::superseded) add_later(i, chart_.newest[i]);
     if (chart_.fates[i] == Fate::outweighed) add(i, format_.say("Do not rely on this: other entries say otherwise. See the summary."_t));
-  }
-  for (const std::vector<Line>& section : chart_.sections) {
-    for (const Line& line : section) {
-      const bool has_ended = chart_.entries[line.entry].status != Status::current;
-      for (const std::size_t i : line.merged) {
-        const Entry& entry = chart_.entries[i];
-        if (is_here(i) && (entry.is_ended_by_tag || (has_ended && entry.status == Status::current))) add_later(i, line.entry);
-      }
-    }
+    const Entry& entry = chart_.entries[i];
+    if (entry.is_ended_by_tag) add_later(i, *entry.changed_by);
+    if (entry.changed_by) add(i, format_.say("In the chart: {0}"_t, {shown_entry(format_, entry).text}));
   }
   return all;
 }

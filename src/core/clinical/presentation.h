@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/clinical/chart.h"
+#include "core/clinical/names.h"
 
 namespace caduceus::clinical {
 
@@ -22,8 +23,6 @@ struct ShownEntry {
   Tone tone = Tone::plain;
 };
 
-// Removes what SNOMED CT adds for programs: "Sinusitis (disorder)" is sinusitis.
-[[nodiscard]] std::string without_tag(std::string name);
 // Returns the names, codes and free text of an entry, for searching it.
 [[nodiscard]] std::string words_in(const Entry& entry);
 
@@ -55,8 +54,14 @@ class ChartPresenter {
   [[nodiscard]] Texts patient_warnings() const;
 
   [[nodiscard]] ShownEntry shown(const Line& line) const;
-  // Returns an entry's time as FHIR writes it, or else the day of its record.
+  // Returns an entry's time as FHIR writes it, or else the day of its record. An undated result has neither.
   [[nodiscard]] std::string date_of(const Entry& entry) const;
+  // Returns an entry's time for people, and says so if it has none.
+  [[nodiscard]] std::string when_of(const Entry& entry) const;
+  // Returns "hospital stay: Chest pain (cancelled)" for one of Chart::stays.
+  [[nodiscard]] std::string stay_title(const Entry& stay) const;
+  // Returns what a prescriber has to read: every allergy and alert, each medicine that was stopped for a reason, and the gaps.
+  [[nodiscard]] Texts before_prescribing() const;
   // Returns what a section says when it has no lines. Empty: it is not shown then.
   [[nodiscard]] std::string empty_text(Section section) const;
 
@@ -108,6 +113,7 @@ struct ViewSection {
 struct RecordView {
   Facts facts;  // whose it is, and its visit
   std::vector<ViewSection> sections;
+  Facts elements{};  // of the resources that are in no section, such as people, products and specimens
 };
 // REQUIRES: the record outlives the view, whose attachments point into it.
 [[nodiscard]] RecordView view_of(const Resources& record, const Formatter& format, Seconds now);

@@ -170,12 +170,8 @@ class Proposer {
   }
 
   void link_endings() {
-    std::map<std::string, std::size_t> endings;
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-      for (const std::string& handle : at(i).lineage.ends) endings[handle] = i;
-    }
-    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-      if (at(i).is_ended_by_tag) link(i, endings[handle_of(chart_, at(i))]);
+      if (at(i).changed_by) link(i, *at(i).changed_by);
     }
   }
 

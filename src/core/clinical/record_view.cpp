@@ -1,7 +1,11 @@
 // Arranges the entries of one record for reading (presentation.h).
 #include <algorithm>
+#include <numeric>
 
+#include "core/clinical/entry_reader.h"
+#include "core/clinical/links.h"
 #include "core/clinical/presentation.h"
+#include "core/clinical/reports.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -25,18 +29,41 @@ constexpr auto view_headings = std::to_array<ViewHeading>({
     {"billing", "Billing"_t, Kind::billing, Kind::billing},
 });
 
-// Moves a report's results under it, and a panel's under the same report. `is_moved` marks them.
-void gather_results(std::vector<Entry>& entries, std::size_t report, std::vector<bool>& is_moved) {
-  std::vector<std::size_t> waiting = entries[report].members;
-  // NOLINTNEXTLINE(modernize-loop-convert): panels add to the list
-  for (std::size_t next = 0; next < waiting.size(); ++next) {
-    const std::size_t i = waiting[next];
-    if (i == report || is_moved[i] || entries[i].type != "Observation" || entries[i].kind < Kind::result) continue;
-    is_moved[i] = true;
-    waiting.insert(waiting.end(), entries[i].members.begin(), entries[i].members.end());
-    if (entries[i].kind != Kind::panel || !entries[i].parts.empty() || !entries[i].not_understood.empty())
-      entries[report].parts.push_back(entries[i]);
+// Returns a record's entries with the context that the record itself gives them, and with the elements that no rule used.
+std::vector<Entry> entries_to_view(const Resources& record, const Formatter& format, Seconds now) {
+  Chart alone;
+  alone.language = format.language();
+  alone.sources.resize(1);
+  alone.entries = entries_of(record, format, now);
+  alone.fates.resize(alone.entries.size());
+  alone.newest.resize(alone.entries.size());
+  std::iota(alone.newest.begin(), alone.newest.end(), 0);
+  resolve_links(alone);
+  give_results_context(alone);
+  for (std::size_t i = 0; i < record.all().size(); ++i) {
+    Entry& entry = alone.entries[i];
+    if (entry.kind == Kind::billing) continue;
+    std::string shown = entry.name;
+    if (entry.kind <= Kind::panel) shown = shown_time(entry.time) + " " + shown_entry(format, entry).text + " " + words_in(entry);
+    entry.elements = EntryReader(record, record.all()[i], format, now).unused_elements(shown);
   }
+  return std::move(alone.entries);
+}
+
+// Moves each report's results under it, in the sender's order. Returns which entries have moved.
+std::vector<bool> gather_results(std::vector<Entry>& entries) {
+  std::vector<bool> is_moved(entries.size());
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const std::size_t report = entries[i].report.value_or(i);
+    is_moved[i] = report != i && entries[i].kind >= Kind::result;
+    if (is_moved[i]) entries[report].parts.push_back(entries[i]);
+  }
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (entries[i].report != i) continue;
+    std::ranges::stable_sort(entries[i].parts, {}, &Entry::line_number);
+    entries[i].kind = Kind::result;
+  }
+  return is_moved;
 }
 
 // A series of one test reads from its first value to its last; tests keep the order in which they first appear.
@@ -54,7 +81,7 @@ Facts heading_facts(const Resources& record, const std::vector<Entry>& entries, 
     const Person person = person_of(resource);
     format.add(facts, "Patient"_t, person.name());
     format.add(facts, "Born"_t, person.birth_date);
-    format.add(facts, "Age today"_t, age_of(format, person.birth_date, now));
+    format.add(facts, "Age today"_t, age_until(format, person.birth_date, death_of(resource), now));
     format.add(facts, "Sex"_t, format.code(person.sex));
     format.add(facts, "Note"_t, joined(warnings_about(format, resource), " "));
   }
@@ -69,19 +96,16 @@ Facts heading_facts(const Resources& record, const std::vector<Entry>& entries, 
 }  // namespace
 
 RecordView view_of(const Resources& record, const Formatter& format, Seconds now) {
-  std::vector<Entry> entries = entries_of(record, format, now);
+  std::vector<Entry> entries = entries_to_view(record, format, now);
   RecordView view{heading_facts(record, entries, format, now), {}};
-  std::vector<bool> is_moved(entries.size());
-  for (const std::string_view type : {"DiagnosticReport", "Observation"}) {
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-      if (entries[i].type != type || is_moved[i] || entries[i].members.empty()) continue;
-      gather_results(entries, i, is_moved);
-      order_series(entries[i].parts);
-      entries[i].kind = Kind::result;
-    }
-  }
+  const std::vector<bool> is_moved = gather_results(entries);
   for (Entry& entry : entries) {
     if (entry.kind > Kind::other && !entry.not_understood.empty()) entry.kind = Kind::other;
+    if (entry.kind < Kind::encounter) continue;
+    Texts elements;
+    for (const Fact& one : entry.elements) elements.push_back(format.labelled(one.label, one.value));
+    if (!elements.empty())
+      view.elements.push_back({format.labelled(entry.type, entry.is_named ? entry.name : ""), format.clauses(elements)});
   }
   for (const ViewHeading& heading : view_headings) {
     ViewSection section{heading.key, format.say(heading.title), heading.first == Kind::billing, {}};

@@ -74,6 +74,13 @@ const Value& Resources::find(const std::string& address, const Resource& from) c
 
 const Value& Resources::find(const Value& reference, const Resource& from) const { return find(reference["reference"].text(), from); }
 
+const Value& extension_of(const Value& element, std::string_view ending) {
+  for (const Value& one : element["extension"].list()) {
+    if (one["url"].raw().ends_with(ending)) return one;
+  }
+  return element[""];
+}
+
 Texts unknown_modifiers(const Value& resource) {
   Texts found;
   add_modifiers(resource, found);

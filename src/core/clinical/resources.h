@@ -45,6 +45,9 @@ class Resources {
   std::map<std::string, std::size_t> by_address_;
 };
 
+// Returns the extension of an element whose URL ends so, or null.
+[[nodiscard]] const Value& extension_of(const Value& element, std::string_view ending);
+
 // Names each modifierExtension and implicitRules at any depth of a resource, except in the resources that it contains.
 [[nodiscard]] Texts unknown_modifiers(const Value& resource);
 

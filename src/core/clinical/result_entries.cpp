@@ -1,21 +1,13 @@
 // Reads observations, and the reports that group them.
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "core/clinical/entry_reader.h"
+#include "core/clinical/names.h"
+#include "core/clinical/ranges.h"
 
 namespace caduceus::clinical {
 namespace {
-
-// Returns the range of normal values. One that is for certain people, or is therapeutic, counts only without another.
-const Value& normal_range(const Value& measurement) {
-  const Value& ranges = measurement["referenceRange"];
-  for (const Value& one : ranges.list()) {
-    if (one["appliesTo"].is_null() && one["age"].is_null() && is_among(status_code(one["type"]), {"", "normal"})) return one;
-  }
-  return ranges.list().size() == 1 ? ranges.list().front() : measurement[""];
-}
 
 Flag stated_flag(const Value& interpretation) {
   if (has_code(interpretation, {"LL"})) return Flag::critical_low;
@@ -30,18 +22,13 @@ Flag stated_flag(const Value& interpretation) {
   return has_code(interpretation, {"A"}) ? Flag::abnormal : Flag::none;
 }
 
-// Returns one end of a range, if that is normal for everybody and has the quantity's unit.
-std::optional<double> limit_of(const Value& quantity, const Value& range, std::string_view end) {
-  const bool is_general = range["appliesTo"].is_null() && range["age"].is_null() && is_among(status_code(range["type"]), {"", "normal"});
-  return is_general && is_among(unit_of(range[end]), {"", unit_of(quantity)}) ? number_of(range[end]["value"]) : std::nullopt;
+bool says_normal(const Value& interpretation) {
+  return has_code(interpretation, {"N"}) || is_among(lower_case(written_name(interpretation)), {"normal", "正常"});
 }
 
-Flag computed_flag(const Value& quantity, const Value& range) {
-  const auto amount = number_of(quantity["value"]);
-  if (!amount) return Flag::none;
-  const std::string& comparator = quantity["comparator"].raw();
-  if (*amount > limit_of(quantity, range, "high").value_or(*amount) && !comparator.starts_with('<')) return Flag::high;
-  return *amount < limit_of(quantity, range, "low").value_or(*amount) && !comparator.starts_with('>') ? Flag::low : Flag::none;
+// Any other flag may be a laboratory's own word for "critical".
+bool is_reassuring(const Value& interpretation) {
+  return says_normal(interpretation) || has_code(interpretation, {"NEG", "ND", "NR", "S"});
 }
 
 Wording wording_of(Flag flag) {
@@ -84,20 +71,29 @@ void EntryReader::read_result_status() {
   if (is_among(code, {"registered", "preliminary", "partial"})) entry_.certainty = Certainty::preliminary;
   if (code == "final") entry_.certainty = Certainty::confirmed;
   if (is_among(code, {"amended", "appended", "corrected"})) entry_.certainty = Certainty::corrected;
-  time_by({"effectiveDateTime", "effectiveInstant", "effectivePeriod", "issued"});
+  time_by({"effectiveDateTime", "effectiveInstant", "effectivePeriod"});
+  entry_.has_clinical_time = !entry_.time.empty();
+  time_by({"issued"});
 }
 
 void EntryReader::read_measurement(const Value& measurement, Entry& entry) const {
-  const Value &range = normal_range(measurement), &interpretation = measurement["interpretation"];
+  const Value& interpretation = measurement["interpretation"];
   entry.value = format_.choice(measurement, "value");
-  entry.unit = unit_of(measurement["valueQuantity"]);
-  entry.range = first_of({shown_range(range), range["text"].text()});
-  const Value& quantity = measurement["valueQuantity"];
-  const auto amount = number_of(quantity.is_null() ? measurement["valueInteger"] : quantity["value"]);
-  if (amount && std::isfinite(*amount))
-    entry.measures.push_back(
-        {"", *amount, entry.unit, limit_of(quantity, range, "low"), limit_of(quantity, range, "high"), quantity["comparator"].text()});
-  entry.flag = interpretation.list().empty() ? computed_flag(quantity, range) : stated_flag(interpretation);
+  entry.range = shown_ranges(format_, measurement);
+  const RangeComparison compared = compare_with_ranges(measurement, entry.value);
+  entry.unit = compared.measure ? compared.measure->unit : unit_of(measurement["valueQuantity"]);
+  if (compared.measure) entry.measures.push_back(*compared.measure);
+  // An inhibitory concentration belongs to one isolate.
+  entry.is_measurement = compared.measure && !has_code(interpretation, {"S", "I", "R"});
+  const auto stated = interpretation.list();
+  entry.flag = stated_flag(interpretation);
+  if (entry.flag == Flag::none && (stated.empty() || !std::ranges::all_of(stated, says_normal))) entry.flag = compared.flag;
+  if (entry.flag == Flag::none && !stated.empty()) {
+    entry.assessment = std::ranges::all_of(stated, is_reassuring) ? Assessment::normal : Assessment::doubtful;
+  } else if (entry.flag == Flag::none && !entry.range.empty()) {
+    entry.assessment = compared.assessment;
+    if (stands_out(entry)) entry.labels.push_back(format_.say("not compared: check its range"_t));
+  }
   entry.labels.push_back(format_.say(wording_of(entry.flag)));
   for (const Value& one : interpretation.list()) {
     if (stated_flag(one) == Flag::none && !has_code(one, {"N"})) entry.labels.push_back(format_.name(one));
@@ -124,6 +120,17 @@ void EntryReader::read_components() {
     entry_.flag = std::max(entry_.flag, part.flag);
     entry_.not_understood.insert(entry_.not_understood.end(), part.not_understood.begin(), part.not_understood.end());
   }
+  if (entry_.parts.empty()) return;
+  const auto count = [&](Assessment one) { return std::ranges::count(entry_.parts, one, &Entry::assessment); };
+  if (entry_.value.empty() && !stands_out(entry_) && count(Assessment::normal) == std::ssize(entry_.parts))
+    entry_.assessment = Assessment::normal;
+  if (count(Assessment::doubtful) > 0) entry_.assessment = Assessment::doubtful;
+  // Beside a number of its own, a component in words only describes it, unless it has a flag.
+  const auto is_number = [&](const Entry& one) {
+    return one.is_measurement || (!stands_out(one) && (entry_.is_measurement || entry_.kind == Kind::vital_sign));
+  };
+  entry_.is_measurement =
+      !entry_.measures.empty() && (entry_.value.empty() || entry_.is_measurement) && std::ranges::all_of(entry_.parts, is_number);
   const std::string pressure = entry_.value.empty() ? blood_pressure(resource_["component"]) : "";
   entry_.value = pressure.empty() ? format_.list(values) : pressure;
   if (pressure.empty()) return;
@@ -143,8 +150,7 @@ void EntryReader::read_members(const Value& references) {
     }
   }
   fact("Not in this record"_t, format_.list(elsewhere));
-  const bool says_more = !entry_.value.empty() || !entry_.attachments.empty() || !entry_.notes.empty() || entry_.flag != Flag::none;
-  if (!entry_.members.empty() && elsewhere.empty() && !says_more) entry_.kind = Kind::panel;
+  if (!entry_.members.empty() && elsewhere.empty() && is_only_heading(entry_)) entry_.kind = Kind::panel;
 }
 
 void EntryReader::read_observation() {
@@ -155,6 +161,7 @@ void EntryReader::read_observation() {
   read_result_status();
   read_measurement(resource_, entry_);
   read_components();
+  entry_.is_text = !resource_["valueString"].raw().empty() && entry_.range.empty() && entry_.parts.empty();
   const std::string focus =
       resource_["focus"].is_null() ? "" : first_of({referenced_names(resource_["focus"]), format_.say("somebody or something else"_t)});
   entry_.specimen = format_.list(
@@ -176,7 +183,22 @@ void EntryReader::read_report() {
   entry_.value = format_.clauses({resource_["conclusion"].text(), format_.names(resource_["conclusionCode"])});
   for (const Value& form : resource_["presentedForm"].list()) attach(form);
   entry_.kind = entry_.value.empty() && !entry_.attachments.empty() ? Kind::document : Kind::result;
+  entry_.specimen = referenced_names(resource_["specimen"]);
   read_members(resource_["result"]);
+}
+
+// The entry's value is what its results have to repeat.
+void EntryReader::read_specimen() {
+  entry_.kind = Kind::context;
+  name_by(resource_["type"]);
+  const Value& collection = resource_["collection"];
+  const std::string time = first_of({collection["collectedDateTime"].text(), collection["collectedPeriod"]["start"].text()});
+  entry_.has_clinical_time = seconds_of(time).has_value();
+  if (entry_.has_clinical_time) entry_.time = excerpt(time);
+  const std::string status = status_code(resource_["status"]);
+  const std::string fault = status == "unsatisfactory" ? format_.say("unsatisfactory"_t) : format_.code(status);
+  entry_.value = excerpt(format_.clauses(
+      {is_among(status, {"available", "unavailable"}) ? "" : fault, format_.names(resource_["condition"]), format_.clauses(entry_.notes)}));
 }
 
 }  // namespace caduceus::clinical

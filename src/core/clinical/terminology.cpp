@@ -383,6 +383,21 @@ bool is_denial(const Value& coded) {
   });
 }
 
+bool is_unassessed(const Value& coded) {
+  const std::string phrase = plain_phrase(written_name(coded));
+  const std::vector<Code> codes = codes_of(coded);
+  const auto is_its_code = [](const Code& code) { return is_among(code.code, {"1631000175102", "not-asked", "NASK"}); };
+  const auto is_allergen = [&](const Code& code) {
+    return system_name(code.system) != code.system && is_specific(code) && !is_its_code(code);
+  };
+  if (std::ranges::any_of(codes, is_allergen)) return false;
+  return (phrase.empty() && std::ranges::any_of(codes, is_its_code)) ||
+         is_among(phrase.substr(0, phrase.find(" (contextual qualifier)")),
+                  {"not on file", "unable to assess", "not assessed", "not asked", "patient not asked", "不详", "过敏史不详"});
+}
+
+bool is_medicine_list(const Value& coded) { return has_code(coded, {"10160-0", "10183-2", "75311-1", "medications"}); }
+
 bool mentions_allergy(const std::string& text) {
   const std::string words = lower_case(text);
   constexpr auto signs = std::to_array<std::string_view>(

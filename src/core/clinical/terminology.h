@@ -42,6 +42,10 @@ struct Code {
 [[nodiscard]] bool is_denial_phrase(const std::string& text);
 // Says whether a concept denies allergies, medicines, problems or devices: by a known code, or by a whole phrase.
 [[nodiscard]] bool is_denial(const Value& coded);
+// Says whether a concept only states that the patient was not asked about allergies, or could not answer.
+[[nodiscard]] bool is_unassessed(const Value& coded);
+// Says whether the code of a list or section stands for all medicines that the patient takes.
+[[nodiscard]] bool is_medicine_list(const Value& coded);
 // Says whether a text speaks of an allergy. It only makes a denial uncertain, so too many matches do no harm.
 [[nodiscard]] bool mentions_allergy(const std::string& text);
 [[nodiscard]] bool is_pregnancy(const Value& coded);

@@ -8,6 +8,9 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/clinical/names.h"
+#include "core/clinical/stops.h"
+
 namespace caduceus::clinical {
 namespace {
 
@@ -60,9 +63,19 @@ bool is_coded_apart(const Entry& one, const Entry& other) {
 // Says whether two entries with one id are different resources, as on two servers of a hospital.
 bool is_filed_apart(const Entry& one, const Entry& other) {
   const Texts &ours = one.lineage.identifiers, &theirs = other.lineage.identifiers;
-  if (!ours.empty() && !theirs.empty()) return std::ranges::find_first_of(ours, theirs) == ours.end();
+  if (!ours.empty() && !theirs.empty()) {
+    const auto shared = std::ranges::find_first_of(ours, theirs);
+    if (shared == ours.end() || !shared->starts_with('|')) return shared == ours.end();
+  }
   const std::string a = server_of(one), b = server_of(other);
   return !a.empty() && !b.empty() && a != b;
+}
+
+// Says whether two entries with one identifier and code are different items, as a prescription's cream and tablets are.
+bool is_other_item(const Entry& one, const Entry& other) {
+  if (one.kind != Kind::medicine && one.kind != Kind::problem) return false;
+  if (one.lineage.id.empty() || other.lineage.id.empty() || one.lineage.id == other.lineage.id) return false;
+  return one.is_named && other.is_named && wording_key(one.name) != wording_key(other.name);
 }
 
 // Says whether a revision that shares only a label with an entry is a version of it. A label alone is not enough: all
@@ -78,6 +91,7 @@ bool is_reworded(const Entry& revision, const Entry& earlier) {
 }
 
 // Returns the names under which senders know a resource. They are reused too often to be trusted alone.
+// A name that begins with # has no issuer but its server.
 Texts labels_of(const Chart& chart, const Entry& entry) {
   const Lineage& lineage = entry.lineage;
   const std::string& hospital = chart.sources[entry.source].hospital;
@@ -85,7 +99,7 @@ Texts labels_of(const Chart& chart, const Entry& entry) {
   if (!lineage.address.empty()) labels.push_back(entry.type + "\n" + lineage.address);
   if (!lineage.id.empty()) labels.push_back("#" + entry.type + "\n" + hospital + "\n" + lineage.id);
   for (const std::string& one : lineage.identifiers)
-    labels.push_back((entry.type + "\n").append(one.starts_with('|') ? hospital + "\n" : "").append(one));
+    labels.push_back((one.starts_with('|') ? "#" + entry.type + "\n" + hospital + "\n" : entry.type + "\n").append(one));
   return labels;
 }
 
@@ -139,9 +153,9 @@ std::size_t shown_document(const Chart& chart, std::size_t composition) {
   return composition;
 }
 
-// Supersedes all that was derived from a document which a later one of its hospital replaces. An identifier that several
-// documents share names none. Returns each replacing document with the replaced one.
-Updates supersede_replaced(Chart& chart) {
+// Returns each derived document that names one of its hospital as replaced, with that one. An identifier that several
+// documents share names none.
+Updates named_replacements(const Chart& chart) {
   std::map<std::string, std::vector<std::size_t>> documents;
   const auto key = [&](const Entry& entry, const Texts& names) { return chart.sources[entry.source].hospital + "\n" + names.front(); };
   std::vector<std::size_t> replacing;
@@ -152,7 +166,6 @@ Updates supersede_replaced(Chart& chart) {
     if (!entry.lineage.replaces.empty()) replacing.push_back(i);
   }
   Updates all;
-  std::vector<bool> is_replaced(chart.sources.size());
   for (const std::size_t i : replacing) {
     const std::vector<std::size_t>& named = documents[key(chart.entries[i], chart.entries[i].lineage.replaces)];
     // The order keeps documents that name each other from both vanishing.
@@ -160,11 +173,51 @@ Updates supersede_replaced(Chart& chart) {
       return std::tuple(!chart.entries[one].lineage.replaces.empty(), chart.time_of(chart.entries[one]), one);
     };
     if (named.size() != 1 || order(named.front()) >= order(i)) continue;
-    is_replaced[chart.entries[named.front()].source] = true;
-    all.emplace_back(shown_document(chart, i), shown_document(chart, named.front()));
+    all.emplace_back(i, named.front());
+  }
+  return all;
+}
+
+// Adds the highest version in each hospital's set of documents, with each lower one.
+void add_set_versions(const Chart& chart, Updates& replacements) {
+  std::map<std::string, std::vector<std::size_t>> sets;
+  const auto version = [&](std::size_t i) { return chart.entries[i].lineage.version; };
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const Entry& entry = chart.entries[i];
+    if (entry.is_derived && version(i) && !entry.lineage.document_set.empty())
+      sets[chart.sources[entry.source].hospital + "\n" + entry.lineage.document_set].push_back(i);
+  }
+  for (const auto& [name, documents] : sets) {
+    const std::size_t highest = std::ranges::max(documents, {}, version);
+    for (const std::size_t i : documents) {
+      if (version(i) < version(highest)) replacements.emplace_back(highest, i);
+    }
+  }
+}
+
+// Supersedes all that was derived from a replaced document. Its record counts as an earlier version of the one that remains.
+// Returns each replacing document with the replaced one.
+Updates supersede_replaced(Chart& chart) {
+  Updates replacements = named_replacements(chart), all;
+  add_set_versions(chart, replacements);
+  std::vector<std::size_t> successors(chart.sources.size());
+  std::iota(successors.begin(), successors.end(), 0);
+  const auto last_of = [&](std::size_t source) {
+    while (successors[source] != source) source = successors[source] = successors[successors[source]];
+    return source;
+  };
+  for (const auto& [later, earlier] : replacements) {
+    const std::size_t last = last_of(chart.entries[later].source), replaced = chart.entries[earlier].source;
+    if (last == replaced || successors[replaced] != replaced) continue;
+    successors[replaced] = last;
+    all.emplace_back(shown_document(chart, later), shown_document(chart, earlier));
+  }
+  for (std::size_t source = 0; source < successors.size(); ++source) {
+    if (last_of(source) != source) chart.sources[last_of(source)].earlier_ids.push_back(chart.sources[source].id);
   }
   for (std::size_t i = 0; i < chart.entries.size() && !all.empty(); ++i) {
-    if (!is_replaced[chart.entries[i].source] || chart.entries[i].kind == Kind::context) continue;
+    const Entry& entry = chart.entries[i];
+    if (successors[entry.source] == entry.source || (entry.kind == Kind::context && !entry.issuer)) continue;
     chart.fates[i] = Fate::superseded;
     chart.entries[i].lineage = {};
   }
@@ -241,9 +294,11 @@ class Versions {
     constexpr std::size_t uuid_url = 45;
     const bool is_absolute = address.find("://") != std::string::npos || address.size() >= uuid_url;
     if (is_absolute) keys.push_back(chart_.sources[entry.source].hospital + "\n" + entry.type + "\n" + address);
-    const std::string time = is_event(entry) ? std::to_string(seconds_of(entry.time).value_or(0)) : "";
+    const std::string time = is_event(entry) ? std::to_string(seconds_of(first_of({entry.time, entry.lineage.occasion})).value_or(0)) : "";
     const Texts things = things_of(chart_, entry);
     for (const std::string& label : labels_of(chart_, entry)) {
+      // A visit keeps its number when its class or its time changes.
+      if (entry.kind == Kind::encounter && entry.lineage.id.empty()) keys.push_back(label);
       for (const std::string& thing : things) keys.push_back(std::string(label).append("\n").append(thing).append("\n").append(time));
     }
     return keys;
@@ -267,7 +322,9 @@ class Versions {
       const auto are_apart = [&](std::size_t a, std::size_t b) { return is_filed_apart(at(a), at(b)); };
       if (std::ranges::adjacent_find(all, are_siblings) != all.end()) continue;
       if (key.starts_with('#') && std::ranges::adjacent_find(all, are_apart) != all.end()) continue;
-      for (const std::size_t i : all) link(all.front(), i);
+      for (const std::size_t i : all) {
+        if (!is_other_item(at(all.front()), at(i))) link(all.front(), i);
+      }
     }
   }
 
@@ -289,6 +346,7 @@ class Versions {
         const auto found = roots.find(key);
         if (found == roots.end() || found->second.size() != 1) continue;
         if (key.starts_with('#') && is_filed_apart(at(i), at(*found->second.begin()))) continue;
+        if (is_other_item(at(i), at(*found->second.begin()))) continue;
         links.emplace_back(i, *found->second.begin());
         break;
       }
@@ -324,6 +382,7 @@ class Versions {
       if (entry.status >= Status::cancelled) return 3;
       return entry.certainty == Certainty::corrected ? 2 : static_cast<int>(entry.certainty != Certainty::preliminary);
     }
+    if (entry.kind == Kind::encounter) return 0;
     const bool has_meta = entry.lineage.version || entry.lineage.updated;
     return static_cast<int>(entry.kind != Kind::allergy && has_meta && entry.status >= Status::stopped);
   }
@@ -342,7 +401,10 @@ class Versions {
     const bool by_assertion = all_have([](const Lineage& one) { return one.asserted.has_value(); });
     std::ranges::sort(group, std::greater(), [&](std::size_t i) {
       const Lineage& one = at(i).lineage;
-      return std::tuple(by_version ? *one.version : 0, by_update ? *one.updated : 0, by_assertion ? *one.asserted : 0, stage_of(at(i)), i);
+      // A message that only mentions a visit does not reopen it.
+      const bool is_mention = at(i).kind == Kind::encounter && at(i).certainty == Certainty::not_stated;
+      return std::tuple(!is_mention, by_version ? *one.version : 0, by_update ? *one.updated : 0, by_assertion ? *one.asserted : 0,
+                        stage_of(at(i)), i);
     });
   }
 

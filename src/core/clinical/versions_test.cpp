@@ -140,7 +140,7 @@ TEST(merging, shows_a_disagreement_as_a_conflict) {
     }
   }
   EXPECT_THAT(charted({said("Condition", "1", "provisional"), said("Condition", "2", "refuted")}),
-              ElementsAre(HasSubstr("past_problems: X")));
+              ElementsAre(testing::StartsWith("problems: X (suspected, provisional) — Conflict")));
   EXPECT_THAT(charted({said("Condition", "1", "confirmed"), {said("Condition", "2", "differential"), "h2"}}),
               ElementsAre(HasSubstr("Conflict (h1:1")));
   const auto dosed = [](const std::string& dose) { return prescribed("X", "active", "'dosageInstruction':[{'text':'" + dose + "'}]"); };
@@ -151,13 +151,13 @@ TEST(merging, shows_a_disagreement_as_a_conflict) {
   EXPECT_THAT(charted({dosed("5 mg"), medicine("Statement", "X", "'status':'completed'")}), ElementsAre(HasSubstr("X (completed).")));
 }
 
-TEST(merging, lets_a_stop_end_what_came_before_it_and_not_what_came_after) {
+TEST(merging, shows_a_stop_beside_what_came_before_it_and_not_what_came_after) {
   const std::string stop = medicine("Statement", "X", "'status':'stopped','dateAsserted':'2026-11-01'");
   const auto dispensed = [](const std::string& day) {
     return medicine("Dispense", "X", "'status':'completed','whenHandedOver':'" + day + "'");
   };
   EXPECT_THAT(charted({prescribed("X", "active", "'id':'1'"), dispensed("2026-10-02"), stop}),
-              ElementsAre("stopped_medicines: X (stopped)"));
+              ElementsAre("medicines: X — Conflict (h1:3, 2026-11-01): X (stopped)."));
   EXPECT_THAT(charted({stop, dispensed("2026-12-01")}), ElementsAre("medicines: X (dispensed)"));
 }
 
@@ -166,7 +166,7 @@ TEST(merging, does_not_name_a_stopped_medicine_as_current) {
     return resource("MedicationStatement", coded("medicationCodeableConcept", "372756006", name) + "'status':'" + code + "'");
   };
   EXPECT_THAT(charted({under_one_code("Warfarin 5 mg", "stopped"), under_one_code("Warfarin 3 mg", "active")}),
-              ElementsAre("medicines: Warfarin 3 mg"));
+              ElementsAre("medicines: Warfarin 3 mg", "stopped_medicines: Warfarin 5 mg (stopped)"));
   EXPECT_THAT(charted({bundle({under_one_code("Atorvastatin", "active"), under_one_code("Amlodipine", "on-hold")})}),
               ElementsAre("medicines: Atorvastatin", "paused_medicines: Amlodipine (paused)"));
 }

@@ -42,6 +42,12 @@ StatedStatus Revisions::status_of(const RecordTerms& terms) const {
   return status;
 }
 
+std::vector<TransactionHash> Revisions::earlier_versions(TransactionHash htxm) const {
+  std::vector<TransactionHash> all;
+  while (all.size() < earlier_.size() && earlier_.contains(htxm)) htxm = all.emplace_back(earlier_.at(htxm).other);
+  return all;
+}
+
 TransactionHash Revisions::first_version(TransactionHash htxm) const {
   for (std::size_t left = earlier_.size(); left > 0 && earlier_.contains(htxm); --left) htxm = earlier_.at(htxm).other;
   return htxm;

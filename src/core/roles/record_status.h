@@ -56,6 +56,8 @@ class Revisions {
   [[nodiscard]] StatedStatus status_of(const RecordTerms& terms) const;
   // Returns the record that this one corrects or withdraws, through however many others; or else this one.
   [[nodiscard]] TransactionHash first_version(TransactionHash htxm) const;
+  // Returns all records that this one corrects or withdraws, directly or not, the newest first.
+  [[nodiscard]] std::vector<TransactionHash> earlier_versions(TransactionHash htxm) const;
 
  private:
   struct Link {

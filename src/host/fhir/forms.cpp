@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/clinical/base64.h"
+#include "core/clinical/stops.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -33,6 +34,7 @@ json stopped_medicine(const FormContext& context, const clinical::Entry& entry, 
   json made{{"resourceType", "MedicationStatement"},      {"status", "stopped"},          {"medicationCodeableConcept", concept_of(entry)},
             {"effectivePeriod", {{"end", context.time}}}, {"dateAsserted", context.time}, {"informationSource", form_author(context)}};
   if (!reason.empty()) made["statusReason"] = just(in_text(reason));
+  if (!entry.route.empty()) made["dosage"] = just({{"route", in_text(entry.route)}});
   return made;
 }
 
@@ -47,6 +49,15 @@ json resolved_problem(const FormContext& context, const clinical::Entry& entry, 
   if (!entry.specimen.empty()) made["bodySite"] = just(in_text(entry.specimen));
   if (!reason.empty()) made["note"] = just(in_text(reason));
   return made;
+}
+
+json ended_allergy(const FormContext& context, const clinical::Entry& entry, const std::string& reason) {
+  return {{"resourceType", "AllergyIntolerance"},
+          {"clinicalStatus", hl7_code("allergyintolerance-clinical", "inactive")},
+          {"code", concept_of(entry)},
+          {"recordedDate", context.time},
+          {"recorder", form_author(context)},
+          {"note", just(in_text(reason))}};
 }
 
 }  // namespace
@@ -96,10 +107,11 @@ std::string order_resource(const FormContext& context, const std::string& medici
 std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
                             const std::string& reason) {
   const clinical::Entry& entry = chart.entries[line.entry];
-  json made = entry.kind == clinical::Kind::medicine ? stopped_medicine(context, entry, reason) : resolved_problem(context, entry, reason);
-  made["subject"] = form_subject(context);
-  for (const std::string& handle : handles_to_end(chart, line))
-    made["meta"]["tag"].push_back({{"system", clinical::ending_tag}, {"code", handle}});
+  const bool is_allergy = entry.kind == clinical::Kind::allergy;
+  const auto make = is_allergy ? ended_allergy : entry.kind == clinical::Kind::medicine ? stopped_medicine : resolved_problem;
+  json made = make(context, entry, reason);
+  made[is_allergy ? "patient" : "subject"] = form_subject(context);
+  for (const clinical::Code& tag : tags_to_end(chart, line)) made["meta"]["tag"].push_back({{"system", tag.system}, {"code", tag.code}});
   return resource_text(made);
 }
 

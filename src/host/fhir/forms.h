@@ -25,7 +25,7 @@ struct AllergyForm {
 [[nodiscard]] std::string allergy_resource(const FormContext& context, const AllergyForm& form);
 [[nodiscard]] std::string order_resource(const FormContext& context, const std::string& medicine, const std::string& dosage,
                                          const std::string& reason, unsigned days);
-// Stops a medicine or resolves a problem. REQUIRES: the line's entry is_endable().
+// Ends a medicine, problem, pregnancy or allergy. REQUIRES: the line is_endable(), and an allergy has a reason.
 [[nodiscard]] std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
                                           const std::string& reason);
 

@@ -1,6 +1,7 @@
 #include "host/fhir/forms.h"
 
 #include "core/clinical/proposal.h"
+#include "core/clinical/stops.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/validate.h"
 #include "test/clinical/charts.h"
@@ -65,6 +66,57 @@ TEST(forms, a_stop_ends_every_order_that_the_doctor_saw_for_a_reader_of_any_of_t
   }
 }
 
+// Returns the current medicines of a reader who has a stop, and only the correction of the record that it names.
+Texts after_correction(const Written& first, const Written& correction, bool has_identities = true) {
+  Written stop = ending_of({first}, Section::medicines);
+  while (!has_identities && stop.json.find(identity_tag) != std::string::npos)
+    stop.json.replace(stop.json.find(identity_tag), 8, "unknown");
+  ChartInput made = chart_input({stop, correction});
+  made.sources[1].id = "correction";
+  made.sources[1].earlier_ids = {"between", chart_with_ids({first}).sources[0].id};
+  return texts(chart_of(made), Section::medicines);
+}
+
+TEST(forms, a_stop_follows_its_entry_through_corrections) {
+  const std::string other = medicine("Request", "Ramipril", "'authoredOn':'2020'");
+  for (const bool has_identities : {true, false}) {
+    for (const std::string id : {"w", ""}) {
+      const std::string order = warfarin_order("h1", id, "2025-02-03").json, again = warfarin_order("h1", "new", "2026-12-27").json;
+      EXPECT_THAT(after_correction(bundle({order, other}), bundle({other, order}), has_identities), ElementsAre("Ramipril"));
+      EXPECT_THAT(after_correction(bundle({order, other}), bundle({other}), has_identities), ElementsAre("Ramipril"));
+      EXPECT_THAT(after_correction(order, bundle({again, order}), has_identities), ElementsAre(HasSubstr("a bleed")));
+    }
+  }
+  const Written first = warfarin_order("h1", "w", "2025-02-03");
+  EXPECT_THAT(after_correction(first, medicine("Request", "Warfarin sodium 3 mg", "'id':'w'")), IsEmpty());
+  EXPECT_THAT(after_correction(first, medicine("Request", "Apixaban", "'id':'w'")), ElementsAre("Apixaban"));
+}
+
+TEST(forms, a_stop_leaves_the_same_medicine_by_another_route) {
+  const std::string cream = medicine("Statement", "Hydrocortisone", "'dateAsserted':'2025','dosage':[{'route':{'text':'topical'}}]");
+  const std::string tablets = medicine("Statement", "Hydrocortisone", "'dateAsserted':'2020','dosage':[{'route':{'text':'oral'}}]");
+  for (const std::string& correction : {bundle({tablets, cream}), tablets})
+    EXPECT_THAT(after_correction(bundle({cream, tablets}), correction), ElementsAre(testing::StartsWith("Hydrocortisone — route: oral")));
+}
+
+TEST(forms, a_relapse_or_a_new_reaction_outlasts_an_ending) {
+  const std::string gout = "'id':'g','code':{'text':'Gout'},", latex = "'id':'l','code':{'text':'Latex'}";
+  const Written ill = condition(gout + status("clinicalStatus", "active")), resolved = ending_of({ill}, Section::problems);
+  EXPECT_THAT(texts(chart_with_ids({ill, resolved, condition(gout + "'severity':{'text':'mild'}")}), Section::problems), IsEmpty());
+  EXPECT_EQ(chart_with_ids({ill, resolved, condition(gout + status("clinicalStatus", "relapse"))}).lines(Section::problems).size(), 1U);
+  const Written ended = ending_of({allergy(latex)}, Section::allergies);
+  EXPECT_THAT(summary_texts(chart_with_ids({allergy(latex), ended})), ElementsAre("past_allergies: Latex (inactive)"));
+  EXPECT_THAT(summary_texts(chart_with_ids({allergy(latex), ended, allergy(latex + ",'reaction':[{'description':'shock'}]")})),
+              ElementsAre(testing::StartsWith("allergies: Latex: shock")));
+}
+
+TEST(forms, a_doctor_can_end_a_pregnancy) {
+  for (const std::string& pregnant : {input("b4"), condition("'code':{'text':'Pregnant'}")}) {
+    EXPECT_THAT(all_texts(chart_with_ids({pregnant, ending_of({pregnant}, Section::pregnancy)})),
+                ElementsAre(testing::StartsWith("past_problems:")));
+  }
+}
+
 TEST(forms, an_order_that_the_doctor_did_not_see_stays_with_a_conflict) {
   const Written stop = ending_of({warfarin_order("h1", "a", "2024-01-01")}, Section::medicines);
   EXPECT_THAT(texts(chart_with_ids({warfarin_order("h2", "b", "2026-01-01"), stop}), Section::medicines),
@@ -102,7 +154,7 @@ TEST(forms, a_suspicion_that_ends_stays_a_suspicion) {
   EXPECT_EQ(chart.entries[chart.lines(Section::past_problems).at(0).entry].certainty, Certainty::unconfirmed);
 }
 
-TEST(forms, the_tag_ends_no_allergy) {
+TEST(forms, a_tag_without_identities_ends_no_allergy) {
   const Written latex = allergy("'code':{'text':'Latex'}");
   const Chart before = chart_with_ids({latex});
   const std::string tag = "'meta':{'tag':[{'system':'caduceus:ends','code':'" + handle_of(before, before.entries.front()) + "'}]},";

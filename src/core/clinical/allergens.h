@@ -1,0 +1,12 @@
+// Finds the medicines that have an allergy's code or whole name. It knows no drug classes or brands, so a medicine without
+// a mark is not known to be safe.
+#pragma once
+
+#include "core/clinical/chart.h"
+
+namespace caduceus::clinical {
+
+// Warns on the lines of current, paused and planned medicines. REQUIRES: the sections are filled.
+void mark_allergens(Chart& chart);
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,43 @@
+#include "core/clinical/names.h"
+
+#include <algorithm>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/format.h"
+
+namespace caduceus::clinical {
+
+std::string without_tag(std::string name) {
+  for (const std::string_view tag : {" (disorder)", " (procedure)", " (finding)", " (situation)", " (event)", " (substance)", " (product)",
+                                     " (regime/therapy)", " (environment)"}) {
+    if (name.ends_with(tag)) name.resize(name.size() - tag.size());
+  }
+  return name;
+}
+
+std::string wording_key(const std::string& name) {
+  std::string key = lower_case(without_tag(name));
+  std::erase(key, ' ');
+  return key;
+}
+
+std::string drug_word(const std::string& name) {
+  constexpr std::size_t shortest = 4, three_characters = 9;
+  std::string rest = lower_case(name);
+  for (const std::string_view salt : {"盐酸", "硫酸", "注射用"}) {
+    if (rest.starts_with(salt)) rest.erase(0, salt.size());
+  }
+  if (!rest.empty() && static_cast<unsigned char>(rest.front()) >= 0xe0) return rest.substr(0, three_characters);
+  constexpr std::string_view ends = " 0123456789,;:/()[]";
+  std::size_t end = std::min(rest.size(), rest.find_first_of(ends));
+  if (is_among(rest.substr(0, end), {"insulin", "vitamin", "sodium", "potassium", "calcium", "magnesium"}))
+    end = std::min(rest.size(), rest.find_first_of(ends, end + 1));
+  return end < shortest ? std::string() : rest.substr(0, end);
+}
+
+std::string excerpt(const std::string& text) {
+  constexpr std::size_t longest = 400;
+  return shown_text(std::string_view(text).substr(0, 2 * longest), longest) + (text.size() > longest ? "…" : "");
+}
+
+}  // namespace caduceus::clinical
