@@ -66,6 +66,9 @@ async function fromYesToChart(person) {
     assert.deepEqual(read[key].map((one) => one.headline).sort(), own[key].map((one) => one.headline).sort(), key);
   }
   await look(person, 'summary');
+  await chartSection(person, 'past_problems').getByText(read.past_problems.at(-1).headline).first().waitFor();
+  const screens = await person.page.evaluate(() => document.documentElement.scrollHeight / innerHeight);
+  assert.ok(screens <= 2 || process.env.CADUCEUS_SYNTHEA, `the Summary takes ${screens} screens`);
 }
 
 async function tenYearsOfOneTest(person) {
@@ -75,6 +78,7 @@ async function tenYearsOfOneTest(person) {
   const test = tests.find((one) => Math.max(...years(one)) - Math.min(...years(one)) >= 9);
   await expectClicks(person, 2, async () => {
     await person.follow('Results');
+    await person.page.locator('.result-panel').first().waitFor();
     await look(person, 'results');
     await person.page.getByRole('link', { name: test.code.text }).first().click();
     await person.page.locator('.trend svg').waitFor();
@@ -127,6 +131,13 @@ async function searchTimeline(person) {
   await look(person, 'own-note');
 }
 
+async function confirmAllergies(person) {
+  const form = person.page.locator('.form-panel');
+  for (const name of [allergen, 'Latex']) await form.getByText(`Allergies: ${name}`).waitFor();
+  await person.type(person.button('Sign'), 'Enter');
+  await person.type(form.locator('input[type=checkbox]:invalid'), 'Space');
+}
+
 async function fillInByKeyboard(person, button, ...fields) {
   await person.type(person.button(button).first(), 'Enter');
   await person.page.locator('.form-panel input:focus').waitFor();
@@ -134,6 +145,7 @@ async function fillInByKeyboard(person, button, ...fields) {
     await person.page.keyboard.type(text);
     await person.page.keyboard.press('Tab');
   }
+  if (button === 'Start a medicine') await confirmAllergies(person);
   await look(person, `form-${button.split(' ')[0]}`, false);
   await person.type(person.button('Sign'), 'Enter');
   await person.sees('Signed, and in the chart.');
@@ -141,7 +153,8 @@ async function fillInByKeyboard(person, button, ...fields) {
 
 async function focusStaysWithItsMedicine(person) {
   await person.button('Stop Betahistine').focus();
-  await agent('prescribe', '--medicine', 'Aspirin', '--dosage', '75 mg daily');
+  const prescribed = await agent('prescribe', '--medicine', 'Aspirin', '--dosage', '75 mg daily');
+  assert.match(prescribed.before_prescribing.join(), /Allergies: Latex: anaphylaxis.*Stopped before: .*dizziness/);
   // A command does not notify open pages, so this does what another tab would.
   await person.page.evaluate(() => new BroadcastChannel('events').postMessage({ news: 0 }));
   await person.button('Stop Aspirin').waitFor();

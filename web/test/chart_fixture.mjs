@@ -20,7 +20,7 @@ export const line = (headline, more) => ({
   earlier: [],
   ...more,
 });
-export const entry = (headline, more) => line(headline, { parts: [], attachments: [], ...more });
+export const entry = (headline, more) => line(headline, { parts: [], attachments: [], elements: [], ...more });
 
 const section = (key, title, rank, empty = "") => ({ key, title, rank, empty });
 const earlier = (n) => ({ text: `Sodium: ${120 + n} mmol/L`, when: `2026-10-0${9 - n}`, record: `h2:1.${n}` });
@@ -68,6 +68,7 @@ export const chart = {
   gaps: ["h3 did not answer."],
   is_complete: false,
   cutoff: null,
+  stays: [],
   unread_allergies: [],
   left_out: [
     { text: "2026-03-05 Discharge letter", date: "2026-03-05", record: "h1:1.2", reason: "document" },
@@ -102,6 +103,7 @@ export const shown = {
   status: "withdrawn",
   status_text: "Withdrawn on 2026-11-06: written for another patient.",
   view: {
+    elements: [],
     facts: [
       ["Patient", "Ida Brennholt"],
       ["Born", "1948-03-02"],

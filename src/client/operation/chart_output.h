@@ -55,10 +55,12 @@ struct ChartLine {
   std::string when;
   std::vector<EarlierEntry> earlier;
   std::string plain_name;  // what patients call a common test; otherwise empty
+  std::string specimen;  // or the site or organism
   bool is_normal = false;  // a result that its laboratory or its range calls normal
   bool is_on_summary = false;
   CADUCEUS_KEYS(ChartLine, id, record, hospital, place, title, text, headline, name, type, codes, status, certainty, criticality, flag,
-                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name, is_normal, is_on_summary);
+                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name, specimen, is_normal,
+                is_on_summary);
 };
 
 struct ChartPatient {

@@ -45,6 +45,7 @@ ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const 
   line.value = entry.value;
   line.unit = entry.unit;
   line.range = entry.range;
+  line.specimen = entry.specimen;
   line.labels = std::move(shown.labels);
   line.warnings = std::move(shown.warnings);
   for (const clinical::Facts& dose : entry.doses) line.doses.push_back(fact_pairs(dose));

@@ -47,6 +47,19 @@ TEST(context, an_identifier_counts_only_with_its_issuer) {
   EXPECT_THAT(after_stop(on("pharmacy"), on("oncology")), ElementsAre("Warfarin"));
 }
 
+TEST(context, the_items_of_one_order_are_no_versions_of_each_other) {
+  const std::string order = "'identifier':[{'system':'urn:orders','value':'1'}],";
+  const auto item = [&](const std::string& name, const std::string& state) {
+    return resource("MedicationRequest",
+                    order + coded("medicationCodeableConcept", "5492", name) + "'id':'" + name + "','status':'" + state + "'");
+  };
+  const auto culture = [&](const std::string& value) {
+    return observation(order + "'code':{'text':'Culture'},'status':'final','id':'" + value + "','valueString':'" + value + "'");
+  };
+  EXPECT_THAT(charted({item("Tablets", "active"), item("Cream", "stopped")}), Contains(StartsWith("medicines: Tablets")));
+  EXPECT_THAT(charted({culture("MRSA"), culture("Sterile")}), Contains("results: Culture: MRSA"));
+}
+
 TEST(context, results_in_words_keep_their_lines) {
   EXPECT_THAT(case_summary("a03"), ElementsAre("results: Lyme serology: Negative", "results: Heparin-PF4 antibody: Positive (abnormal)"));
   EXPECT_THAT(case_summary("a06"),

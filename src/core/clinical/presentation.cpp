@@ -295,7 +295,8 @@ Texts ChartPresenter::before_prescribing() const {
 
 std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other) const {
   const Source& source = chart_.sources[other.source];
-  const bool is_unlike = head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name);
+  const bool is_unlike = (head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name)) ||
+                         (!head.route.empty() && !other.route.empty() && head.route != other.route);
   const bool is_further = source.hospital == chart_.sources[head.source].hospital && (other.status == head.status || is_unlike);
   const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
   return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
@@ -361,7 +362,7 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     if (chart_.fates[i] == Fate::outweighed) add(i, format_.say("Do not rely on this: other entries say otherwise. See the summary."_t));
     const Entry& entry = chart_.entries[i];
     if (entry.is_ended_by_tag) add_later(i, *entry.changed_by);
-    if (entry.changed_by) add(i, format_.say("In the chart: {0}"_t, {shown_entry(format_, entry).text}));
+    if (entry.changed_by && entry.status == Status::past) add(i, format_.say("In the chart: {0}"_t, {shown_entry(format_, entry).text}));
   }
   return all;
 }

@@ -71,10 +71,13 @@ bool is_filed_apart(const Entry& one, const Entry& other) {
   return !a.empty() && !b.empty() && a != b;
 }
 
-// Says whether two entries with one identifier and code are different items, as a prescription's cream and tablets are.
+// Says whether two entries with one identifier and code are different items, as a prescription's cream and tablets are,
+// or the final results of two cultures under one order.
 bool is_other_item(const Entry& one, const Entry& other) {
-  if (one.kind != Kind::medicine && one.kind != Kind::problem) return false;
   if (one.lineage.id.empty() || other.lineage.id.empty() || one.lineage.id == other.lineage.id) return false;
+  const auto is_final = [](const Entry& result) { return result.certainty == Certainty::confirmed && !is_revision(result); };
+  if (is_result(one) && !one.is_derived && is_final(one) && is_final(other) && one.value != other.value) return true;
+  if (one.kind != Kind::medicine && one.kind != Kind::problem) return false;
   return one.is_named && other.is_named && wording_key(one.name) != wording_key(other.name);
 }
 

@@ -174,16 +174,19 @@ interface TickInput {
   hint?: ComponentChildren;
   isTicked: boolean;
   isMixed?: boolean; // some of what it stands for is ticked
+  required?: boolean;
   onTick: (isTicked: boolean) => void;
 }
 
-export function Tick({ label, hint, isTicked, isMixed = false, onTick }: TickInput) {
+export function Tick({ label, hint, isTicked, isMixed = false, required, onTick }: TickInput) {
+  const [wasMissed, setMissed] = useState(false);
   return (
     <label class="tick">
-      <input type="checkbox" checked={isTicked} indeterminate={isMixed} onChange={(event) => onTick(event.currentTarget.checked)} />
+      <input type="checkbox" checked={isTicked} required={required} onInvalid={() => setMissed(true)} indeterminate={isMixed} onChange={(event) => onTick(event.currentTarget.checked)} />
       <span>
         {label}
         {hint && <span class="hint">{hint}</span>}
+        {wasMissed && !isTicked && <span class="error">{say("tick_missing")}</span>}
       </span>
     </label>
   );

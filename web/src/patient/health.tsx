@@ -123,12 +123,13 @@ function TopicContent({ topic, chart }: { topic: Topic; chart: Chart }) {
     return { ...one, title, rank: one.rank === "more" && one.key !== "other_entries" ? "main" : one.rank };
   });
   const files = topic === "documents" ? chart.left_out.filter((one) => one.reason === "document") : [];
-  const isEmpty = files.length === 0 && sections.every((one) => chart[one.key].length === 0 && !one.empty);
+  const stays = topic === "other" ? chart.stays : [];
+  const isEmpty = files.length + stays.length === 0 && sections.every((one) => chart[one.key].length === 0 && !one.empty);
   return (
     <>
       {isEmpty && <Empty title={say("none_recorded")} />}
       {files.length > 0 && <NamedRecords names={files.map((one) => one.record)} />}
-      <ChartView of={{ ...chart, sections, left_out: [] }} hasHead={false} sourceAddress={recordAddress} />
+      <ChartView of={{ ...chart, sections, stays, left_out: [] }} hasHead={false} sourceAddress={recordAddress} />
       {topic !== "documents" && <Completeness of={chart} />}
     </>
   );

@@ -4,11 +4,12 @@ import { hospitalName } from "../names.ts";
 import { Details, Empty, Loading, Page, Troubles } from "../parts/index.ts";
 import { Completeness } from "../records/chart_view.tsx";
 import { Warnings, whenOf } from "../records/line.tsx";
+import { Panels } from "../records/panels.tsx";
 import { toneOf, Value } from "../records/result_value.tsx";
 import { Sparkline, Trend } from "../records/trend.tsx";
 import { addressOf } from "../route.ts";
 import { say } from "../words/health.ts";
-import { tell as tellRecords } from "../words/records.ts";
+import { say as sayRecords, tell as tellRecords } from "../words/records.ts";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { recordAddress, useChart, useReport } from "./operations.ts";
 
@@ -16,7 +17,8 @@ function useResults() {
   const held = useReport("results", { offline: true });
   const { report: chart, needsNetwork } = useChart();
   const whole = useReport("results", needsNetwork ? {} : undefined);
-  return { all: (whole.report ?? held.report)?.series, error: held.error, chart };
+  const results = whole.report ?? held.report;
+  return { results, all: results?.series, error: held.error, chart };
 }
 
 // Addresses stay in the browser's history after the app locks, so they name a record and a position instead of a test.
@@ -60,7 +62,7 @@ export function MatchingResults({ search }: { search: string }) {
 }
 
 export function ResultsPage({ chosen }: { chosen?: string }) {
-  const { all, error, chart } = useResults();
+  const { results, all, error, chart } = useResults();
   const series = chosen && all?.find((one) => keyOf(one, all) === chosen);
   if (series) return <OverTime of={series} />;
   return (
@@ -70,6 +72,15 @@ export function ResultsPage({ chosen }: { chosen?: string }) {
       {all?.length === 0 && <Empty title={say("none_recorded")} />}
       {all && <Latest title={say("measurements")} all={all} shows={(one) => one.is_vital_sign} />}
       {all && <Latest title={say("laboratory")} all={all} shows={(one) => !one.is_vital_sign} />}
+      {results && results.panels.length > 0 && (
+        <Details summary={sayRecords("by_date")}>
+          <Panels
+            of={results}
+            sourceAddress={recordAddress}
+            seriesAddress={(one) => addressOf("health", "results", keyOf(one, results.series))}
+          />
+        </Details>
+      )}
       {chart && <Completeness of={chart} />}
     </Page>
   );

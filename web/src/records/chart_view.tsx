@@ -7,7 +7,7 @@ import { Details, Guard, Icon, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
 import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Glance } from "./glance.tsx";
-import { FoldedTitle, Labels, LineDetails, Warnings, whenOf } from "./line.tsx";
+import { FoldedTitle, Labels, LineDetails, Warnings, whenOf, withPlainDates } from "./line.tsx";
 import { OriginMark } from "./origin.tsx";
 import { Unread } from "./unread.tsx";
 
@@ -61,6 +61,11 @@ export function ChartView({ of: chart, sourceAddress, hasHead = true }: Input) {
       {ranked("main").map(section)}
       <div>
         {ranked("more").map(folded)}
+        {chart.stays.length > 0 && (
+          <Folded summary={say("counted", { title: say("stays"), n: chart.stays.length })}>
+            <Stays of={chart} sourceAddress={sourceAddress} />
+          </Folded>
+        )}
         {chart.left_out.length > 0 && (
           <Folded summary={say("counted", { title: say("not_in_chart"), n: chart.left_out.length })}>
             <LeftOut of={chart} sourceAddress={sourceAddress} />
@@ -196,6 +201,24 @@ function Earlier({ of: entries, sourceAddress }: { of: readonly EarlierEntry[]; 
             <span>
               {tell("also_recorded", { text: entry.text })}
               <span class="hint">{entry.when}</span>
+            </span>
+            <Icon name="forward" />
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Stays({ of: chart, sourceAddress }: { of: Chart; sourceAddress: SourceAddress }) {
+  return (
+    <ul class="entries">
+      {chart.stays.map((stay) => (
+        <li>
+          <a class="line" href={sourceAddress(stay.record)}>
+            <span>
+              <bdi class="headline">{stay.title}</bdi>
+              <span class="hint">{`${withPlainDates(stay.when)} · ${hospitalName(stay.hospital)}`}</span>
             </span>
             <Icon name="forward" />
           </a>

@@ -59,7 +59,11 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
                   reveal(section.key, index);
                 }}
               >
-                {isAllergies(section) ? <Allergy of={line} /> : <Headline of={line} isDated={section.rank !== "urgent"} />}
+                {isAllergies(section) ? (
+                  <Allergy of={line} />
+                ) : (
+                  <Headline of={line} isDated={section.rank !== "urgent" || section.key === "pregnancy"} />
+                )}
               </a>
             </Guard>
           ))}
@@ -99,7 +103,7 @@ function Allergy({ of: line }: { of: Line }) {
   );
 }
 
-// A critical result can be years old, so it has its day.
+// A critical result can be years old, and a pregnancy over, so each has its day.
 function Headline({ of: line, isDated }: { of: Line; isDated: boolean }) {
   return (
     <>

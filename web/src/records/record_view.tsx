@@ -15,6 +15,7 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
   const { facts, sections } = shown.view;
   const [showsNames, setShowsNames] = useState(false);
   const isRenamed = (entry: ViewEntry): boolean => !!entry.plain_name || entry.parts.some(isRenamed);
+  const further = [...(isForPatient() ? sections.flatMap(({ entries }) => entries.flatMap(elementsBelow)) : []), ...shown.view.elements];
   return (
     <div class={showsNames ? "record with-names" : "record"}>
       <StatusNotice status={shown.status} statusText={shown.status_text} correctionAddress={correctionAddress} />
@@ -43,8 +44,22 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
           <Facts of={facts.map(([label, value]) => [label, withPlainDates(value)] as const)} />
         </section>
       )}
+      {further.length > 0 && (
+        <Details summary={say("further_details")}>
+          <Facts of={further} />
+        </Details>
+      )}
     </div>
   );
+}
+
+// The elements that no rule used have FHIR's names. A doctor sees them under their entry, and a patient in one fold.
+const elementsOf = (entry: ViewEntry) => entry.elements.map(([label, value]) => `${label}: ${value}`).join(" · ");
+const hasElements = (entry: ViewEntry) => entry.elements.length > 0 && !isForPatient();
+
+function elementsBelow(entry: ViewEntry): [string, string][] {
+  const below = entry.parts.flatMap(elementsBelow);
+  return entry.elements.length > 0 ? [[entry.name, elementsOf(entry)], ...below] : below;
 }
 
 // Splits entries into runs with and without a value, so that tables and lists keep the program's order.
@@ -92,6 +107,11 @@ function EntryDetails({ of: entry, isResult }: { of: ViewEntry; isResult: boolea
   return (
     <Guard>
       <LineDetails of={entry} />
+      {hasElements(entry) && (
+        <p class="hint" dir="auto">
+          {elementsOf(entry)}
+        </p>
+      )}
       <Entries of={entry.parts} areResults={isResult} />
       {entry.attachments.map((file) => (
         <AttachmentView of={file} />
@@ -127,6 +147,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
           <tr>
             <th scope="row">
               <Name of={result} recorded={result.name} />
+              {result.specimen && <bdi class="hint">{result.specimen}</bdi>}
               <span class="hint">{withPlainDates(result.when || result.date)}</span>
             </th>
             <td>
@@ -139,7 +160,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
               </td>
             )}
           </tr>
-          {(hasDetails(result) || result.parts.length + result.attachments.length > 0) && (
+          {(hasDetails(result) || hasElements(result) || result.parts.length + result.attachments.length > 0) && (
             <tr>
               <td class="details" colSpan={hasRange ? 3 : 2}>
                 <EntryDetails of={result} isResult />

@@ -2,7 +2,7 @@
 import type { ResultValue } from "../api_types.ts";
 import { Labels } from "./line.tsx";
 
-export const toneOf = ({ flag }: ResultValue) => (flag.startsWith("critical") ? "danger" : flag ? "warning" : "");
+export const toneOf = ({ flag, stands_out }: ResultValue) => (flag.startsWith("critical") ? "danger" : stands_out ? "warning" : "");
 
 export function Value({ of: value }: { of: ResultValue }) {
   return (

@@ -53,6 +53,7 @@ export const { say, tell, table } = wordsOf({
   ],
 
   // What a field says when something is wrong with it.
+  tick_missing: ["Confirm this first.", "请先勾选确认。"],
   field_missing: ["Please fill this in.", "请填写此项。"],
   field_number: ["Please give a number from {least} to {most}.", "请输入 {least} 到 {most} 之间的数字。"],
   field_long: ["Please shorten this by {n} {n|character|characters}.", "请删减约 {n} 个字符。"],

@@ -24,6 +24,7 @@ function send({ patient: known, form, fields }: Draft) {
   if (form === "note") return call(form, { known, time, text, title });
   if (form === "allergy") return call(form, { known, time, substance, reaction, criticality, suspected: !!fields.suspected });
   if (form === "prescribe") return call(form, { known, time, medicine, dosage, reason, days: days ? Number(days) : undefined });
+  if (form === "resolve") return call(form, { known, time, entry, reason, allergy: fields.ends === "allergies" });
   return call(form, { known, time, entry, reason });
 }
 
@@ -42,6 +43,8 @@ function discard({ patient, form }: Draft, signed?: "delivered" | "waits"): Prom
   return saveDrafts();
 }
 
+const titleOf = ({ form, fields: { ends } }: Draft) => say(ends === "allergies" || ends === "pregnancy" ? `end_${ends}` : form);
+
 // Says what was just signed, and which drafts wait.
 export function Drafts({ scope: { patient } }: { scope: Scope }) {
   const { drafts = [], panel } = usePanel(patient);
@@ -56,9 +59,9 @@ export function Drafts({ scope: { patient } }: { scope: Scope }) {
         </Notice>
       )}
       <div class="actions">
-        {closed.map(({ form }) => (
+        {closed.map(({ form, fields }) => (
           <Button key={form} icon="write" onPress={() => openForm(patient, form)}>
-            {say("continue_draft", { form: say(form) })}
+            {say("continue_draft", { form: titleOf({ patient, form, fields }) })}
           </Button>
         ))}
       </div>
@@ -84,9 +87,9 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
   const change = (changed: Fields) => editDraft({ ...draft, fields: { ...draft.fields, ...changed, time: undefined } });
   const beside = <Button onPress={() => (draft.fields.text ? setDiscarding(true) : discard(draft))}>{say("discard")}</Button>;
   return (
-    <section class="card form-panel no-print" ref={box} aria-label={say(form)}>
+    <section class="card form-panel no-print" ref={box} aria-label={titleOf(draft)}>
       <div class="heading">
-        <h2>{say(form)}</h2>
+        <h2>{titleOf(draft)}</h2>
         <button type="button" class="plain" aria-label={sayCommon("close")} onClick={() => closeForm(patient, form)}>
           <Icon name="close" />
         </button>
@@ -143,9 +146,6 @@ function FormFields({
     mostBytes: 1024,
     autocomplete: "off",
   });
-  const drug = /\p{Script=Han}{2,3}|\p{L}{4,}/u.exec(fields.medicine?.toLowerCase() ?? "")?.[0];
-  const allergies = [...(chart?.allergies.map((one) => one.headline) ?? []), ...(chart?.unread_allergies ?? [])];
-  const allergy = drug && allergies.find((one) => one.toLowerCase().includes(drug));
   if (form === "note")
     return (
       <>
@@ -174,14 +174,10 @@ function FormFields({
     return (
       <>
         <TextField {...text("medicine", true)} />
-        {allergy && <Notice tone="bad">{tell("allergic", { name: allergy })}</Notice>}
         <TextField {...text("dosage", true)} />
         <TextField {...bound("days")} label={say("days")} type="number" min={1} max={3650} required={false} />
         <TextField {...text("reason")} />
-        <Notice tone="warning">
-          {allergies.length > 0 && <p>{tell("allergies_are", { names: allergies.join(" · ") })}</p>}
-          <p>{say("nothing_checked")}</p>
-        </Notice>
+        <AllergyCheck of={chart?.before_prescribing ?? [say("allergies_not_loaded")]} />
       </>
     );
   return (
@@ -189,7 +185,29 @@ function FormFields({
       <p class="headline" dir="auto">
         {fields.name}
       </p>
-      <TextField {...text("reason", form === "stop")} />
+      <TextField {...text("reason", form === "stop" || fields.ends === "allergies")} />
+    </>
+  );
+}
+
+// The tick is for these very sentences: it clears when the chart changes them, and no draft keeps it.
+function AllergyCheck({ of: sentences }: { of: readonly string[] }) {
+  const [confirmed, setConfirmed] = useState<string>();
+  const all = sentences.join("\n");
+  return (
+    <>
+      <Notice tone="warning">
+        {sentences.map((one) => (
+          <p dir="auto">{one}</p>
+        ))}
+      </Notice>
+      <Tick
+        required
+        label={say("allergies_checked")}
+        hint={say("nothing_checked")}
+        isTicked={confirmed === all}
+        onTick={(is) => setConfirmed(is ? all : undefined)}
+      />
     </>
   );
 }

@@ -3,12 +3,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
 import { formatDay, formatTime } from "../../format.ts";
+import { hospitalName } from "../../names.ts";
 import { Button, Details, Icon, Loading, Troubles } from "../../parts/index.ts";
 import { ChartView } from "../../records/chart_view.tsx";
 import { Glance } from "../../records/glance.tsx";
 import { Warnings } from "../../records/line.tsx";
 import { addressOf, type Path, scrollBack } from "../../route.ts";
-import { say } from "../../words/chart.ts";
+import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { Ask } from "../ask.tsx";
 import { usePatient } from "../names.tsx";
@@ -132,6 +133,11 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
               .join(" · ")}
           </p>
         )}
+        {chart?.patient.record_numbers.map(([hospital, number]) => (
+          <small key={hospital} class="quiet">
+            {tell("record_number", { number, hospital: hospitalName(hospital) })}
+          </small>
+        ))}
         {isEmergency && <span class="label danger">{say("emergency_access")}</span>}
       </div>
       {cutoff && <p class="caution">{cutoff}</p>}

@@ -1,8 +1,9 @@
-// The chart's results: a table of all tests, and one test over time.
+// The chart's results: panels by date, a table of all tests, and one test over time.
 import type { ResultSeries } from "../../api_types.ts";
 import { hospitalName } from "../../names.ts";
 import { Empty, Loading, TextField, Troubles } from "../../parts/index.ts";
 import { Warnings, whenOf } from "../../records/line.tsx";
+import { Panels } from "../../records/panels.tsx";
 import { toneOf, Value } from "../../records/result_value.tsx";
 import { Sparkline, Trend } from "../../records/trend.tsx";
 import { useKept } from "../../route.ts";
@@ -17,11 +18,14 @@ export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
   if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
   const series = report.series.find((one) => one.id === chosen);
   if (series) return <OverTime of={series} scope={scope} />;
-  const found = report.series.filter((one) => one.search_words.toLowerCase().includes(text.trim().toLowerCase()));
+  const matches = (one: ResultSeries) => one.search_words.toLowerCase().includes(text.trim().toLowerCase());
+  const found = report.series.filter(matches);
   return (
     <>
       <TextField label={say("find_test")} type="search" value={text} onValue={setText} />
       {found.length === 0 && <Empty title={say("no_results")} />}
+      {found.some((one) => !one.is_vital_sign) && <h2>{sayRecords("by_date")}</h2>}
+      <Panels of={report} matches={matches} sourceAddress={scope.source} seriesAddress={(one) => scope.address("results", one.id)} />
       <Latest title={say("tests")} of={found.filter((one) => !one.is_vital_sign)} scope={scope} />
       <Latest title={say("vital_signs")} of={found.filter((one) => one.is_vital_sign)} scope={scope} />
     </>

@@ -1,4 +1,4 @@
-// The chart's first tab: what holds now. Only notes, and results and vital signs that are normal, are cut short.
+// The chart's first tab: the lines that the program has chosen for the Summary.
 import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
 import { Guard, List } from "../../parts/index.ts";
@@ -13,7 +13,7 @@ import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
 const second: readonly Key[] = ["problems", "documents", "results", "vital_signs"];
-const mostNormal = 6;
+const history: readonly Key[] = ["past_problems", "procedures"];
 
 export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   const cards = (sections: ChartSection[], last?: ComponentChildren) => (
@@ -26,7 +26,7 @@ export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope 
   );
   return (
     <div class="chart columns">
-      {cards(chart.sections.filter((one) => one.rank !== "more" && !second.includes(one.key)))}
+      {cards(chart.sections.filter((one) => !second.includes(one.key)))}
       {cards(
         second.flatMap((key) => chart.sections.filter((one) => one.key === key)),
         chart.left_out.length > 0 && <Files of={chart} scope={scope} />,
@@ -45,7 +45,7 @@ function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
       <List
         name="files"
         of={[...chart.left_out].sort((a, b) => b.date.localeCompare(a.date))}
-        step={mostNormal}
+        step={6}
         keyOf={(one) => one.record}
         each={(one) => (
           <a href={scope.source(one.record)}>
@@ -60,7 +60,8 @@ function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
 function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: DoctorSummary; scope: Scope }) {
   const { key, title } = section;
   const empty = emptyTextOf(chart, section);
-  const lines = chart[key];
+  const lines = chart[key].filter((line) => line.is_on_summary);
+  const unassessed = key === "results" ? chart[key].filter((line) => !line.is_on_summary && !line.is_normal).length : 0;
   if (lines.length === 0 && !empty) return null;
   const isMeasured = key === "results" || key === "vital_signs";
   const adds = key === "allergies" ? "allergy" : key === "medicines" ? "prescribe" : undefined;
@@ -80,40 +81,60 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
         )}
         {isMeasured && (
           <a class="button plain" href={scope.address("results")}>
-            {say("all_over_time", { n: lines.length })}
+            {say("all_over_time", { n: chart[key].length })}
           </a>
         )}
       </div>
       <Unread of={chart} section={key} />
       {lines.length === 0 && <p class="quiet">{chart.read > 0 ? empty : say("nothing_read")}</p>}
-      <ul class="entries">
-        {lines
-          .filter((line, i) => !isMeasured || i < mostNormal || line.tone)
-          .map((line) => (
+      {history.includes(key) ? (
+        <History of={lines} scope={scope} />
+      ) : (
+        <ul class="entries">
+          {lines.map((line) => (
             // Without a key, a focused Stop button would pass to another medicine when a line arrives above it.
             <li key={line.id || undefined} class={line.tone}>
               <Guard>
                 <ChartLine of={line} sourceAddress={scope.source} />
-                {line.id && key !== "not_understood" && (
-                  <EndButton of={line} form={key === "problems" ? "resolve" : "stop"} patient={scope.patient} />
-                )}
+                {line.id && key !== "not_understood" && <EndButton of={line} section={key} patient={scope.patient} />}
               </Guard>
             </li>
           ))}
-      </ul>
+        </ul>
+      )}
+      {unassessed > 0 && <p class="quiet">{say("not_assessed", { n: unassessed })}</p>}
     </section>
   );
 }
 
-function EndButton({ of: { id, headline: name }, form, patient }: { of: Line; form: "stop" | "resolve"; patient: string }) {
+// Nothing tells which of these matter today, so all are named, in running text.
+function History({ of: lines, scope }: { of: Line[]; scope: Scope }) {
+  return (
+    <p class="past">
+      {lines.map((line, i) => (
+        <>
+          {i > 0 && " · "}
+          <a href={scope.source(line.record)} dir="auto">
+            {line.headline}
+          </a>{" "}
+          <bdi class="quiet">{[line.date.slice(0, 4), ...line.labels, ...line.warnings].filter(Boolean).join(", ")}</bdi>
+        </>
+      ))}
+    </p>
+  );
+}
+
+function EndButton({ of: { id, headline: name }, section, patient }: { of: Line; section: Key; patient: string }) {
+  const form = section.endsWith("medicines") ? "stop" : "resolve";
+  const verb = say(section === "allergies" || section === "pregnancy" ? "end_short" : `${form}_short`);
   return (
     <button
       type="button"
       class="plain end"
-      aria-label={`${say(`${form}_short`)} ${name}`}
-      onClick={() => openForm(patient, form, { entry: id, name })}
+      aria-label={`${verb} ${name}`}
+      onClick={() => openForm(patient, form, { entry: id, name, ends: section })}
     >
-      {say(`${form}_short`)}
+      {verb}
     </button>
   );
 }

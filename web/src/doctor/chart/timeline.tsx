@@ -1,6 +1,6 @@
-// The records of all hospitals, the newest first, and the search in their contents.
+// The records and stays of all hospitals, the newest first, and the search in their contents.
 import { useEffect, useState } from "preact/hooks";
-import type { TimelineRecord } from "../../api_types.ts";
+import type { ChartStay, TimelineRecord } from "../../api_types.ts";
 import { formatClock, formatDate, formatDay } from "../../format.ts";
 import { doctorName, hospitalName } from "../../names.ts";
 import { List, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
@@ -24,6 +24,12 @@ export function Timeline({ scope }: { scope: Scope }) {
   const hospitals = new Set(useReport("timeline", scope.input).report?.records.map((one) => one.hospital));
   const { report, error } = useReport("timeline", search ? { ...scope.input, search } : scope.input);
   const records = report?.records.filter((one) => !from || (from === own ? one.is_own : one.hospital === from));
+  const stays = report?.stays.filter((one) => !from || one.hospital === from) ?? [];
+  // A stay is above the records that were written during it.
+  const rows = [
+    ...stays.map((one, i) => ({ key: `stay ${i}`, day: (one.end || one.start).slice(0, 10), row: <Stay of={one} scope={scope} /> })),
+    ...(records ?? []).map((one) => ({ key: one.record, day: one.date, row: <Row of={one} scope={scope} /> })),
+  ].sort((a, b) => b.day.localeCompare(a.day));
   const options = [
     { value: "", label: say("all_hospitals") },
     { value: own, label: say("your_records") },
@@ -42,7 +48,7 @@ export function Timeline({ scope }: { scope: Scope }) {
           <div class="heading">
             <h2 aria-live="polite">{say("records", { n: records.length })}</h2>
           </div>
-          <List of={records} step={40} keyOf={(one) => one.record} each={(one) => <Row of={one} scope={scope} />} />
+          <List of={rows} step={40} keyOf={(one) => one.key} each={(one) => one.row} />
         </section>
       ) : (
         !error && <Loading />
@@ -55,6 +61,19 @@ export const titleOf = (record: TimelineRecord) => (record.content === "notice" 
 export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(record.date) : say("undated"));
 export const originOf = (record: TimelineRecord) =>
   [hospitalName(record.hospital), record.origin === "doctor" && record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
+
+function Stay({ of: stay, scope }: { of: ChartStay; scope: Scope }) {
+  const days = new Set([stay.start, stay.end].filter(Boolean).map((time) => formatDay(time.slice(0, 10))));
+  return (
+    <a class="stay" href={scope.source(stay.record)}>
+      <span class="quiet">{[...days].join(" – ") || say("undated")}</span>
+      <span>
+        <bdi class="headline">{stay.title}</bdi> <span class="label">{say("stay")}</span>
+      </span>
+      <span class="hint">{hospitalName(stay.hospital)}</span>
+    </a>
+  );
+}
 
 function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
   return (
