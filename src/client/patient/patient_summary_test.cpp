@@ -47,7 +47,8 @@ TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
   EXPECT_EQ(brief("allergies"), (std::vector<std::string>{"Penicillin|2024-05-06|st-mary:1.2", "Latex|2019-02-01|st-mary:1.1"}));
   ASSERT_EQ(shown["problems"].size(), 1U);
   EXPECT_EQ(shown["problems"][0]["text"], "Asthma");
-  EXPECT_EQ(shown["problems"][0].value("date", "").size(), 10U) << "the day of the record stands in for a missing one";
+  EXPECT_EQ(shown["problems"][0].value("date", "?"), "") << "an undated entry stays undated";
+  EXPECT_TRUE(shown["problems"][0].value("when", "").starts_with("in a record of "));
   EXPECT_TRUE(shown["medicines"].empty());
   EXPECT_EQ(brief("left_out"), std::vector<std::string>{"letter|2020-01-02|st-mary:1.4"});
 }
