@@ -170,7 +170,7 @@ async function answersForAThousand() {
   ]);
   assert.deepEqual(
     given.grants.map((one) => one.records.length),
-    [256, 256, 90, 256, 142],
+    [602, 256, 142],
   );
   assert.equal(fetched.records.length, 1000);
 }

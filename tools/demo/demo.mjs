@@ -7,6 +7,7 @@ import { run } from '../devnet/process.mjs';
 import { attacks, trust } from './attacks.mjs';
 import { consent } from './consent.mjs';
 import { emergency } from './emergency.mjs';
+import { following } from './following.mjs';
 import { Story, expect } from './story.mjs';
 import { texts } from './texts.mjs';
 
@@ -111,7 +112,7 @@ async function main() {
   try {
     await net.reset();
     story.opening();
-    for (const chapter of [records, consent, emergency, trust, attacks]) await chapter(story, net);
+    for (const chapter of [records, consent, following, emergency, trust, attacks]) await chapter(story, net);
     if (isOpen) await openPages(story, net);
   } catch (error) {
     failure = error;

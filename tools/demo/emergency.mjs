@@ -81,7 +81,7 @@ export async function emergency(story, net) {
     await net.of('pat-a', 'patient', 'sync');
     // Of h2, which did not answer, SUP has the request alone.
     const { accesses, complete } = await net.of('pat-a', 'patient', 'accesses');
-    const found = accesses.filter((access) => access.kind !== 'consented');
+    const found = accesses.filter((access) => access.htxu);
     expect(complete && found.length === 6 && found.filter((access) => access.in_log).length === 5, JSON.stringify(accesses));
     htxu = found.find((access) => access.kind === 'read').htxu;
     expect(found.find((access) => access.kind === 'read').on_sup, 'the reading is not found on SUP');

@@ -31,10 +31,20 @@ export function CareTeamPage() {
       <Troubles of={{ error: error || statusError }} />
       {status && (
         <Form send={following.send(chosen.size > 0 ? say("team_allow", { n: chosen.size }) : "")} onSend={allow}>
-          <Select label={say("team_hospital")} value={team} options={status.hospitals.map((one) => ({ value: one, label: hospitalName(one) }))} onValue={setTeam} />
+          <Select
+            label={say("team_hospital")}
+            value={team}
+            options={status.hospitals.map((one) => ({ value: one, label: hospitalName(one) }))}
+            onValue={setTeam}
+          />
           {report ? fields : team && !error && <Loading />}
           {following.fields}
-          <Choice label={sayPatient("until_when")} value={days} options={[3, 7, 30, 90].map((n) => ({ value: String(n), label: formatDuration(24 * n) }))} onValue={setDays} />
+          <Choice
+            label={sayPatient("until_when")}
+            value={days}
+            options={[3, 7, 30, 90].map((n) => ({ value: String(n), label: formatDuration(24 * n) }))}
+            onValue={setDays}
+          />
           <p>{sayPatient("seen_stays")}</p>
         </Form>
       )}

@@ -63,7 +63,9 @@ export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input)
           <fieldset>
             <legend>{say("hospitals")}</legend>
             <p class="hint">{say("hospitals_hint")}</p>
-            {options.hospitals.map((one) => tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")))}
+            {options.hospitals.map((one) =>
+              tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")),
+            )}
           </fieldset>
         </>
       )}

@@ -31,7 +31,9 @@ export function OfferPage({ id }: { id: string }) {
 export function offeredRecords(offer: SharingOfferRow, all: readonly ProposedRecord[], shared: SharedRecordList): ProposedRecord[] {
   const covered = coveredIn(shared);
   const reasons = new Map(shared.records.map((one) => [one.record, one.why]));
-  const named = new Set(offer.kind === "hospital" ? all.filter((one) => one.hospital === offer.hospital).map((one) => one.record) : offer.records);
+  const named = new Set(
+    offer.kind === "hospital" ? all.filter((one) => one.hospital === offer.hospital).map((one) => one.record) : offer.records,
+  );
   const updates = new Set(all.filter((one) => named.has(one.record)).flatMap((one) => one.updated_by));
   return all
     .filter((one) => !covered.has(one.record) && (named.has(one.record) || updates.has(one.record)))

@@ -60,13 +60,10 @@ function LackingUpdates({ names, among, onAdd }: { names: string[]; among: Propo
       <p>{sayConsent("outdated_why")}</p>
       <ul class="updates">
         {names.map((name) => (
-          <li key={name}>
-{offered.get(name) ?? tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0] ?? "") })}
-          </li>
+          <li key={name}>{offered.get(name) ?? tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0] ?? "") })}</li>
         ))}
       </ul>
       {addable.length > 0 && <Button onPress={() => onAdd(addable)}>{sayConsent("add_updates")}</Button>}
     </>
   );
 }
-

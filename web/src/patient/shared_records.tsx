@@ -22,7 +22,9 @@ export function SharedRecordsPage({ grant }: { grant: string }) {
   const positions = new Map(all?.map((one, i) => [one.record, i]));
   const positionOf = (one: SharedRecordRow) => positions.get(one.record) ?? positions.size;
   // What the patient did not choose comes first, and then the newest.
-  const rows = [...(report?.records ?? [])].sort((a, b) => Number(a.state === "chosen") - Number(b.state === "chosen") || positionOf(a) - positionOf(b));
+  const rows = [...(report?.records ?? [])].sort(
+    (a, b) => Number(a.state === "chosen") - Number(b.state === "chosen") || positionOf(a) - positionOf(b),
+  );
   const close = () => {
     setDeciding(undefined);
     void again();
@@ -34,9 +36,15 @@ export function SharedRecordsPage({ grant }: { grant: string }) {
       {report && all && (
         <>
           {report.unsent && <Notice tone="warning">{say("unconfirmed")}</Notice>}
-          {report.unchecked.length > 0 && <Notice tone="warning">{tell("unchecked", { hospitals: formatList(report.unchecked.map(hospitalName)) })}</Notice>}
+          {report.unchecked.length > 0 && (
+            <Notice tone="warning">{tell("unchecked", { hospitals: formatList(report.unchecked.map(hospitalName)) })}</Notice>
+          )}
           {rows.length === 0 && <Empty title={say("nothing_yet")} />}
-          <List of={rows} keyOf={(one) => one.record} each={(one) => <SharedCard of={one} current={all[positionOf(one)]} onDecide={() => setDeciding(one)} />} />
+          <List
+            of={rows}
+            keyOf={(one) => one.record}
+            each={(one) => <SharedCard of={one} current={all[positionOf(one)]} onDecide={() => setDeciding(one)} />}
+          />
           {deciding && <Decision of={deciding} grant={grant} all={all} covered={coveredIn(report)} onClose={close} />}
         </>
       )}
@@ -77,7 +85,9 @@ function Decision({ of: row, grant, all, covered, onClose }: DecisionInput) {
   const takesBack = isCovered(row);
   const record = all.find((one) => one.record === row.record);
   const others = all.filter((one) => covered.has(one.record) && one !== record);
-  const misleads = takesBack ? others.some((one) => one.updated_by.includes(row.record)) : !!record?.updated_by.some((name) => !covered.has(name));
+  const misleads = takesBack
+    ? others.some((one) => one.updated_by.includes(row.record))
+    : !!record?.updated_by.some((name) => !covered.has(name));
   const dangers = [...new Set(record?.dangers)].filter((name) => !others.some((one) => one.dangers.includes(name)));
   const send = async () => {
     await call(takesBack ? "take-back" : "extend", { grant, records: row.record, "without-updates": misleads });
@@ -89,7 +99,9 @@ function Decision({ of: row, grant, all, covered, onClose }: DecisionInput) {
       <Form send={action} kind={takesBack ? "danger" : undefined} onSend={send}>
         <p>{record ? <RecordWords of={record} /> : <bdi>{row.title}</bdi>}</p>
         {misleads && <Notice tone="warning">{say(takesBack ? "take_back_update" : "share_outdated")}</Notice>}
-        {takesBack && dangers.length > 0 && <Notice tone="warning">{tellConsent("dangers_left_out", { names: formatList(dangers) })}</Notice>}
+        {takesBack && dangers.length > 0 && (
+          <Notice tone="warning">{tellConsent("dangers_left_out", { names: formatList(dangers) })}</Notice>
+        )}
         <p>{takesBack ? say("take_back_why") : sayPatient("seen_stays")}</p>
       </Form>
     </Dialog>

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { formatList } from "../format.ts";
 import { useProgress } from "../live.ts";
-import { memberName, hospitalName } from "../names.ts";
+import { hospitalName, memberName } from "../names.ts";
 import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Troubles } from "../parts/index.ts";
 import { plainWords } from "../plain_words.ts";
 import { addressOf } from "../route.ts";

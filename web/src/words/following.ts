@@ -21,7 +21,10 @@ export const { say, tell, table } = wordsOf({
   only_new: ["Share only new records", "仅共享今后的新病历"],
   follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],
   does_not_follow: ["New records are not added.", "新病历不会自动加入。"],
-  may_follow: ["This device does not know yet which records this covers. It may include new ones.", "本设备尚不清楚此授权的范围，其中可能包括新病历。"],
+  may_follow: [
+    "This device does not know yet which records this covers. It may include new ones.",
+    "本设备尚不清楚此授权的范围，其中可能包括新病历。",
+  ],
   unconfirmed: [
     "The hospital has not confirmed this yet, so it is not in effect. This app keeps trying while it is open.",
     "医院尚未确认，因此还未生效。本应用打开期间会继续尝试。",

@@ -1,0 +1,38 @@
+// What is ticked for a patient who keeps a reader up to date.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { load } from "./load.mjs";
+
+const { usualHospitals } = await load("patient/following.tsx");
+const { offeredRecords } = await load("patient/offer.tsx");
+
+const row = (record, more) => ({ record, hospital: record.split(":")[0], topics: [], updated_by: [], proposed: false, ...more });
+
+test("a hospital is not named if it is hidden, or if all that was asked for there is left out", () => {
+  const following = {
+    hospitals: ["chosen", "empty", "hidden", "private", "unticked", "off-topic"],
+    excluded: ["hidden"],
+    topics: ["problems"],
+  };
+  const records = [
+    row("chosen:1.1"),
+    row("chosen:2.1", { sensitive: true }),
+    row("private:1.1", { sensitive: true }),
+    row("unticked:1.1", { topics: ["problems"] }),
+    row("off-topic:1.1"),
+  ];
+  assert.deepEqual(usualHospitals({ following, records }, new Set(["chosen:1.1"])), ["chosen", "empty", "off-topic"]);
+});
+
+test("an offer ticks an update, but nothing sensitive or held back", () => {
+  const all = [row("h1:1.1"), row("h1:2.1", { updated_by: ["h1:1.1", "h2:1.1"] }), row("h1:3.1", { sensitive: true }), row("h2:1.1")];
+  const shared = {
+    records: [
+      { record: "h1:1.1", state: "chosen" },
+      { record: "h2:1.1", state: "held_back" },
+    ],
+  };
+  const ticks = (kind, ...records) => offeredRecords({ kind, records }, all, shared).map((one) => `${one.record} ${one.proposed}`);
+  assert.deepEqual(ticks("update", "h1:2.1", "h1:3.1"), ["h1:2.1 true", "h1:3.1 false", "h2:1.1 false"]);
+  assert.deepEqual(ticks("held_back", "h2:1.1"), ["h2:1.1 false"]);
+});
