@@ -74,7 +74,7 @@ wallet_unit(core clinical
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges reports scopes stops summary
     person presentation record_heading record_view
-    base64 mentions plain_names search proposal resources result_entries terminology topics value versions)
+    base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)

@@ -140,6 +140,7 @@ caduceus_library(records
           records/patient_submissions.h records/service_signers.h records/record_intake.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
+          records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h
           records/record_lookups.h records/directory_exchange.h records/record_notifications.h
           records/record_replicas.h
@@ -150,6 +151,7 @@ caduceus_library(records
           records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
+          records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
           records/record_front_desk.cpp
           records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
@@ -161,6 +163,7 @@ caduceus_library(records
 caduceus_test(records CHEAP_ARGON2
   SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp
           records/record_answers_test.cpp records/record_backings_test.cpp records/record_deliveries_test.cpp
+          records/record_catalogues_test.cpp
           records/record_callers_test.cpp records/record_history_test.cpp records/record_endings_test.cpp records/record_renewals_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
           records/record_lookups_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp

@@ -48,6 +48,14 @@ class AccessWorld : public RecordsWorld {
     }
     return opened;
   }
+  // Has SUP commit an opening by the other hospital's doctor.
+  EmergencyRequester guest_opening() {
+    const EmergencyScope opened = scope({});
+    const EmergencyTerms terms{
+        EmergencyKind::open, guest().identity(), guest().hospital, emergency_hash(EmergencyKind::open, opened), {}, 3, NodeClock::wall()};
+    commit(world().sign(terms, guest(), world().hospital(1)));
+    return requester(guest(), opened, hash_of(terms));
+  }
   // Reads by these tokens as the other hospital's doctor, with a request that SUP has committed.
   roles::RecordResponse read_by(const std::vector<RecordPlace>& places, const std::vector<const SecretKey*>& tokens) {
     const EmergencyScope reading = scope(places);

@@ -16,7 +16,7 @@ struct AuditFilterInput {
   [[nodiscard]] Result<roles::AuditFilter> read(const Session& session) const;
 };
 
-using AuditKindName = OneOf<"consented", "looked_up", "opened", "read", "handed_over", "sent_to_patient">;
+using AuditKindName = OneOf<"consented", "looked_up", "opened", "read", "handed_over", "sent_to_patient", "listed", "authored">;
 
 struct AuditedRecordRow {
   std::string place, title;

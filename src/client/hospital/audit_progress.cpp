@@ -116,6 +116,7 @@ class ChainAudit {
       return failure(say(language_, Phrase::entry_is_missing));
     }
     progress_.head = {entry.number, roles::entry_hash(entry)};
+    if (std::holds_alternative<roles::AuthorRequest>(entry.request)) return log_.check_right(entry, {});
     if (!asked) {
       ++progress_.handed_over;
       return {};

@@ -16,6 +16,7 @@ struct AuditProgress {
   std::uint64_t remembered = 0;  // entries that any pass has verified
   std::uint64_t compared = 0;  // after this one, the next audit compares older entries with their hashes
 
+  [[nodiscard]] std::uint64_t authored() const { return head.number - consented - emergencies - handed_over; }
   static auto fields(auto& self, auto visit) {
     return visit(self.pass, self.head, self.consented, self.emergencies, self.handed_over, self.remembered, self.compared);
   }

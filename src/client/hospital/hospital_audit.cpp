@@ -24,6 +24,7 @@ class Audit {
   [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const AuditedLog::CountUse& count_use) {
     constexpr std::size_t most_keys = 32'768;
     if (keys_.size() > most_keys) keys_.clear();
+    if (const auto* const authored = std::get_if<roles::AuthorRequest>(&entry.request)) return look(entry, *authored);
     return std::visit([&](const auto& request) { return look(entry, request, count_use); }, roles::request_of(entry.request).value());
   }
 
@@ -47,15 +48,25 @@ class Audit {
     return said(verify_licence(genesis_.authority.parameters.signing, *issuer, licence, now));
   }
 
+  // An author may know the patient by an earlier name than the entry has.
+  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const roles::AuthorRequest& request) {
+    if (request.hospital != hospital_) return fail(Phrase::request_of_others);
+    TRY(const VerificationKey* author, key_of(request.licence.licence.doctor));
+    TRY_VOID(said(roles::verify(genesis_.authority.parameters.signing, *author, request)));
+    return look_at_licence(request.licence, entry.time);
+  }
+
   [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const GrantRequest& request, const AuditedLog::CountUse& count_use) {
     const Policy& policy = request.policy;
     TRY_VOID(said(policy.check()));
     const bool is_in_force = policy.not_before <= entry.time && entry.time < policy.expires;
-    const bool is_of_policy = std::ranges::includes(policy.records.items, request.records.items);
+    // The log lacks a catalogue grant's terms. The patient's wallet compares its reads with them (R25).
+    const bool is_list = !is_catalogue_grant(policy);
+    const bool is_of_policy = !is_list || std::ranges::includes(policy.records.items, request.records.items);
     if (policy.patient != entry.patient || policy.hospital != hospital_) return fail(Phrase::grant_of_others);
     if (!is_in_force || !is_of_policy) return fail(Phrase::grant_not_for_this);
-    if (count_use(policy_hash(policy)) > policy.uses) return fail(Phrase::right_overused);
-    TRY(const VerificationKey* doctor, key_of(policy.doctor));
+    if (is_list && count_use(policy_hash(policy)) > policy.uses) return fail(Phrase::right_overused);
+    TRY(const VerificationKey* doctor, key_of(!is_list && policy.doctor == care_team() ? request.licence.licence.doctor : policy.doctor));
     TRY_VOID(said(verify(genesis_.authority.parameters.signing, *doctor, request)));
     return look_at_licence(request.licence, entry.time);
   }
@@ -92,10 +103,10 @@ struct LostPeriodRow {
 };
 struct LogCheck {
   bool ok = false;
-  std::uint64_t entries = 0, consented = 0, emergencies = 0, handed_over = 0;
+  std::uint64_t entries = 0, consented = 0, emergencies = 0, handed_over = 0, authored = 0;
   std::vector<LostPeriodRow> lost;
   std::uint64_t verified_earlier = 0, compared = 0;
-  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, lost, verified_earlier, compared);
+  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, authored, lost, verified_earlier, compared);
 };
 
 struct AuditInput {
@@ -139,8 +150,15 @@ Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
   TRY(const AuditResult result, audit_log(desk, input.is_all));
   const AuditProgress& audited = result.progress;
   TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));
-  Reported report(LogCheck{
-      true, audited.head.number, audited.consented, audited.emergencies, audited.handed_over, {}, result.earlier, result.compared});
+  Reported report(LogCheck{true,
+                           audited.head.number,
+                           audited.consented,
+                           audited.emergencies,
+                           audited.handed_over,
+                           audited.authored(),
+                           {},
+                           result.earlier,
+                           result.compared});
   std::string when;
   for (const LostPeriod& one : periods) {
     report.output.lost.push_back({one.from, one.until});
@@ -151,6 +169,7 @@ Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
   report.say(desk.say(Phrase::given_with_consent), audited.consented);
   report.say(desk.say(Phrase::given_in_emergency), audited.emergencies);
   if (audited.handed_over > 0) report.say(desk.say(Phrase::given_to_successor), audited.handed_over);
+  if (audited.authored() > 0) report.say(desk.say(Phrase::given_to_authors), audited.authored());
   if (result.earlier > 0) report.say(desk.say(Phrase::audited_earlier, {std::to_string(result.earlier), std::to_string(result.compared)}));
   return report;
 }

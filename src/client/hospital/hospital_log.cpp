@@ -29,7 +29,7 @@ struct LogInput {
     const Option sent = command.add_flag("--to-patients", to_patients, "List the records that were sent to their own patients instead");
     filter.declare(command);
     command.add_option("--kind", kind, "Only this kind of access; emergency covers looked_up, opened and read")
-        .one_of({"consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"})
+        .one_of({"consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient", "listed", "authored"})
         .excludes(sent);
     command.add_flag("--csv", is_csv, "Print CSV for a spreadsheet");
   }
@@ -92,6 +92,8 @@ std::string logged_sentence(const Desk& desk, const AuditEntry& entry, const std
     case AuditKind::sent_to_patient: return desk.say(Phrase::desk_sent_to_patient, {patient, records});
     case AuditKind::handed_over: return desk.say(Phrase::desk_handed_over, {patient, records});
     case AuditKind::consented: return desk.say(Phrase::desk_with_consent, {doctor, patient, records, one_line(entry.purpose.value)});
+    case AuditKind::listed: return desk.say(Phrase::desk_listed, {doctor, patient, one_line(entry.purpose.value)});
+    case AuditKind::authored: return desk.say(Phrase::desk_authored, {doctor, patient, records});
     case AuditKind::read: return desk.say(Phrase::desk_read, {doctor, patient, records});
     case AuditKind::looked_up:
       return desk.say(entry.patient.role == Role::patient ? Phrase::desk_looked_up : Phrase::desk_found_nobody, {doctor, patient});
@@ -116,10 +118,10 @@ AuditLogRow log_row(const Desk& desk, const AuditEntry& entry) {
   row.sentence = logged_sentence(desk, entry, "");
   for (const roles::AuditedRecord& one : entry.records.items) row.records.push_back(place_name(one.place));
   const std::string right = to_hex(entry.right.value);
-  if (entry.kind == AuditKind::consented) {
+  if (entry.kind == AuditKind::consented || entry.kind == AuditKind::listed) {
     row.purpose = entry.purpose.value;
     row.grant = right;
-  } else {
+  } else if (entry.kind != AuditKind::authored) {
     (is_emergency(entry.kind) ? row.htxu : row.htxm) = right;
   }
   return row;

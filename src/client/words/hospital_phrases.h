@@ -113,6 +113,9 @@
   X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}")                                                                                                                  \
   X(desk_opened, "{0} asked to open the emergency index of {1}")                                                                                                                       \
   X(desk_read, "{0} read {2} of {1} in an emergency")                                                                                                                                  \
+  X(desk_listed, "{0} saw the list of records that {1} shares, for: {2}")                                                                                                              \
+  X(desk_authored, "{0} read {2} of {1}, as the author")                                                                                                                               \
+  X(given_to_authors, "read by their authors")                                                                                                                                         \
   X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital")                                                                                                       \
   X(desk_sent_to_patient, "{1} was sent to its patient, {0}")                                                                                                                          \
   X(log_has_gaps, "every logged access was authorised, but the entries for these periods were lost in a restore: {0}")                                                                 \

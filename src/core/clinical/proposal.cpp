@@ -6,20 +6,10 @@
 
 #include "core/clinical/mentions.h"
 #include "core/clinical/presentation.h"
+#include "core/clinical/updates.h"
 
 namespace caduceus::clinical {
 namespace {
-
-// Says whether an entry describes a state that lasts, and not an event.
-bool is_lasting(const Entry& entry) { return entry.kind <= Kind::problem; }
-
-// Says whether an entry misleads without another one of its line.
-bool is_changed_by(const Entry& entry, const Entry& other) {
-  if (entry.status > Status::planned && other.status > Status::planned)
-    return other.status == Status::refuted && entry.status != other.status;
-  return entry.status != other.status || entry.doses != other.doses || entry.value != other.value || entry.certainty != other.certainty ||
-         entry.criticality != other.criticality;
-}
 
 class Proposer {
  public:
@@ -33,13 +23,7 @@ class Proposer {
     for (std::size_t source = 0; source < all_.size(); ++source) describe(source, entries[source]);
     name_disclosures();
     mark_sensitive(sensitive);
-    link_versions();
-    link_endings();
-    link_documents();
-    link_denials();
-    for (const std::vector<Line>& section : chart_.sections) {
-      for (const Line& line : section) is_lasting(at(line.entry)) ? link_states(line) : link_events(line);
-    }
+    for (const EntryUpdate& update : entry_updates(chart_)) all_[at(update.entry).source].updated_by.insert(at(update.by).source);
     choose();
     return std::move(all_);
   }
@@ -52,10 +36,7 @@ class Proposer {
   }
 
   [[nodiscard]] bool fits(const Entry& entry) const {
-    const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
-    const bool is_wanted = wants(topic_of(entry)) || (wants(Topic::alerts) && entry.status == Status::forbidden) ||
-                           (wants(Topic::results) && (is_alarming(entry) || std::ranges::any_of(entry.parts, is_alarming)));
-    if (!is_wanted) return false;
+    if ((scope_.topics & topics_answered_by(entry)) == 0) return false;
     const std::string first = seconds_of(entry.time) ? entry.time : day_at(chart_.time_of(entry));
     const bool goes_on = entry.status == Status::forbidden || (is_lasting(entry) && entry.status <= Status::planned);
     return overlaps(first, goes_on ? "9999" : entry.end ? day_at(*entry.end) : first);
@@ -105,8 +86,7 @@ class Proposer {
     std::map<std::string, std::string> problems;  // their names, by the same in lower case
     const Texts words = words_by_source(chart_);
     for (const Entry& entry : chart_.entries) {
-      if (entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless)
-        problems.emplace(lower_case(without_tag(entry.name)), without_tag(entry.name));
+      if (std::string key = diagnosis_of(entry); !key.empty()) problems.emplace(std::move(key), without_tag(entry.name));
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
     }
     for (std::size_t source = 0; source < all_.size(); ++source) {
@@ -143,6 +123,13 @@ class Proposer {
       ids.insert(chart_.sources[source].id);
     };
     for (const std::size_t source : sensitive) mark(source);
+    const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
+    const auto mark_updates = [&] {
+      for (const Entry& entry : chart_.entries) {
+        if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);
+      }
+    };
+    mark_updates();  // Otherwise the record that resolves a hidden problem would count as its open diagnosis.
     const std::set<std::string> hidden = hidden_problems();
     for (std::size_t source = 0; source < all_.size(); ++source) {
       SourceProposal& one = all_[source];
@@ -151,86 +138,7 @@ class Proposer {
       std::erase_if(one.hidden_problems, [&](const std::string& name) { return !hidden.contains(lower_case(name)); });
       if (!one.hidden_problems.empty()) mark(source);
     }
-    for (const Entry& entry : chart_.entries) {
-      const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
-      if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);
-    }
-  }
-
-  void link(std::size_t entry, std::size_t update) {
-    if (at(entry).source != at(update).source) all_[at(entry).source].updated_by.insert(at(update).source);
-  }
-
-  // A version may name only the one before it, so those in between are needed as well.
-  void link_versions() {
-    std::vector<std::size_t> next = chart_.newest;
-    for (std::size_t i = next.size(); i-- > 0;) {
-      if (at(i).kind <= Kind::panel && chart_.newest[i] != i) link(i, std::exchange(next[chart_.newest[i]], i));
-    }
-  }
-
-  void link_endings() {
-    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-      if (at(i).changed_by) link(i, *at(i).changed_by);
-    }
-  }
-
-  void link_documents() {
-    const auto key = [&](std::size_t i, const std::string& name) { return chart_.sources[at(i).source].hospital + "\n" + name; };
-    std::map<std::string, std::size_t> replacing;
-    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-      for (const std::string& name : at(i).lineage.replaces) replacing[key(i, name)] = i;
-    }
-    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-      if (at(i).type != "DocumentReference" || chart_.fates[i] != Fate::superseded) continue;
-      Texts names = at(i).lineage.identifiers;
-      names.insert(names.end(), {at(i).lineage.id, at(i).lineage.address});
-      for (const std::string& name : names) {
-        if (const auto found = replacing.find(key(i, name)); found != replacing.end()) link(i, found->second);
-      }
-    }
-  }
-
-  // "No known allergy" is false beside an allergy, and the most urgent one is enough to outweigh it.
-  void link_denials() {
-    for (const Section section : {Section::allergies, Section::medicines, Section::problems, Section::implants}) {
-      const std::vector<Line>& lines = chart_.lines(section);
-      if (lines.empty() || at(lines.front().entry).is_denial) continue;
-      for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
-        if (at(i).is_denial && at(i).kind == at(lines.front().entry).kind) link(i, lines.front().entry);
-      }
-    }
-  }
-
-  // What heads a line and what contradicts it decide its state. Where it is over, each hospital's last ending does, too.
-  void link_states(const Line& line) {
-    std::vector<std::size_t> deciding = line.conflicts;
-    deciding.push_back(line.entry);
-    std::set<std::string> endings;
-    for (const std::size_t i : line.merged) {
-      if (at(line.entry).status == Status::current || at(i).status == Status::current) continue;
-      if (endings.insert(chart_.sources[at(i).source].hospital + at(i).type + std::to_string(static_cast<int>(at(i).status))).second)
-        deciding.push_back(i);
-    }
-    for (const std::size_t other : line.conflicts) link(line.entry, other);
-    for (const std::size_t i : line.merged) {
-      for (const std::size_t other : deciding) {
-        if (is_changed_by(at(i), at(other))) link(i, other);
-      }
-    }
-  }
-
-  // A later result does not make an earlier one false. A correction of the same moment does.
-  void link_events(const Line& line) {
-    for (const std::size_t other : line.conflicts) {
-      link(line.entry, other);
-      link(other, line.entry);
-    }
-    std::size_t best = line.entry;
-    for (const std::size_t i : line.merged) {
-      if (chart_.time_of(at(i)) != chart_.time_of(at(best))) best = i;
-      if (is_changed_by(at(i), at(best))) link(i, best);
-    }
+    mark_updates();
   }
 
   void choose() {
@@ -267,6 +175,18 @@ bool is_labelled(const Value& value) {
 
 std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const std::set<std::size_t>& sensitive) {
   return Proposer(chart, scope).propose(sensitive);
+}
+
+Topics topics_answered_by(const Entry& entry) {
+  const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
+  Topics topics = bit_of(topic_of(entry));
+  if (entry.status == Status::forbidden) topics |= bit_of(Topic::alerts);
+  if (is_alarming(entry) || std::ranges::any_of(entry.parts, is_alarming)) topics |= bit_of(Topic::results);
+  return topics;
+}
+
+std::string diagnosis_of(const Entry& entry) {
+  return entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless ? lower_case(without_tag(entry.name)) : std::string();
 }
 
 bool has_security_label(std::string_view json) {

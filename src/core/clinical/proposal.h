@@ -25,6 +25,11 @@ struct SourceProposal {
 // Returns one for each of the chart's sources. `sensitive` has indexes of sources.
 [[nodiscard]] std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const std::set<std::size_t>& sensitive);
 
+// Returns the topics for which an entry's record is proposed.
+[[nodiscard]] Topics topics_answered_by(const Entry& entry);
+// Returns, in lower case, the name of the problem that an entry diagnoses. Empty for any other entry.
+[[nodiscard]] std::string diagnosis_of(const Entry& entry);
+
 // Says whether a FHIR record has, anywhere, a security label that is not known to be harmless.
 [[nodiscard]] bool has_security_label(std::string_view json);
 

@@ -87,6 +87,14 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
 
+TEST(proposal, resolving_a_hidden_condition_does_not_open_it) {
+  ChartInput records = chart_input({condition("'code':{'text':'Syphilis'}"),
+                                    condition("'code':{'text':'Syphilis'},'meta':{'tag':[{'system':'caduceus:ends','code':'a/0'}]}"),
+                                    medicine("Statement", "Penicillin", "'dosage':[{'text':'for syphilis'}]")});
+  records.sources[0].id = "a";
+  EXPECT_TRUE(propose(chart_of(records), {}, {0})[2].is_sensitive);
+}
+
 TEST(proposal, a_hidden_condition_is_found_as_whole_words_and_in_letters) {
   const auto taken_for = [](const std::string& why) { return medicine("Statement", "Zinc", "'dosage':[{'text':'" + why + "'}]"); };
   Chart chart = chart_from({bundle({condition("'code':{'text':'HIV'}"), condition("'code':{'text':'抑郁症'}")}),

@@ -1,6 +1,9 @@
 
 #include "host/records/record_access.h"
 
+#include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/catalogues.h"
+
 namespace caduceus {
 
 Checked<StandingOnSup> standing_of(RecordContext& context, const Identity& doctor, const Licence& licence) {
@@ -9,6 +12,13 @@ Checked<StandingOnSup> standing_of(RecordContext& context, const Identity& docto
   // A doctor is revoked by his own hospital, so another's licence is none.
   if (known.relay != licence.hospital) return reject(Reject::request_licence);
   return StandingOnSup{std::move(known.key), std::move(issuer), context.chains().sup().is_revoked(licence.hospital, doctor)};
+}
+
+Checked<HospitalView> hospital_view(RecordContext& context, const Identity& caller, const Licence& licence) {
+  if (licence.doctor != caller) return reject(Reject::caller_other);
+  TRY(StandingOnSup doctor, standing_of(context, caller, licence));
+  return HospitalView{context.now(), context.chains().heights().sup_time, std::move(doctor.key), std::move(doctor.issuer),
+                      doctor.is_revoked};
 }
 
 Checked<EmergencyView> emergency_view(RecordContext& context, const Identity& caller, const EmergencyRequest& request) {
@@ -35,6 +45,11 @@ Checked<void> check_still_in_time(RecordContext& context, const Licence& licence
   return check_still_licensed(context, licence);
 }
 
+bool is_present_link(RecordContext& context, const roles::Visit& link) {
+  const auto present = context.visit_of(link.card.patient.identity);
+  return present && (*present)->agreement.reply() == link.agreement.reply();
+}
+
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then) {
   const auto known = context.step().get(roles::med_accounts, patient);
   if (known) return then(context.chains().keyslots_of(*known));
@@ -57,12 +72,17 @@ ConsentedAccess::ConsentedAccess(RecordContext& context, GrantRequest request, H
       view_(std::move(view)),
       visit_(std::move(visit)),
       licences_(licences),
-      read_(roles::prepare_sharing(context.step(), request_)) {}
+      read_(roles::prepare_sharing(context.step(), request_)),
+      coverage_(roles::check_covered(context.step(), request_.policy, request_.records.items)) {
+  if (auto open = roles::terms_of(context.step(), request_.policy)) terms_ = std::move(open->terms);
+}
 
 Checked<void> ConsentedAccess::check(Rng& random) {
   const Bytes32 id = request_hash(request_);
   context_.answer_masks().unmask(read_.memory, id, request_.time);
-  TRY(accepted_, AcceptedRequest::check(context_.ppub(), context_.self(), visit_->agreement, request_, view_, read_.memory, random));
+  TRY(accepted_, AcceptedRequest::check(context_.ppub(), context_.self(), visit_->agreement, request_, view_, read_.memory, random,
+                                        terms_ ? &*terms_ : nullptr));
+  TRY_VOID(coverage_);
   TRY_VOID(roles::check_any_is_here(read_.records));
   kept_ = accepted_->to_persist().copy();
   context_.answer_masks().mask(kept_, id, request_.time);
@@ -71,6 +91,7 @@ Checked<void> ConsentedAccess::check(Rng& random) {
 
 Checked<std::optional<roles::LogEntry>> ConsentedAccess::record(roles::WriteSet& step, Time now) {
   if (!view_.licence_is_verified) licences_.add(view_.licence_issuer, request_.licence, view_.now);
+  if (terms_ && kept_.used != read_.memory.used) TRY_VOID(roles::spend_uses(step, request_.policy, *terms_, request_.records.items));
   return roles::record_sharing(step, request_, read_.memory, kept_, now);
 }
 
@@ -97,6 +118,24 @@ Checked<std::optional<roles::LogEntry>> EmergencyAccess::record(roles::WriteSet&
 Checked<Answer> EmergencyAccess::answer(std::span<const RecordBody* const> bodies) const {
   if (request_.kind == EmergencyKind::open) return accepted_->answer_keyslot(encode(*read_.keyslot));
   return RecordAccess::answer(bodies);
+}
+
+AuthorAccess::AuthorAccess(RecordContext& context, roles::AuthorRequest request, HospitalView view)
+    : RecordAccess(context),
+      request_(std::move(request)),
+      view_(std::move(view)),
+      records_(roles::authored_records(context.step(), request_)) {}
+
+Checked<void> AuthorAccess::check(Rng& random) {
+  TRY(keys_, roles::accept_author_request(context_.ppub(), context_.self(), request_, view_, random));
+  if (!records_) return reject(records_.error());
+  return {};
+}
+
+// The entry is in no message, since earlier wallets could not read it.
+Checked<std::optional<roles::LogEntry>> AuthorAccess::record(roles::WriteSet& step, Time now) {
+  roles::record_author_read(step, request_, now);
+  return std::nullopt;
 }
 
 void ConsentBatches::add(Request request) {

@@ -3,7 +3,7 @@
 // loop.
 #pragma once
 
-#include "core/crypto/grant.h"
+#include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "host/records/record_context.h"
@@ -19,12 +19,16 @@ struct StandingOnSup {
 // Errors: Reject::account_unknown, request_licence.
 [[nodiscard]] Checked<StandingOnSup> standing_of(RecordContext& context, const Identity& doctor, const Licence& licence);
 // Errors: Reject::caller_other if the request is another doctor's; as standing_of().
+[[nodiscard]] Checked<HospitalView> hospital_view(RecordContext& context, const Identity& caller, const Licence& licence);
 [[nodiscard]] Checked<EmergencyView> emergency_view(RecordContext& context, const Identity& caller, const EmergencyRequest& request);
 
 // Errors: Reject::sup_behind (a revocation may not be known here), licence_expired, doctor_revoked.
 [[nodiscard]] Checked<void> check_still_licensed(RecordContext& context, const Licence& licence);
 // Checks the same of an emergency that SUP committed at this time. Errors: also Reject::emergency_expired.
 [[nodiscard]] Checked<void> check_still_in_time(RecordContext& context, const Licence& licence, Time committed);
+
+// Says whether a link that a worker has used is still the patient's.
+[[nodiscard]] bool is_present_link(RecordContext& context, const roles::Visit& link);
 
 // Calls `then` on the loop with the keyslots that MED names for the patient.
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then);
@@ -47,7 +51,7 @@ class RecordAccess {
   // Checks all of the request's right. Errors: those of AcceptedRequest::check() or AcceptedEmergency::check(), and record_erased,
   // record_unknown when none of the records is here.
   [[nodiscard]] virtual Checked<void> check(Rng& random) = 0;
-  // Adds the use and its log entry to the step; a request that was answered before has neither. Errors: emergency_limit.
+  // Adds the use and its log entry to the step; a request that was answered before has neither. Errors: emergency_limit, grant_used_up.
   [[nodiscard]] virtual Checked<std::optional<roles::LogEntry>> record(roles::WriteSet& step, Time now) = 0;
   virtual void persisted() = 0;
 
@@ -89,6 +93,8 @@ class ConsentedAccess final : public RecordAccess {
   std::shared_ptr<const roles::Visit> visit_;
   roles::VerifiedLicences& licences_;
   roles::SharingRead read_;
+  std::optional<GrantTerms> terms_;
+  Checked<void> coverage_;  // is told only to a holder of the grant (R22)
   std::optional<AcceptedRequest> accepted_;
   GrantMemory kept_;  // goes to the disk: what accepted_ asks to be remembered, masked
 };
@@ -113,6 +119,24 @@ class EmergencyAccess final : public RecordAccess {
   roles::EmergencyRead read_;
   std::optional<AcceptedEmergency> accepted_;
   EmergencyMemory kept_;  // goes to the disk: what accepted_ asks to be remembered, masked
+};
+
+class AuthorAccess final : public RecordAccess {
+ public:
+  AuthorAccess(RecordContext& context, roles::AuthorRequest request, HospitalView view);
+
+  [[nodiscard]] Checked<void> check(Rng& random) override;
+  [[nodiscard]] Checked<std::optional<roles::LogEntry>> record(roles::WriteSet& step, Time now) override;
+  void persisted() override {}
+  [[nodiscard]] const G1& t_a() const override { return keys_.t_a; }
+  [[nodiscard]] Checked<SecretKey> record_key(std::size_t i) const override { return keys_.keys[i].copy(); }
+  [[nodiscard]] roles::RecordsAsked& records() override { return records_.value(); }
+
+ private:
+  roles::AuthorRequest request_;
+  HospitalView view_;
+  Checked<roles::RecordsAsked> records_;
+  roles::AuthorKeys keys_;
 };
 
 // Checks requests together while workers are busy (docs/protocol.md §6, R11): their consents take a third of the time, and

@@ -1,7 +1,7 @@
 #include "host/records/record_answers.h"
 
+#include "core/roles/hospital/catalogues.h"
 #include "core/roles/hospital/hospital_endings.h"
-#include "core/roles/hospital/hospital_representatives.h"
 #include "host/records/record_access.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -53,10 +53,9 @@ void RecordAnswers::on(RecordCall call, const roles::RetireTokens& retirement) {
 }
 
 void RecordAnswers::consent(const RecordCall& call, GrantRequest request) {
-  auto doctor = standing_of(context_, call.caller, request.licence.licence);
-  if (!doctor) return context_.refuse(call, doctor.error());
-  HospitalView view{context_.now(), context_.chains().heights().sup_time, std::move(doctor->key), std::move(doctor->issuer),
-                    doctor->is_revoked};
+  auto seen = hospital_view(context_, call.caller, request.licence.licence);
+  if (!seen) return context_.refuse(call, seen.error());
+  HospitalView view = *std::move(seen);
   view.licence_is_verified = licences_.contains(view.licence_issuer, request.licence);
   auto visit = context_.visit_of(request.policy.patient);
   if (!visit) {
@@ -93,11 +92,30 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
   const auto read = std::make_shared<roles::EmergencyRead>(*std::move(prepared));
   const auto go_on = [this, call, read, still, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
     read->forms.keyslots = std::move(keyslots);
-    const auto asked = std::make_shared<Asked>(Asked{std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still});
-    context_.work([this, asked](RecordContext::Worker& own) { return check(*asked, own.random); },
-                  [this, call, asked](const Checked<void>& allowed) { decide(call, asked, allowed); });
+    check_and_decide(call, {std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still});
   };
   return has_tokens ? find_keyslots(context_, patient, go_on) : go_on({});
+}
+
+void RecordAnswers::on(const RecordCall& call, roles::AskAuthored ask) {
+  context_.work([this, sealed = std::move(ask.request)](
+                    RecordContext::Worker& /*own*/) { return roles::open_author_request(context_.keys().sealing, sealed); },
+                [this, call](Checked<roles::AuthorRequest> request) {
+                  return request ? authorship(call, *std::move(request)) : context_.refuse(call, request.error());
+                });
+}
+
+void RecordAnswers::authorship(const RecordCall& call, roles::AuthorRequest request) {
+  auto view = hospital_view(context_, call.caller, request.licence.licence);
+  if (!view) return context_.refuse(call, view.error());
+  const auto still = [this, licence = request.licence.licence] { return check_still_licensed(context_, licence); };
+  check_and_decide(call, {std::make_unique<AuthorAccess>(context_, std::move(request), *std::move(view)), still});
+}
+
+void RecordAnswers::check_and_decide(const RecordCall& call, Asked unchecked) {
+  const auto asked = std::make_shared<Asked>(std::move(unchecked));
+  context_.work([this, asked](RecordContext::Worker& own) { return check(*asked, own.random); },
+                [this, call, asked](const Checked<void>& allowed) { decide(call, asked, allowed); });
 }
 
 Checked<void> RecordAnswers::check(Asked& asked, Rng& random) const {
@@ -193,13 +211,9 @@ Checked<void> RecordAnswers::read_ahead(Asked& asked) const {
 }
 
 RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& request) const {
-  const Policy& policy = request.policy;
-  return [this, key = roles::PolicyKey{policy.patient, policy_hash(policy)}, expires = policy.expires,
-          licence = request.licence.licence]() -> Checked<void> {
-    if (context_.now() >= expires) return reject(Reject::grant_expired);
-    const auto memory = context_.step().get(roles::grant_memories, key);
-    if (memory && memory->revoked) return reject(Reject::grant_revoked);
-    if (roles::has_representation_ended(context_.step(), key.first, context_.now())) return reject(Reject::representation_ended);
+  return [this, policy = request.policy, records = request.records, licence = request.licence.licence]() -> Checked<void> {
+    TRY_VOID(roles::check_in_force(context_.step(), policy, context_.now()));
+    TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
     return check_still_licensed(context_, licence);
   };
 }

@@ -17,6 +17,7 @@ class RecordAnswers {
 
   // Answers a doctor's request that was opened, and not checked.
   void on(RecordCall call, roles::AccessRequest request);
+  void on(const RecordCall& call, roles::AskAuthored ask);
   // Ends for a patient that tokens count which are bound to no keyslot (R20).
   void on(RecordCall call, const roles::RetireTokens& retirement);
 
@@ -31,6 +32,8 @@ class RecordAnswers {
 
   void consent(const RecordCall& call, GrantRequest request);
   void emergency(const RecordCall& call, EmergencyRequest request);
+  void authorship(const RecordCall& call, roles::AuthorRequest request);
+  void check_and_decide(const RecordCall& call, Asked unchecked);
   // Checks the right and reads, on a worker.
   [[nodiscard]] Checked<void> check(Asked& asked, Rng& random) const;
   // Refuses, or has the use on disk and then gives.

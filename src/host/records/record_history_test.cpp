@@ -24,14 +24,6 @@ class RecordHistoryTest : public AccessWorld {
   }
   [[nodiscard]] SecretKey token_under(const Bytes32& slot) const { return roles::list_token(agreement_->factors(), slot); }
 
-  // Has SUP commit an opening by the other hospital's doctor.
-  EmergencyRequester opening() {
-    const EmergencyScope opened = scope({});
-    const EmergencyTerms terms{
-        EmergencyKind::open, guest().identity(), guest().hospital, emergency_hash(EmergencyKind::open, opened), {}, 3, NodeClock::wall()};
-    commit(world().sign(terms, guest(), world().hospital(1)));
-    return requester(guest(), opened, hash_of(terms));
-  }
   roles::AskEmergencyList list_request(const EmergencyRequester& asking, const SecretKey& token) {
     return {sealed(asking.request()).request, roles::list_proof(token, asking.request())};
   }
@@ -96,7 +88,7 @@ TEST_F(RecordHistoryTest, ListsCurrentRecordsWithTokensThatRead) {
   const TransactionHash correction = revise(kept[0], false);
   revise(kept[1], true);
 
-  const roles::EmergencyList list = list_of(opening(), slot);
+  const roles::EmergencyList list = list_of(guest_opening(), slot);
   EXPECT_EQ(current_in(list), (std::vector{correction, kept[2]}));
   ASSERT_EQ(list.ended.items.size(), 2U);
   EXPECT_EQ(list.ended.items[0].state, RecordState::withdrawn);
@@ -115,7 +107,7 @@ TEST_F(RecordHistoryTest, GivesNoListWithoutACommittedOpeningAndTheToken) {
   const Identity& reader = guest().identity();
   EXPECT_EQ(refusal(reader, list_request(requester(guest(), scope({}), {1}), token_under(first))),
             name_of(Reject::emergency_not_committed));
-  const EmergencyRequester asking = opening();
+  const EmergencyRequester asking = guest_opening();
   EXPECT_EQ(refusal(reader, list_request(asking, SecretKey(Bytes32{9}))), name_of(Reject::emergency_marks));
   EXPECT_NE(refusal(doctor().identity(), list_request(asking, token_under(first))), "") << "another doctor replays it";
   EXPECT_TRUE(log().empty());
@@ -135,7 +127,7 @@ TEST_F(RecordHistoryTest, AnExclusionCoversEveryVersionAndOutlastsARestart) {
   const TransactionHash correction = revise(kept[0], false);
   restart();
 
-  const EmergencyRequester asking = opening();
+  const EmergencyRequester asking = guest_opening();
   const roles::EmergencyList list = list_of(asking, slot);
   EXPECT_EQ(current_in(list), std::vector{kept[1]});
   EXPECT_TRUE(list.ended.items.empty());

@@ -25,7 +25,7 @@ constexpr std::size_t most_lined_up = 1024, most_retried = 64;  // notices and l
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
 using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
-                           std::pair<Identity, roles::StatedStatus>, roles::ErrorReport, std::monostate>;
+                           std::pair<Identity, roles::StatedStatus>, roles::ErrorReport, roles::CatalogueChanged, std::monostate>;
 
 // Reads what a letter says. Runs on a worker.
 // Errors: Reject::record_erased, hospital_busy.
@@ -56,6 +56,7 @@ Checked<roles::LetterContent> content_of(RecordContext& context, const Known& kn
     return roles::sign_statuses(context.ppub(), context.keys().keys.signing, status->first, {status->second}, context.now(), rng);
   }
   if (const auto* report = std::get_if<roles::ErrorReport>(&known)) return *report;
+  if (const auto* prompt = std::get_if<roles::CatalogueChanged>(&known)) return *prompt;
   return std::get<roles::DisputeReply>(known);
 }
 
@@ -301,7 +302,7 @@ Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
     CHECK(dispute.has_value());
     return dispute->said.reply_to;
   }
-  if (std::holds_alternative<roles::NewStatus>(notice.what)) return context_.party_of(notice.patient);
+  if (notice.is_for_doctor()) return context_.party_of(notice.patient);
   if (const auto visit = context_.visit_of(notice.patient)) return (*visit)->card.party();
   if (const auto ended = roles::active_visit_of(context_.step(), notice.patient)) return ended->card.party();
   const auto card = context_.step().get(roles::slot_cards, notice.patient);
@@ -313,7 +314,7 @@ std::optional<RecordLetters::Draft> RecordLetters::draft(std::uint64_t number) {
   const auto notice = context_.step().get(roles::notices, number);
   if (!notice) return std::nullopt;
   // A replica that was restored may not have caught up with a doctor's account yet.
-  if (std::holds_alternative<roles::NewStatus>(notice->what) && !party_of(*notice)) return std::nullopt;
+  if (notice->is_for_doctor() && !party_of(*notice)) return std::nullopt;
   return draft(number, *notice);
 }
 
@@ -347,6 +348,8 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
                  std::pair(held->patient, roles::PatientFile(step, context_.self(), held->patient).status_of(*held))};
   }
   if (const auto* report = std::get_if<roles::ErrorReport>(&notice.what)) return Draft{number, *std::move(to), *report};
+  if (const auto* prompt = std::get_if<roles::CatalogueChanged>(&notice.what))
+    return Draft{number, *std::move(to), may_notify(notice.patient) ? Known(*prompt) : Known(std::monostate{})};
   return Draft{number, *std::move(to), std::get<roles::DisputeReply>(notice.what)};
 }
 

@@ -3,7 +3,6 @@
 #include <iostream>
 
 #include "core/base/check.h"
-#include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_succession.h"
 #include "host/records/record_renewals.h"
 #include "host/records/record_replicas.h"
@@ -60,7 +59,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       visits_(*context_, endings_),
       deliveries_(*context_, letters_),
       answers_(*context_, streams_, letters_),
-      history_(*context_, letters_),
+      history_(*context_, endings_),
       vault_(*context_, letters_, [this] { return has_room(); }),
       backings_(*context_),
       disputes_(*context_, letters_),
@@ -99,6 +98,7 @@ void RecordServer::start(Transport& transport) {
   notifications_.start();
   deliveries_.start();
   answers_.start();
+  catalogues_.start();
   vault_.start();
   mover_.start();
   publisher_.start();
@@ -232,7 +232,7 @@ void RecordServer::serve(RecordCall call, Decoded decoded) {
   if (!decoded.access) return dispatch(std::move(call), std::move(request));
   if (!*decoded.access) return context_->refuse(call, decoded.access->error());
   if (const auto* list = std::get_if<roles::AskEmergencyList>(&request)) {
-    return history_.on(std::move(call), **std::move(decoded.access), list->proof);
+    return earlier_readers_.on(std::move(call), **std::move(decoded.access), list->proof);
   }
   answers_.on(std::move(call), **std::move(decoded.access));
 }
@@ -306,7 +306,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::AskVaultHolder& one) { vault_.on(std::move(call), std::move(one)); },
 
-                 [&](const roles::AskStatuses& one) { history_.on(std::move(call), one); },
+                 [&](const roles::AskStatuses& one) { earlier_readers_.on(std::move(call), one); },
                  [&](const roles::SetExclusion& one) { history_.on(std::move(call), one); },
                  [&](const roles::AskHistory& one) { history_.on(std::move(call), one); },
                  [&](const roles::NameSystems& one) { history_.on(std::move(call), one); },
@@ -316,10 +316,11 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](roles::UpdateDirectory& one) { directories_.on(call, std::move(one), endings_); },
                  [&](const roles::AskDirectories& one) { directories_.on(call, one); },
 
-                 [&](const roles::AskEnded& one) {
-                   const auto ended = roles::ended_rights(context_->step(), context_->self(), call.caller, one);
-                   context_->answer(call, roles::with_lapsed_grants(context_->step(), one, ended, context_->now()));
-                 },
+                 [&](roles::AskCatalogue& one) { catalogues_.on(call, std::move(one)); },
+                 [&](roles::AskAuthored& one) { answers_.on(call, std::move(one)); },
+                 [&](roles::AskConsent& one) { consents_.on(call, std::move(one)); },
+
+                 [&](const roles::AskEnded& one) { earlier_readers_.on(std::move(call), one); },
                  [&](const roles::OfferLicence& one) { serve_renewal(*context_, call, one); },
                  [&](const roles::AskRenewals& one) { serve_renewal(*context_, call, one); },
                  [&](const roles::SignAgain& one) { serve_renewal(*context_, call, one); },

@@ -8,10 +8,13 @@
 #include "host/records/level_announcer.h"
 #include "host/records/long_value_mover.h"
 #include "host/records/patient_submissions.h"
+#include "host/records/protocol_3_answers.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
 #include "host/records/record_callers.h"
+#include "host/records/record_catalogues.h"
+#include "host/records/record_consents.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
@@ -111,6 +114,10 @@ class RecordServer final : public TransportEvents {
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
   RecordHistory history_;
+  Protocol3Answers earlier_readers_{*context_, letters_};
+  RecordAnalyses analyses_{*context_};
+  RecordCatalogues catalogues_{*context_, analyses_, endings_, letters_};
+  RecordConsents consents_{*context_, analyses_, [this] { return has_room(); }};
   RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;

@@ -14,7 +14,7 @@ import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
 
-const kinds = ["by_others", "consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"] as const;
+const kinds = ["by_others", "consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient", "listed", "authored"] as const;
 
 export function Log({ patient = "" }: { patient?: string }) {
   const [filter, setFilter] = useKept("filter", { ...noFilter, patient });

@@ -25,6 +25,8 @@ export const { say, tell, table } = wordsOf({
   read: ["Emergency read", "急救查看病历"],
   handed_over: ["Handed over", "移交其他医院"],
   sent_to_patient: ["Sent to the patient", "发送给患者本人"],
+  listed: ["List of shared records", "查看已授权病历列表"],
+  authored: ["Read by the author", "书写者查看"],
   nobody_found: ["Nobody found", "未找到患者"],
   export: ["Export CSV", "导出 CSV"],
 

@@ -16,7 +16,7 @@ struct SkimmedEntry {
   ByteArray<8 + 2 * 32> links{};
   Time time;
   Identity patient;
-  std::variant<LoggedGrantRequest, LoggedEmergencyRequest, HandedOver, SentToPatient> right;
+  std::variant<LoggedGrantRequest, LoggedEmergencyRequest, HandedOver, SentToPatient, LoggedAuthorRequest> right;
 
   static auto fields(auto& self, auto visit) { return visit(self.number, self.links, self.time, self.patient, self.right); }
 };
@@ -33,6 +33,16 @@ void add_right(AuditEntry& entry, const LoggedGrantRequest& request) {
   entry.licence = request.licence.licence;
   entry.right.value = encode(request.policy.id);
   entry.purpose.value = request.policy.purpose.value;
+  if (is_listing(request.records)) {
+    entry.kind = AuditKind::listed;
+    return;
+  }
+  for (const RecordPlace& place : request.records.items) entry.records.items.push_back({place});
+}
+
+void add_right(AuditEntry& entry, const LoggedAuthorRequest& request) {
+  entry.kind = AuditKind::authored;
+  entry.licence = request.licence.licence;
   for (const RecordPlace& place : request.records.items) entry.records.items.push_back({place});
 }
 

@@ -7,8 +7,8 @@
 
 namespace caduceus::roles {
 
-enum class AuditKind : Byte { consented, looked_up, opened, read, handed_over, sent_to_patient };
-constexpr bool is_known(AuditKind kind) { return kind <= AuditKind::sent_to_patient; }
+enum class AuditKind : Byte { consented, looked_up, opened, read, handed_over, sent_to_patient, listed, authored };
+constexpr bool is_known(AuditKind kind) { return kind <= AuditKind::authored; }
 constexpr bool is_emergency(AuditKind kind) { return kind >= AuditKind::looked_up && kind <= AuditKind::read; }
 
 // Only the place is stored. describe_records() adds the rest, so that no title outlives its record's erasure.

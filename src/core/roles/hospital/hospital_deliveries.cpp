@@ -4,12 +4,12 @@
 #include <set>
 
 #include "core/med/state.h"
-#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/protocol_3_readers.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/record_origin.h"
 

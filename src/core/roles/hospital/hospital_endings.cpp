@@ -47,6 +47,12 @@ struct EndingRepeater {
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
 
+  // The choice was within the limit when it was made. The records may have moved to a new name since.
+  void operator()(const ChoiceMade& ending) const {
+    for (const Identity& name : {ending.patient, present_name(step, ending.patient)})
+      static_cast<void>(keep_exclusion(step, name, ending.choice));
+  }
+
   void operator()(const AgreementReplaced& ending) const {
     const auto visit = active_visit_of(step, ending.patient);
     if (visit && agreement_hash(*visit) == ending.agreement) end_agreement(step, ending.patient);

@@ -46,7 +46,14 @@ struct RepresentationEnded {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.decided); }
 };
-using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet>;
+struct ChoiceMade {
+  Identity patient;
+  Exclusion choice;
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.choice); }
+};
+using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
+                            ChoiceMade>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "test/custody_steps.h"
 #include "test/own_certificates.h"
@@ -73,6 +74,17 @@ TEST_F(EndingsJournalTest, AnEntryThatDoesNotDecryptHidesNoLaterOne) {
   EXPECT_TRUE(journal.replay(restored, state(), 9, steps.time, rng).is_all);
   EXPECT_TRUE(roles::is_revoked(restored, {patient, {1}}));
   EXPECT_TRUE(journal.next_entries(restored, rng));
+}
+
+TEST_F(EndingsJournalTest, ARestoreRepeatsThePatientsLastChoices) {
+  end(roles::ChoiceMade{patient, {{1}, true, Time(1)}});
+  end(roles::ChoiceMade{patient, {{2}, true, Time(2)}});
+  end(roles::ChoiceMade{patient, {{2}, false, Time(3)}});
+  roles::WriteSet restored(backup);
+  EXPECT_TRUE(journal.replay(restored, state(), 9, steps.time, rng).is_all);
+  EXPECT_TRUE(roles::has_choice(restored, patient, {1}));
+  EXPECT_FALSE(roles::has_choice(restored, patient, {2}));
+  EXPECT_FALSE(journal.next_entries(restored, rng));
 }
 
 TEST_F(EndingsJournalTest, ARestoreReadsOnlyWhatCameAfterItsBackup) {

@@ -16,6 +16,9 @@ inline constexpr Table<std::pair<Identity, Bytes32>, Exclusion> excluded_subject
 inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> erased_records{hospital_table::erased_records};
 inline constexpr Table<TransactionHash, Byte> listed_emergencies{hospital_table::listed_emergencies};  // by htxU
 inline constexpr Table<Byte, IdentifierSystems> identifier_systems{hospital_table::identifier_systems};  // one, under 0
+// Counts the changes to each patient's file since its first catalogue. `changed_files` waits for prompt_readers().
+inline constexpr Table<Identity, std::uint64_t> file_versions{hospital_table::file_versions};
+inline constexpr Table<Identity, Byte> changed_files{hospital_table::changed_files};
 
 // A patient's records at this hospital, with what they say of each other and what the patient has excluded.
 class PatientFile {
@@ -27,8 +30,11 @@ class PatientFile {
   [[nodiscard]] std::optional<Time> excluded_since(const HeldRecord& record) const;
   [[nodiscard]] bool is_excluded(const HeldRecord& record) const { return excluded_since(record).has_value(); }
 
-  // Lists what an emergency may read, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
-  [[nodiscard]] EmergencyList emergency_list(const Bytes32& slot) const;
+  [[nodiscard]] bool is_set(const Bytes32& subject) const { return excluded_.contains(subject); }
+
+  [[nodiscard]] const Identity& hospital() const { return hospital_; }
+  [[nodiscard]] const std::vector<HeldRecord>& records() const { return records_; }
+  [[nodiscard]] const Revisions& revisions() const { return revisions_; }
 
  private:
   Identity hospital_;
@@ -37,23 +43,19 @@ class PatientFile {
   std::map<Bytes32, Time> excluded_;
 };
 
-// Returns the statuses of those records that this doctor wrote, or has asked for by the access log. Anybody else gets
-// none, as for a patient who was never here (R22).
-[[nodiscard]] std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor,
-                                                     const AskStatuses& ask);
-// Returns which of the grants are revoked, and which records are erased of those that this doctor has read or written.
-[[nodiscard]] EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskEnded& ask);
-// Has everybody who asked for this record told that it was corrected or withdrawn.
-void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
+// Counts a change to a patient's records or choices, if a catalogue depends on them.
+void note_file_change(WriteSet& step, const Identity& patient);
 
-// Returns the keyslot among `slots` under which the proof was made. Errors: Reject::emergency_marks.
-[[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,
-                                             const Bytes32& proof);
+// Returns the words by which an emergency finds a record.
+[[nodiscard]] std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record);
 // Logs that the list was given, unless this opening is in the log already. A list is no guess at a scan, so R21 does not count it.
 std::optional<LogEntry> record_listing(WriteSet& step, const EmergencyRequest& request, Time now);
 
 // Keeps a choice unless there is a later one. REQUIRES: the patient's signature was verified. Errors: Reject::too_long.
+[[nodiscard]] Checked<void> keep_exclusion(WriteSet& step, const Identity& patient, const Exclusion& exclusion);
+// Does the same, and queues an ending if the choice changes anything.
 [[nodiscard]] Checked<void> set_exclusion(WriteSet& step, const Identity& patient, const Exclusion& exclusion);
+[[nodiscard]] bool has_choice(const WriteSet& step, const Identity& patient, const Bytes32& subject);
 [[nodiscard]] std::vector<Exclusion> exclusions_of(const WriteSet& step, const Identity& patient);
 
 [[nodiscard]] History history_of(const WriteSet& step, const Identity& patient, const AskHistory& ask);

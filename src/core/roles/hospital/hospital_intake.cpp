@@ -86,6 +86,7 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
       if (note.replaces) step.erase(noted_intake_records, *note.replaces);
       batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});
       if (!record->withdraws) row.record = hash_of(RecordTerms{terms.signer, terms.hospital, body.hash, terms.now});
+      if (row.record && terms.is_import) step.put(imported_records, *row.record, Byte{1});
     }
     if (row.record && !row.note.value.empty()) step.put(noted_intake_records, *row.record, change.key);
     step.put(intake_rows, change.key, row);

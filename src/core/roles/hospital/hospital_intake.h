@@ -16,6 +16,8 @@ struct IntakeRow {
 };
 
 inline constexpr Table<Bytes32, IntakeRow> intake_rows{hospital_table::intake_rows};
+// Has the records that a bulk import brought, which no grant follows without a recent date.
+inline constexpr Table<TransactionHash, Byte> imported_records{hospital_table::imported_records};
 inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{hospital_table::intake_counts};
 
 [[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);

@@ -74,7 +74,11 @@ struct NewStatus {
 // patient's relay. A notice is on disk with what it tells of, and goes once the relay has the letter.
 struct Notice {
   Identity patient;
-  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote, NewStatus, ErrorReport> what;
+  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote, NewStatus, ErrorReport, CatalogueChanged> what;
+
+  [[nodiscard]] bool is_for_doctor() const {
+    return std::holds_alternative<NewStatus>(what) || std::holds_alternative<CatalogueChanged>(what);
+  }
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.what); }
 };

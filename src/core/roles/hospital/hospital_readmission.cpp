@@ -14,7 +14,9 @@
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/rights.h"
 #include "core/roles/hospital/search_index.h"
+#include "core/roles/hospital/team_grants.h"
 
 namespace caduceus::roles {
 namespace {
@@ -114,6 +116,8 @@ void end_grants(WriteSet& step, const Identity& patient) {
     return true;
   });
   for (const auto& [key, memory] : ended) step.put(grant_memories, key, memory);
+  end_emergencies(step, patient);
+  drop_team_grants(step, patient);
 }
 
 void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, const RecordPlace& place, std::uint32_t n,
@@ -325,7 +329,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     end_grants(step, one);
     end_notifications(step, one);
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
-    for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
+    for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, step.get(readmissions, one).value().reason.value != own_order, now);
     erase_readmission(step, one);
     set_successor(step, one, patient);

@@ -1,6 +1,7 @@
 
 #include "core/roles/hospital/hospital_sharing.h"
 
+#include "core/crypto/catalogue_grant.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -30,6 +31,16 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
   LogEntry entry = AccessLog(step).add(patient, request, now);
   notify(step, {patient, NewAccess{entry.number}});
   return entry;
+}
+
+Checked<void> spend_uses(WriteSet& step, const Policy& policy, const GrantTerms& terms, std::span<const RecordPlace> records) {
+  constexpr Table<std::pair<PolicyKey, std::uint32_t>, std::uint32_t> spent_runs{hospital_table::spent_runs};
+  const PolicyKey key{policy.patient, policy_hash(policy)};
+  const auto spent = [&](std::uint32_t run) { return step.get(spent_runs, {key, run}).value_or(0); };
+  const std::vector<std::uint32_t> runs = terms.runs_spent(records);
+  if (std::ranges::any_of(runs, [&](std::uint32_t run) { return spent(run) >= policy.uses; })) return reject(Reject::grant_used_up);
+  for (const std::uint32_t run : runs) step.put(spent_runs, {key, run}, spent(run) + 1);
+  return {};
 }
 
 void revoke_grant(WriteSet& step, const RevokeGrant& revocation) {

@@ -33,6 +33,9 @@ struct SharingRead {
 std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& request, const GrantMemory& before,
                                        const GrantMemory& to_persist, Time now);
 
+// Counts a new request under a catalogue grant against each run of chosen records that it names (§17). Errors: grant_used_up.
+[[nodiscard]] Checked<void> spend_uses(WriteSet& step, const Policy& policy, const GrantTerms& terms, std::span<const RecordPlace> records);
+
 // Ends a policy of the patient's, whether it was ever used or not. REQUIRES: her signature was verified.
 void revoke_grant(WriteSet& step, const RevokeGrant& revocation);
 // Does the same, but queues nothing for the journal on SUP.

@@ -95,7 +95,11 @@
   X(211, error_reports_of_patients, backed_up) \
   X(212, error_work_list, backed_up)           \
   X(213, error_report_changes, backed_up)      \
+  X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \
+  X(229, team_grants, backed_up)               \
+  X(230, team_grant_bodies, backed_up)         \
+  X(231, spent_runs, backed_up)                \
   X(232, intake_rows, backed_up)               \
   X(233, intake_counts, backed_up)             \
   X(234, noted_intake_records, backed_up)      \
@@ -109,6 +113,16 @@
   X(243, readmissions_by_patient, backed_up)   \
   X(244, next_swept_merge, backed_up)          \
   X(245, unanswered_disputes, backed_up)       \
+  X(246, known_rights, backed_up)              \
+  X(247, right_readers, backed_up)             \
+  X(248, granted_terms, backed_up)             \
+  X(249, catalogue_heads, backed_up)           \
+  X(250, catalogue_rows, backed_up)            \
+  X(251, catalogue_changes, backed_up)         \
+  X(252, file_versions, backed_up)             \
+  X(253, changed_files, backed_up)             \
+  X(254, record_facts, backed_up)              \
+  X(255, imported_records, backed_up)          \
   X(7, sealed_backup_days, retired)            \
   X(27, openings_of_days, retired)
 

@@ -6,6 +6,7 @@
 #include "core/clinical/person.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/console_page.h"
+#include "core/roles/hospital/file_analysis.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
@@ -197,11 +198,14 @@ void hold_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& 
   step.put(held_records, htxm, record);
   step.put(records_by_place, {record.patient, record.place}, htxm);
   SearchIndexWriter(step).add(htxm, record);
+  note_file_change(step, record.patient);
 }
 
 void release_record(WriteSet& step, const HeldRecord& record) {
   step.erase(records_by_place, {record.patient, record.place});
   SearchIndexWriter(step).remove(record);
+  step.erase(record_facts, {record.patient, record.place});
+  note_file_change(step, record.patient);
 }
 
 void set_registered_name(WriteSet& step, const Identity& patient, const std::optional<PatientName>& name) {

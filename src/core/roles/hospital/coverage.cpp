@@ -1,0 +1,277 @@
+#include "core/roles/hospital/coverage.h"
+
+#include "core/crypto/hash.h"
+#include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/file_analysis.h"
+#include "core/roles/hospital/hospital_intake.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/record_origin.h"
+
+namespace caduceus::roles {
+namespace {
+
+bool is_taken_back_from(const Identity& reader, const PatientFile& file, const HeldRecord& record) {
+  return file.is_set(taken_back_subject(reader, file.revisions().first_version(hash_of(record.terms))));
+}
+
+// Applies the protocol's table to a catalogue grant, batch by batch. The comments cite its rows.
+class GrantJudge {
+ public:
+  GrantJudge(const WriteSet& step, const PatientFile& file, const KnownGrant& grant)
+      : step_(step), file_(file), grant_(grant), open_(terms_of(step, grant.policy).value()), policy_(policy_hash(grant.policy)) {}
+
+  FileCover cover() {
+    read_choices();
+    // A grant of only what the patient chose depends on no record's bytes.
+    const auto needs_facts = [&](const Case& one) { return !one.is_chosen && (open_.terms.follows() || !one.is_settled); };
+    if (std::ranges::any_of(cases_, needs_facts)) read_facts();
+    for (auto begin = cases_.begin(); begin != cases_.end();) {
+      const auto end = std::find_if(begin, cases_.end(), [&](const Case& one) { return one.batch() != begin->batch(); });
+      judge_batch({begin, end});
+      begin = end;
+    }
+    if (open_.terms.follows()) mark_outdated();
+    for (Case& one : cases_) found_.records.push_back(std::move(one.cover));
+    return std::move(found_);
+  }
+
+ private:
+  using Reason = std::optional<HeldBackReason>;
+  using Names = clinical::RecordFacts::Names;
+
+  struct Case {
+    const HeldRecord* record = nullptr;
+    bool is_taken_back = false;
+    bool is_chosen = false;   // or released
+    bool is_settled = false;  // by rows 1 to 3, or for lack of facts
+    bool is_named = false;    // among the withheld, by its number or its bytes
+    KeptFacts facts{};
+    const Case* replaced = nullptr;
+    std::vector<const Case*> version_of{}, updated{}, updated_by_identity{};
+    Reason withheld{};
+    RecordCover cover{};
+
+    [[nodiscard]] std::uint32_t batch() const { return record->place.batch; }
+  };
+
+  [[nodiscard]] Case* numbered(std::uint64_t number) {
+    const auto found = std::ranges::lower_bound(cases_, number, {}, [](const Case& one) { return fact_number(one.record->place); });
+    return found != cases_.end() && fact_number(found->record->place) == number ? &*found : nullptr;
+  }
+  [[nodiscard]] bool is_old(const Case& one) const { return open_.withheld.is_old(one.record->place); }
+
+  void read_choices() {
+    for (const HeldRecord& record : file_.records()) {
+      Case one{&record, is_taken_back_from(grant_.reader(), file_, record)};
+      const bool is_barred = one.is_taken_back || record.terms.doctor == desk();
+      one.is_chosen = !is_barred && (open_.terms.is_chosen(record.place) || file_.is_set(released_subject(policy_, hash_of(record.terms))));
+      one.is_settled = is_barred || one.is_chosen || is_old(one);
+      cases_.push_back(std::move(one));
+    }
+    for (const WithheldRecord& withheld : open_.withheld.records.items) {
+      if (Case* const one = numbered(fact_number(withheld.place))) one->is_named = true;
+      withheld_digests_.insert(withheld.digest);
+    }
+    has_lost_cursor_ = open_.withheld.after && numbered(fact_number(*open_.withheld.after)) == nullptr;
+  }
+
+  void read_facts() {
+    for (Case& one : cases_) {
+      if (auto facts = facts_of(step_, *one.record)) {
+        one.facts = *std::move(facts);
+      } else {
+        found_.awaits_analysis = one.is_settled = true;
+      }
+      const RecordDigest& digest = one.facts.digest;
+      const bool is_resent = !is_old(one) && file_.is_set(taken_back_subject(grant_.reader(), digest));
+      if (digest != RecordDigest{} && (is_resent || withheld_digests_.contains(digest))) one.is_named = true;
+      const auto& diagnoses = one.facts.clinical.diagnoses.items;
+      if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
+      link_versions(one);
+      for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) link_update(update);
+    }
+  }
+
+  // An erased record has lost its facts, but its note still says what it replaces.
+  void link_versions(Case& one) {
+    const auto& note = one.record->note.value;
+    const auto replaced = note && note->replaces ? step_.get(held_records, *note->replaces) : std::nullopt;
+    if (replaced && replaced->patient == one.record->patient) one.replaced = numbered(fact_number(replaced->place));
+    if (one.replaced != nullptr) {
+      one.version_of.push_back(one.replaced);
+      one.updated_by_identity.push_back(one.replaced);
+      return;
+    }
+    for (const std::uint64_t number : one.facts.clinical.version_of.items) {
+      if (const Case* const earlier = numbered(number)) one.version_of.push_back(earlier);
+    }
+  }
+
+  // A later batch is neither in nor withheld while an earlier one is judged, so a link to it has no effect.
+  void link_update(const clinical::RecordUpdate& update) {
+    Case *const record = numbered(update.record), *const by = numbered(update.by);
+    if (record == nullptr || by == nullptr) return;
+    by->updated.push_back(record);
+    if (update.kind != clinical::UpdateKind::content) by->updated_by_identity.push_back(record);
+    if (update.kind == clinical::UpdateKind::version) record->updated_by_identity.push_back(by);
+  }
+
+  // The records of one batch may depend on each other in any order. Each loop only adds, so it ends.
+  void judge_batch(std::span<Case> batch) {
+    do {
+      for (Case& one : batch) one.cover = {one.is_chosen};
+      while (std::ranges::count_if(batch, [&](Case& one) { return widen(one); }) > 0) {
+      }
+    } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
+  }
+
+  // Returns whether the record has moved from out to held back, or from either to in.
+  bool widen(Case& one) const {
+    if (one.is_settled || one.cover.is_in) return false;
+    const RecordCover cover = judge(one);
+    if (!cover.is_in && (one.cover.held_back || !cover.held_back)) return false;
+    one.cover = cover;
+    return true;
+  }
+
+  // Returns whether the record is newly withheld.
+  bool withhold(Case& one) {
+    if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
+    one.withheld = why_withheld(one);
+    if (!one.withheld) return false;
+    for (const auto& name : one.facts.clinical.diagnoses.items) {
+      if (!open_problems_.contains(name)) hidden_problems_.insert(name);
+    }
+    return true;
+  }
+
+  [[nodiscard]] static bool is_covered(const Case* one) { return one->cover.is_in; }
+  [[nodiscard]] static bool is_version_of_covered(const Case& one) {
+    return !one.version_of.empty() && std::ranges::all_of(one.version_of, is_covered);
+  }
+  [[nodiscard]] bool has_hidden(const Names& names) const {
+    return std::ranges::any_of(names.items, [&](const auto& name) { return hidden_problems_.contains(name); });
+  }
+
+  // Applies rows 4 to 11.
+  [[nodiscard]] RecordCover judge(const Case& one) const {
+    using enum HeldBackReason;
+    if (is_version_of_covered(one)) {
+      const Reason reason = why_version_stays(one);
+      return {!reason, reason};
+    }
+    const auto& note = one.record->note.value;
+    if (!open_.terms.follows() || (note && note->withdraws)) return {};
+    if (one.replaced != nullptr && (is_old(*one.replaced) || one.replaced->cover.held_back)) return {false, corrects_unshared};
+    if (one.withheld) return {false, one.withheld};
+    if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
+    if (one.facts.clinical.is_unreadable) return {false, unreadable};
+    if (std::ranges::any_of(one.updated, is_covered)) return {true};
+    if ((one.facts.clinical.topics & open_.terms.topics) == 0) return {};
+    return is_history(one) ? RecordCover{false, history} : RecordCover{true};
+  }
+
+  [[nodiscard]] Reason why_version_stays(const Case& one) const {
+    const auto is_labelled = [](const Case* version) { return version->facts.clinical.is_labelled; };
+    if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
+    if (one.is_named) return HeldBackReason::withheld;
+    if (has_hidden(one.facts.clinical.new_mentions)) return HeldBackReason::hidden_problem;
+    const auto is_newly_excluded = [&](const Case* version) { return file_.excluded_since(*version->record) > made(); };
+    if (is_newly_excluded(&one) || std::ranges::any_of(one.version_of, is_newly_excluded)) return HeldBackReason::excluded;
+    return std::nullopt;
+  }
+
+  [[nodiscard]] Reason why_withheld(const Case& one) const {
+    if (one.facts.clinical.is_labelled) return HeldBackReason::labelled;
+    if (one.is_taken_back || one.is_named) return HeldBackReason::withheld;
+    const bool is_resent = !is_old(one) && one.facts.digest != RecordDigest{} && file_.is_set(excluded_content_subject(one.facts.digest));
+    if (is_resent || file_.is_excluded(*one.record)) return HeldBackReason::excluded;
+    if (std::ranges::any_of(one.updated_by_identity, [](const Case* other) { return other->withheld.has_value(); }))
+      return HeldBackReason::updates_withheld;
+    if (has_hidden(one.facts.clinical.mentions)) return HeldBackReason::hidden_problem;
+    return std::nullopt;
+  }
+
+  // A wallet dates a grant back, for a hospital whose clock is behind.
+  [[nodiscard]] Time made() const { return grant_.policy.not_before + request_window; }
+
+  [[nodiscard]] bool is_history(const Case& one) const {
+    constexpr std::uint64_t late_delivery = 600, day = 86'400, late_record = 30 * day;  // s
+    const RecordTerms& terms = one.record->terms;
+    const std::uint64_t began = grant_.policy.not_before.value() / 1000;
+    if (terms.written.value() / 1000 + late_delivery < began) return true;
+    const auto& recorded = one.facts.clinical.recorded;
+    const bool is_bulk =
+        origin_of(terms.doctor) == RecordOrigin::system && (has_lost_cursor_ || step_.get(imported_records, hash_of(terms)));
+    return is_bulk ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
+  }
+
+  [[nodiscard]] bool is_missed(const Case* one) const {
+    return one != nullptr && !one->cover.is_in && !one->record->is_erased && file_.status_of(*one->record).state == RecordState::current;
+  }
+
+  void mark_outdated() {
+    constexpr std::size_t tag_block = 16;
+    std::set<std::uint16_t> tags;
+    for (const Case& one : cases_) {
+      for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) {
+        Case* const record = numbered(update.record);
+        if (record != nullptr && record->cover.is_in && is_missed(numbered(update.by))) record->cover.outdated.insert(update.position);
+      }
+      if (one.facts.clinical.ends.items.empty() || !is_missed(&one)) continue;
+      for (const auto& code : one.facts.clinical.ends.items) tags.insert(outdated_tag(policy_, code.value));
+    }
+    for (std::uint32_t n = 0; tags.empty() || tags.size() % tag_block != 0; ++n)
+      tags.insert(outdated_tag(mac(open_.fillers, {encode(n)}), {}));
+    found_.outdated_tags.assign(tags.begin(), tags.end());
+  }
+
+  const WriteSet& step_;
+  const PatientFile& file_;
+  const KnownGrant& grant_;
+  OpenTerms open_;
+  Bytes32 policy_;
+  std::vector<Case> cases_;
+  std::set<RecordDigest> withheld_digests_;
+  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
+  bool has_lost_cursor_ = false;
+  FileCover found_;
+};
+
+// Decides for a list grant, an emergency or an author.
+bool covers_record(const KnownRight& right, const PatientFile& file, const HeldRecord& record) {
+  if (const auto* const grant = std::get_if<KnownGrant>(&right.basis))
+    return std::ranges::binary_search(grant->policy.records.items, record.place) && !is_taken_back_from(grant->reader(), file, record);
+  if (const auto* const author = std::get_if<KnownAuthor>(&right.basis))
+    return is_written_by(record.terms, file.hospital(), author->licence);
+  return record.terms.doctor != desk() && !file.is_excluded(record);
+}
+
+}  // namespace
+
+FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownRight& right) {
+  const auto* const grant = std::get_if<KnownGrant>(&right.basis);
+  if (grant != nullptr && is_catalogue_grant(grant->policy)) return GrantJudge(step, file, *grant).cover();
+  FileCover cover;
+  for (const HeldRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
+  return cover;
+}
+
+Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now) {
+  TRY_VOID(check_in_force(step, policy, now));
+  const auto open = terms_of(step, policy);
+  if (!open) return reject(Reject::right_unknown);
+  const PatientFile file(step, policy.hospital, policy.patient);
+  const FileCover cover = GrantJudge(step, file, {policy, open->terms.team}).cover();
+  if (cover.awaits_analysis) return reject(Reject::hospital_busy);
+  HeldBack found;
+  for (std::size_t i = 0; i < cover.records.size(); ++i) {
+    const HeldRecord& record = file.records()[i];
+    if (const auto reason = cover.records[i].held_back; reason && !record.is_erased) found.records.items.push_back({record.place, *reason});
+    if (cover.records[i].is_in && !open->terms.is_chosen(record.place)) found.added.items.push_back(record.place);
+  }
+  if (std::max(found.records.items.size(), found.added.items.size()) > HeldBack::most) return reject(Reject::too_long);
+  return found;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,28 @@
+// Decides which of a patient's records a right covers (docs/protocol.md §17, "What a grant covers").
+#pragma once
+
+#include <set>
+
+#include "core/roles/grant_messages.h"
+#include "core/roles/hospital/rights.h"
+
+namespace caduceus::roles {
+
+struct RecordCover {
+  bool is_in = false;
+  std::optional<HeldBackReason> held_back{};
+  std::set<std::uint32_t> outdated{};  // the positions of entries that an uncovered record updates
+};
+
+struct FileCover {
+  std::vector<RecordCover> records{};  // beside PatientFile::records()
+  std::vector<std::uint16_t> outdated_tags{};
+  bool awaits_analysis = false;  // Some record is out only until a FileAnalysis has found its facts.
+};
+[[nodiscard]] FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownRight& right);
+
+// Returns what a catalogue grant adds to the patient's choice, and what it holds back. The terms are left empty.
+// Errors: right_unknown; hospital_busy until the file is analysed; those of check_in_force().
+[[nodiscard]] Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now);
+
+}  // namespace caduceus::roles

@@ -1,0 +1,211 @@
+// Tests the table of docs/protocol.md §17, "What a grant covers", as a reader and the patient see it.
+#include "core/roles/hospital/coverage.h"
+
+#include "core/roles/hospital/hospital_intake.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/record_origin.h"
+#include "test/catalogue_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct CoverageTest : testing::Test, CatalogueTables {
+  using Why = HeldBackReason;
+
+  static constexpr clinical::Topics only_results = bit_of(clinical::Topic::results);
+  static std::string no_allergy() { return clinical::allergy(clinical::coded("code", "716186003", "No known allergy") + "'id':'n'"); }
+};
+
+TEST_F(CoverageTest, LaterRecordsOfTheTopicsFollowAndOldOnesDoNot) {
+  const auto warfarin = write(taking("Warfarin"));
+  write(no_allergy());
+  unticked.push_back({{2, 1}, {}});
+  grant({{1, 1}});
+  store({allergy_to("Penicillin"), taking("Warfarin", "stopped", tag("ends", warfarin)), "A letter"});
+  EXPECT_EQ(states(), "x-xx-");
+  EXPECT_TRUE(reasons().empty());
+  EXPECT_EQ(held_back(step, policy, now)->added.items, (std::vector<RecordPlace>{{3, 1}, {3, 2}}));
+}
+
+TEST_F(CoverageTest, AGrantThatDoesNotFollowCoversOnlyVersions) {
+  const auto first = write(result("Potassium"));
+  const auto aspirin = write(taking("Aspirin"));
+  write(problem("Gout"));
+  grant({{1, 1}, {2, 1}}, 0);
+  EXPECT_EQ(states(), "xx-");
+  EXPECT_EQ(bodies_read, 0U);
+  const auto second = correct(first, result("Sodium"));
+  write(taking("Aspirin", "stopped", tag("updates", aspirin)));
+  write(clinical::bundle({taking("Aspirin", "stopped", tag("updates", aspirin)), problem("Ulcer")}));
+  EXPECT_EQ(states(), "cx-xx-");
+  EXPECT_EQ(listed.at({1, 1}).corrected_by, second);
+  EXPECT_EQ(listed.at({4, 1}).earlier.items, std::vector{first});
+  withdraw(second);
+  EXPECT_EQ(states(), "wx-wx-n");
+}
+
+TEST_F(CoverageTest, AVersionThatGainsALabelIsNotEvenNamed) {
+  const auto plain = write(result("Potassium"));
+  const auto labelled = write(result("CD4", label()));
+  grant({{1, 1}, {2, 1}});
+  const auto held = correct(plain, result("Potassium", label()));
+  correct(labelled, result("CD8", label()));
+  EXPECT_EQ(states(), "cc-x");
+  EXPECT_FALSE(listed.at({1, 1}).corrected_by);
+  EXPECT_EQ(reasons(), std::vector{Why::labelled});
+  choose(released_subject(policy_hash(policy), held));
+  EXPECT_EQ(states(), "ccxx");
+}
+
+TEST_F(CoverageTest, ACorrectionIsJudgedByWhatItsPredecessorWas) {
+  const auto old = write(result("Iron"));
+  grant({});
+  correct(correct(old, result("Ferritin")), result("Zinc"));
+  correct(write("A letter"), taking("Aspirin"));
+  const auto erased = write(result("Potassium"));
+  correct(erased, result("Sodium"));
+  EXPECT_EQ(states(), "----xcx");
+  erase(erased);
+  EXPECT_EQ(states(), "----xex");
+  EXPECT_FALSE(step.get(record_facts, {patient, {6, 1}}));
+  EXPECT_EQ(reasons(), std::vector(2, Why::corrects_unshared));
+}
+
+TEST_F(CoverageTest, AHiddenProblemStaysHiddenAndRemovesNothingEarlier) {
+  grant({}, clinical::all_topics);
+  const auto order = write("HIV test ordered");
+  const auto other = write("Blood taken");
+  store({"Known to have Kaposi sarcoma", clinical::bundle({problem("HIV"), problem("Kaposi sarcoma")}), problem("HIV", label())});
+  write(problem("HIV"));
+  write("Shivers");
+  EXPECT_EQ(states(), "xx----x");
+  correct(order, "HIV test ordered today");
+  correct(other, "Blood taken for HIV");
+  EXPECT_EQ(states(), "cc----xx-");
+}
+
+TEST_F(CoverageTest, AChosenDiagnosisIsNotHidden) {
+  store({problem("Asthma"), problem("Asthma", label())});
+  grant({{1, 1}});
+  write(taking("Salbutamol", "active", "'note':[{'text':'for asthma'}],"));
+  EXPECT_EQ(states(), "x-x");
+}
+
+TEST_F(CoverageTest, UpdatesAndCopiesOfAWithheldRecordAreHeldBack) {
+  const std::string lithium = taking("Lithium"), iron = result("Iron");
+  const auto first = write(lithium);
+  write(taking("Sertraline", "active", "'id':'s',"));
+  unticked = {{{1, 1}, record_digest(as_bytes(lithium))}, {{2, 1}, {}}};
+  grant({});
+  choose(taken_back_subject(licence.doctor, record_digest(as_bytes(iron))));
+  choose(excluded_content_subject(record_digest(as_bytes("A letter"))));
+  store({taking("Lithium", "stopped", tag("ends", first)), taking("Sertraline", "stopped", "'id':'s',"), lithium, iron, "A letter"});
+  write(taking("Aspirin", "active", "'id':'s',"));
+  EXPECT_EQ(states(), "-------x");
+  EXPECT_EQ(reasons(), (std::vector{Why::updates_withheld, Why::updates_withheld, Why::withheld, Why::withheld, Why::excluded}));
+}
+
+TEST_F(CoverageTest, AnUpdateOfAnotherTopicFollowsWheneverTheReaderLooks) {
+  const std::string ward =
+      "'intent':'order','status':'active','encounter':{'reference':'Encounter/e'},'category':[{'coding':[{'code':'inpatient'}]}]";
+  store({no_allergy(), taking("Warfarin"), clinical::medicine("Request", "Heparin", ward)});
+  grant({{1, 1}, {1, 2}, {1, 3}}, only_results);
+  write(allergy_to("Penicillin", "'criticality':'high',"));
+  write(allergy_to("Latex"));
+  write(taking("Warfarin", "stopped"));
+  write(taking("Warfarin", "stopped", label()));
+  write(taking("Aspirin"));
+  write(clinical::resource("Encounter", "'id':'e','status':'finished','class':{'code':'IMP'}"));
+  EXPECT_EQ(states(), "xxxxxx--x");
+}
+
+TEST_F(CoverageTest, HistoryUploadsAndUnreadableRecordsAreHeldBack) {
+  grant({}, clinical::all_topics);
+  store({problem("Gout", "'recordedDate':'2019',"), problem("Asthma", "'onsetDateTime':'2001',"), "{ broken"});
+  author = service_signer(RecordOrigin::system, {});
+  for (const char* const date : {"", "'recordedDate':'2026-12-26',", "'recordedDate':'2026-12-27',"})
+    step.put(imported_records, write(allergy_to("Latex", date)), Byte{1});
+  now = Time(now.value() - day);
+  write(result("Iron"));
+  now = now + day;
+  author = service_signer(RecordOrigin::patient, {});
+  write("An old letter");
+  author = desk();
+  write("A notice");
+  EXPECT_EQ(states(), "-x---x---");
+  EXPECT_EQ(reasons(), (std::vector{Why::history, Why::unreadable, Why::history, Why::history, Why::history, Why::uploaded}));
+  EXPECT_EQ(ask()->unreadable, 1U);
+}
+
+TEST_F(CoverageTest, AHospitalThatLostTheCursorTakesItsFeedsForHistory) {
+  open.withheld.after = RecordPlace{5, 1};
+  grant({});
+  step.put(batches_before_restore, Byte{0}, std::uint32_t{100});
+  write(result("Iron"));
+  author = service_signer(RecordOrigin::system, {});
+  store({result("Zinc"), result("Sodium", "'issued':'2026-12-27T12:00:00Z',")});
+  EXPECT_EQ(states(), "x-x");
+}
+
+TEST_F(CoverageTest, AnExclusionHoldsBackVersionsOnlyIfItIsNewerThanTheGrant) {
+  const auto before = write(result("Iron")), after = write(result("Zinc"));
+  choose(before);
+  grant({{1, 1}, {2, 1}});
+  choose(after);
+  correct(before, result("Ferritin"));
+  correct(after, result("Copper"));
+  EXPECT_EQ(states(), "ccx-");
+}
+
+TEST_F(CoverageTest, AStopThatIsHeldBackMarksItsEntryHereAndElsewhere) {
+  const auto warfarin = write(taking("Warfarin"));
+  grant({{1, 1}});
+  const auto fillers = ask()->outdated_tags.items;
+  const CatalogueCursor before = cursor;
+  write(problem("HIV", label()));
+  EXPECT_EQ(ask()->outdated_tags.items, fillers);
+  write(taking("Aspirin", "stopped", tag("ends", {7}, true)));
+  const auto tags = ask()->outdated_tags.items;
+  EXPECT_EQ(cursor, before);
+  EXPECT_EQ(tags.size(), 16U);
+  EXPECT_THAT(tags, testing::Contains(outdated_tag(policy_hash(policy), to_hex(TransactionHash{7}) + "/0")));
+
+  const auto stop = write(taking("Warfarin", "stopped", tag("ends", warfarin, true)));
+  EXPECT_THAT(ask()->items.items.at(0).outdated.items, testing::ElementsAre(0U));
+  correct(warfarin, clinical::bundle({result("INR"), taking("Warfarin")}));
+  EXPECT_THAT(ask()->items.items.at(0).outdated.items, testing::ElementsAre(1U)) << "the correction has it in another position";
+  withdraw(stop);
+  EXPECT_TRUE(ask()->items.items.at(0).outdated.items.empty());
+}
+
+TEST_F(CoverageTest, ANewResultIsTheOnlyRecordThatIsRead) {
+  write(taking("Warfarin"));
+  grant({{1, 1}});
+  int year = 1000;
+  const auto measure = [&] {
+    const std::string own = "'id':'" + std::to_string(++year) + "','encounter':{'reference':'Encounter/e'},";
+    write(result("Sodium", own + "'effectiveDateTime':'" + std::to_string(year + 900) + "',"));
+  };
+  for (const std::size_t size : {10U, 100U}) {
+    bodies_read = 0;
+    for (std::size_t i = 0; i < size; ++i) measure();
+    EXPECT_EQ(states().find('-'), std::string::npos);
+    EXPECT_LE(std::exchange(bodies_read, 0), size + 1);
+    measure();
+    EXPECT_EQ(ask()->items.items.size(), 1U);
+    EXPECT_EQ(bodies_read, 1U);
+  }
+}
+
+TEST_F(CoverageTest, AFaultOfTheStoreDecidesNothing) {
+  grant({});
+  write(allergy_to("Latex"));
+  const auto kept = std::exchange(bodies, {});
+  EXPECT_EQ(ask().error(), Reject::hospital_busy);
+  EXPECT_EQ(check_covered(step, policy, {{{1, 1}}}).error(), Reject::grant_records);
+  bodies = kept;
+  EXPECT_EQ(states(), "x");
+}
+
+}  // namespace
+}  // namespace caduceus::roles

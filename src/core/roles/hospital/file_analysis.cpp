@@ -1,0 +1,75 @@
+#include "core/roles/hospital/file_analysis.h"
+
+#include "core/roles/hospital/hospital_readmission.h"
+
+namespace caduceus::roles {
+namespace {
+
+constexpr std::uint64_t most_analysed_bytes = 128U << 20U;  // of one record
+
+clinical::AnalysedRecord to_analyse(const WriteSet& step, const HeldRecord& record) {
+  using enum clinical::Content;
+  clinical::AnalysedRecord one{{}, record.place.batch, record.media_type.value.starts_with("text/")};
+  clinical::Source& source = one.source;
+  source.id = to_hex(hash_of(record.terms));
+  source.hospital = record.terms.hospital.name.value;
+  source.title = record.title.value;
+  source.written = static_cast<clinical::Seconds>(record.terms.written.value() / 1000);
+  source.sequence = fact_number(record.place);
+  source.content = record.media_type.value.starts_with("application/fhir+json") ? fhir : document;
+  if (record.size > most_analysed_bytes && (one.is_text || source.content == fhir)) source.content = unreadable;
+  if (const auto& note = record.note.value; note && note->replaces) {
+    one.replaces = to_hex(*note->replaces);
+    if (note->withdraws) source.content = notice;
+  }
+  if (auto kept = facts_of(step, record)) one.facts = std::move(kept->clinical);
+  return one;
+}
+
+std::vector<clinical::AnalysedRecord> to_analyse(const WriteSet& step, const PatientFile& file) {
+  std::vector<clinical::AnalysedRecord> all;
+  all.reserve(file.records().size());
+  for (const HeldRecord& record : file.records()) all.push_back(to_analyse(step, record));
+  return all;
+}
+
+}  // namespace
+
+std::optional<KeptFacts> facts_of(const WriteSet& step, const HeldRecord& record) {
+  if (record.is_erased || record.terms.doctor == desk()) return KeptFacts{};
+  return step.get(record_facts, {record.patient, record.place});
+}
+
+FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
+    : file_(step, hospital, patient), finder_(to_analyse(step, file_), static_cast<clinical::Seconds>(now.value() / 1000)) {}
+
+Checked<void> FileAnalysis::advance(const ReadRecord& read) {
+  return finder_.advance([&](std::size_t i) -> Checked<SecretBytes> {
+    const HeldRecord& record = file_.records()[i];
+    const clinical::AnalysedRecord& one = finder_.records()[i];
+    // A picture is read only for its digest, which a wallet has only of short ones.
+    const bool has_words = one.is_text || one.source.content == clinical::Content::fhir;
+    const bool is_read = !record.is_erased && record.size <= (has_words ? most_analysed_bytes : RecordNotice::most_inline);
+    Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
+    if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
+    if (bytes && !one.facts) digests_[i] = bytes->size() == 0 ? RecordDigest{} : record_digest(bytes->expose());
+    return bytes;
+  });
+}
+
+void FileAnalysis::keep(WriteSet& step) const {
+  for (const auto& [i, digest] : digests_) {
+    const HeldRecord& record = file_.records()[i];
+    if (record_at(step, record.patient, record.place))
+      step.put(record_facts, {record.patient, record.place}, {digest, *finder_.records()[i].facts});
+  }
+}
+
+Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read, Time now) {
+  FileAnalysis analysis(step, hospital, patient, now);
+  while (!analysis.is_done()) TRY_VOID(analysis.advance(read));
+  analysis.keep(step);
+  return {};
+}
+
+}  // namespace caduceus::roles

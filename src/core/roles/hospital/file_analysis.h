@@ -1,0 +1,48 @@
+// Keeps the facts of each record by which grants cover it (core/clinical/record_facts.h). Finding them is the only part of
+// a catalogue that reads records, and it needs no tables, so a worker can do it.
+#pragma once
+
+#include "core/clinical/record_facts.h"
+#include "core/crypto/catalogue_grant.h"
+#include "core/roles/hospital/hospital_history.h"
+
+namespace caduceus::roles {
+
+struct KeptFacts {
+  RecordDigest digest{};
+  clinical::RecordFacts clinical{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.digest, self.clinical); }
+};
+// A row goes when its record is erased or gets another number.
+inline constexpr Table<std::pair<Identity, RecordPlace>, KeptFacts> record_facts{hospital_table::record_facts};
+
+// Returns empty facts for an erased record and for the hospital's own notice, and nothing for one that awaits its analysis.
+[[nodiscard]] std::optional<KeptFacts> facts_of(const WriteSet& step, const HeldRecord& record);
+// Returns the number by which facts name a record.
+[[nodiscard]] constexpr std::uint64_t fact_number(const RecordPlace& place) { return std::uint64_t{place.batch} << 32U | place.index; }
+
+// Returns a record's bytes. Errors: record_erased; hospital_busy.
+using ReadRecord = std::function<Checked<SecretBytes>(const HeldRecord&)>;
+
+class FileAnalysis {
+ public:
+  FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now);
+
+  [[nodiscard]] bool is_done() const { return finder_.is_done(); }
+  // Does a short piece of the work, on any thread. REQUIRES: !is_done(), and no earlier error. Errors: hospital_busy.
+  [[nodiscard]] Checked<void> advance(const ReadRecord& read);
+  // Stores the new facts, except of records that were erased or moved meanwhile. REQUIRES: is_done().
+  void keep(WriteSet& step) const;
+
+ private:
+  PatientFile file_;
+  clinical::FactFinder finder_;
+  std::map<std::size_t, RecordDigest> digests_;  // of the records that had no facts
+};
+
+// Does a whole analysis at once. Errors: hospital_busy.
+[[nodiscard]] Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read,
+                                         Time now);
+
+}  // namespace caduceus::roles

@@ -1,0 +1,24 @@
+// Answers the requests by which agents without catalogues learn about records: AskStatuses, AskEnded and
+// AskEmergencyList (docs/protocol.md §17, "Programs without the catalogue").
+#pragma once
+
+#include "core/roles/hospital/hospital_history.h"
+
+namespace caduceus::roles {
+
+// Returns the statuses of those records that this doctor wrote, or has asked for by the access log. Anybody else gets
+// none, as for a patient who was never here (R22).
+[[nodiscard]] std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor,
+                                                     const AskStatuses& ask);
+// Returns which of the grants are revoked, and which records are erased of those that this doctor has read or written.
+[[nodiscard]] EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskEnded& ask);
+// Has everybody who asked for this record told that it was corrected or withdrawn.
+void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
+
+// Returns the keyslot among `slots` under which the proof was made. Errors: Reject::emergency_marks.
+[[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,
+                                             const Bytes32& proof);
+// Lists what an emergency may read, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
+[[nodiscard]] EmergencyList emergency_list(const PatientFile& file, const Bytes32& slot);
+
+}  // namespace caduceus::roles

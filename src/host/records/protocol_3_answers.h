@@ -1,0 +1,28 @@
+// Serves agents without catalogues (core/roles/hospital/protocol_3_readers.h).
+#pragma once
+
+#include "host/records/record_letters.h"
+
+namespace caduceus {
+
+class Protocol3Answers {
+ public:
+  // REQUIRES: both outlive it.
+  Protocol3Answers(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
+
+  void on(RecordCall call, const roles::AskStatuses& ask);
+  // Takes an AskEmergencyList whose request was opened, and not checked.
+  void on(RecordCall call, roles::AccessRequest request, const Bytes32& proof);
+  void on(RecordCall call, const roles::AskEnded& ask);
+
+ private:
+  struct Listing;
+  // Checks the doctor's signature and the token, on a worker.
+  [[nodiscard]] Checked<void> check(Listing& listing, Rng& random) const;
+  void give(const RecordCall& call, const std::shared_ptr<Listing>& listing);
+
+  RecordContext& context_;
+  RecordLetters& letters_;
+};
+
+}  // namespace caduceus

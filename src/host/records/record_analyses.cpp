@@ -1,0 +1,47 @@
+#include "host/records/record_analyses.h"
+
+#include "core/roles/hospital/file_analysis.h"
+
+namespace caduceus {
+
+void RecordAnalyses::run(const Identity& patient, std::chrono::milliseconds longest, Then then) {
+  const Then once = [pending = std::make_shared<Then>(std::move(then))](bool has_succeeded) {
+    if (*pending) std::exchange(*pending, nullptr)(has_succeeded);
+  };
+  context_.after(longest, [once] { once(false); });
+  if (!waiting_.contains(patient)) queued_.push_back(patient);
+  waiting_[patient].push_back(once);
+  begin_next();
+}
+
+void RecordAnalyses::begin_next() {
+  if (queued_.empty() || waiting_.size() - queued_.size() >= most_at_once) return;
+  const Identity patient = std::move(queued_.front());
+  queued_.pop_front();
+  advance(patient, std::make_shared<roles::FileAnalysis>(context_.step(), context_.self(), patient, context_.now()));
+}
+
+void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis) {
+  const auto read = [this](const roles::HeldRecord& record) -> Checked<SecretBytes> {
+    TRY(RecordBody body, context_.read_whole(record.body, {}, {}));
+    return std::move(body.emr);
+  };
+  context_.work([analysis, read](RecordContext::Worker& /*own*/) { return analysis->is_done() || analysis->advance(read).has_value(); },
+                [this, patient, analysis](bool has_advanced) {
+                  if (!has_advanced) return end(patient, false);
+                  if (!analysis->is_done()) return advance(patient, analysis);
+                  roles::WriteSet step = context_.step();
+                  analysis->keep(step);
+                  step.put(roles::changed_files, patient, Byte{1});
+                  context_.write(step, [] {});
+                  end(patient, true);
+                });
+}
+
+void RecordAnalyses::end(const Identity& patient, bool has_succeeded) {
+  const auto ended = waiting_.extract(patient);
+  begin_next();
+  for (const Then& then : ended.mapped()) then(has_succeeded);
+}
+
+}  // namespace caduceus

@@ -1,0 +1,40 @@
+// Runs the analyses of patients' files (core/roles/hospital/file_analysis.h) on the workers, piece by piece, so that
+// other requests pass between the pieces.
+#pragma once
+
+#include <deque>
+
+#include "host/records/record_context.h"
+
+namespace caduceus {
+
+namespace roles {
+class FileAnalysis;
+}
+
+class RecordAnalyses {
+ public:
+  using Then = std::function<void(bool has_succeeded)>;
+
+  // Clients wait for 15 s.
+  static constexpr std::chrono::milliseconds patience{8000};
+
+  explicit RecordAnalyses(RecordContext& context) : context_(context) {}
+
+  // Calls `then` once, in a later turn of the loop: when an analysis of the file has ended, or after `longest`. The
+  // analysis goes on in that case. It may have begun before the newest record came.
+  void run(const Identity& patient, std::chrono::milliseconds longest, Then then);
+
+ private:
+  static constexpr std::size_t most_at_once = 2;  // bounds the memory
+
+  void begin_next();
+  void advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis);
+  void end(const Identity& patient, bool has_succeeded);
+
+  RecordContext& context_;
+  std::map<Identity, std::vector<Then>> waiting_;  // has each patient who is queued or under way
+  std::deque<Identity> queued_;
+};
+
+}  // namespace caduceus

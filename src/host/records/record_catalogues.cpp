@@ -1,0 +1,222 @@
+#include "host/records/record_catalogues.h"
+
+#include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/team_grants.h"
+#include "host/records/record_access.h"
+
+namespace caduceus {
+
+// Carries one request from its opening to its answer.
+class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
+ public:
+  Listing(RecordCatalogues& service, RecordCall call, roles::CatalogueRequest request, HospitalView view)
+      : service_(service), context_(service.context_), call_(std::move(call)), request_(std::move(request)), view_(std::move(view)) {
+    view_.licence_is_verified = service_.licences_.contains(view_.licence_issuer, request_.licence);
+    answer_.time = view_.now;
+  }
+
+  // Reads what the verification of each shown right needs.
+  void gather() {
+    while (queries_.size() < request_.queries.items.size()) {
+      const roles::CatalogueQuery& asked = request_.queries.items[queries_.size()];
+      Query& query = queries_.emplace_back(Query{&asked});
+      room_ -= roles::least_query_room;
+      if (const auto* const grant = query.shown<roles::GrantRight>()) query.link = link_of(grant->request.policy.patient);
+      const auto* const emergency = query.shown<roles::EmergencyRight>();
+      if (emergency == nullptr) continue;
+      query.seen = emergency_view(context_, call_.caller, emergency->request).value();
+      if (emergency->handover) query.original = context_.chains().sup().emergency_request(emergency->handover->original);
+      query.link = link_of(emergency->request.scope.patient);
+      if (!query.link) continue;
+      return find_keyslots(context_, emergency->request.scope.patient, [self = shared_from_this()](std::vector<Bytes32> slots) {
+        self->queries_.back().slots = std::move(slots);
+        self->gather();
+      });
+    }
+    context_.work([self = shared_from_this()](RecordContext::Worker& /*own*/) { return self->verify_all(); },
+                  [self = shared_from_this()](const Checked<void>& verified) {
+                    return verified ? self->admit_all() : self->context_.refuse(self->call_, verified.error());
+                  });
+  }
+
+ private:
+  using Link = std::shared_ptr<const roles::Visit>;  // null for a patient who is not linked
+
+  struct Query {
+    const roles::CatalogueQuery* asked = nullptr;
+    Link link{};
+    std::optional<roles::OpenTerms> terms{};
+    std::optional<EmergencyView> seen{};
+    std::optional<CommittedEmergency> original{};
+    std::vector<Bytes32> slots{};
+    roles::VerifiedEmergency emergency{};
+    Checked<void> admitted{};
+    Identity patient{};
+    Checked<roles::CataloguePage> page{};
+
+    template <class Right>
+    [[nodiscard]] const Right* shown() const {
+      return asked->shown ? std::get_if<Right>(&*asked->shown) : nullptr;
+    }
+  };
+
+  static constexpr std::chrono::milliseconds emergency_patience{2000};
+
+  [[nodiscard]] Link link_of(const Identity& patient) const { return context_.visit_of(patient).value_or(nullptr); }
+
+  [[nodiscard]] roles::ReaderView reader_view() const {
+    return {context_.self(), request_.licence.licence, context_.now(), [this](const Identity& patient) {
+              const auto account = context_.step().get(roles::med_accounts, patient);
+              return account ? context_.chains().keyslots_of(*account) : std::vector<Bytes32>();
+            }};
+  }
+
+  Checked<void> verify_all() {
+    TRY_VOID(roles::verify(context_.ppub(), context_.self(), request_, view_));
+    view_.licence_is_verified = true;
+    for (Query& query : queries_) query.admitted = verify_shown(query);
+    return {};
+  }
+
+  Checked<void> verify_shown(Query& query) const {
+    const Responder* const link = query.link ? &query.link->agreement : nullptr;
+    if (const auto* const grant = query.shown<roles::GrantRight>()) {
+      TRY_VOID(verify_shown_grant(context_.ppub(), context_.self(), link, grant->request, grant->terms ? &*grant->terms : nullptr, view_));
+      if (!grant->terms) return {};
+      TRY(query.terms, roles::open_terms(grant->request.policy, *grant->terms, query.link->agreement.keys()));
+    } else if (const auto* const emergency = query.shown<roles::EmergencyRight>()) {
+      TRY(query.emergency, roles::verify_emergency_right(context_.ppub(), context_.self(), *emergency, *query.seen, query.original,
+                                                         link != nullptr ? &link->factors() : nullptr, query.slots));
+    }
+    return {};
+  }
+
+  Checked<void> admit(roles::WriteSet& step, const Query& query) const {
+    const auto* const grant = query.shown<roles::GrantRight>();
+    if (!query.admitted) {
+      // A grant does not verify once its link is replaced, yet its reader has to learn that it has ended.
+      const bool has_ended = grant != nullptr && query.admitted.error() == Reject::grant_forged &&
+                             roles::is_revoked(step, {grant->request.policy.patient, policy_hash(grant->request.policy)});
+      return reject(has_ended ? Reject::grant_revoked : query.admitted.error());
+    }
+    if (query.link && !is_present_link(context_, *query.link)) return reject(Reject::hospital_busy);
+    if (grant != nullptr) return roles::admit_grant(step, grant->request, query.terms ? &*query.terms : nullptr, context_.now());
+    if (const auto* const emergency = query.shown<roles::EmergencyRight>()) {
+      roles::admit_emergency(step, *emergency, query.emergency, context_.now());
+    } else if (const auto* const author = query.shown<roles::AuthorRight>()) {
+      TRY_VOID(roles::check_author(step, context_.self(), request_.licence.licence));
+      roles::admit_author(step, author->patient, request_.licence.licence, context_.now());
+    }
+    return {};
+  }
+
+  void admit_all() {
+    service_.licences_.add(view_.licence_issuer, request_.licence, view_.now);
+    roles::WriteSet step = context_.step();
+    for (Query& query : queries_) {
+      query.admitted = admit(step, query);
+      const auto right = query.admitted ? roles::right_in_force(step, query.asked->right, reader_view()) : reject(query.admitted.error());
+      if (!right) {
+        query.page = reject(right.error());
+      } else if (std::holds_alternative<roles::KnownEmergency>(right->basis)) {
+        unanswered_.push_front(&query);
+        patience_ = emergency_patience;
+      } else {
+        query.patient = right->patient;
+        unanswered_.push_back(&query);
+      }
+    }
+    save(step);
+    answer_next();
+  }
+
+  void save(const roles::WriteSet& step) {
+    if (!step.writes().empty()) context_.write(step, [letters = &service_.letters_] { letters->send_soon(); });
+  }
+
+  void answer_next() {
+    while (!unanswered_.empty()) {
+      Query& query = *unanswered_.front();
+      roles::WriteSet step = context_.step();
+      query.page = roles::answer_query(step, *query.asked, reader_view(), room_);
+      if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient);
+      unanswered_.pop_front();
+      save(step);
+      // Bringing a catalogue up to date takes a turn of the loop.
+      if (!step.writes().empty()) return context_.after({}, [self = shared_from_this()] { self->answer_next(); });
+    }
+    context_.write(context_.step(), [self = shared_from_this()] { self->seal(); });
+  }
+
+  void await_analysis(const Identity& patient) {
+    const std::chrono::milliseconds waited(distance(context_.now(), answer_.time));
+    service_.analyses_.run(patient, patience_ - std::min(waited, patience_), [self = shared_from_this()](bool has_succeeded) {
+      if (!has_succeeded) self->unanswered_.pop_front();
+      self->answer_next();
+    });
+  }
+
+  // The request may have waited, so every right is checked again.
+  void seal() {
+    if (const auto still = check_still_licensed(context_, request_.licence.licence); !still) return context_.refuse(call_, still.error());
+    for (Query& query : queries_) {
+      const auto right =
+          query.page ? roles::right_in_force(context_.step(), query.asked->right, reader_view()) : reject(query.page.error());
+      answer_.results.items.push_back(right ? roles::CatalogueResult(*std::move(query.page)) : Refusal::of(right.error()));
+    }
+    context_.work(
+        [this, self = shared_from_this()](RecordContext::Worker& own) {
+          return roles::seal_catalogue_answer(context_.ppub(), context_.keys().keys.signing, request_, self->answer_, own.random);
+        },
+        [self = shared_from_this()](SealedTo sealed) { self->context_.answer(self->call_, roles::CatalogueReply{std::move(sealed)}); });
+  }
+
+  RecordCatalogues& service_;
+  RecordContext& context_;
+  RecordCall call_;
+  roles::CatalogueRequest request_;
+  HospitalView view_;
+  std::vector<Query> queries_;
+  std::deque<Query*> unanswered_;  // emergencies first
+  std::size_t room_ = roles::most_catalogue_bytes;
+  std::chrono::milliseconds patience_ = RecordAnalyses::patience;
+  roles::CatalogueAnswer answer_;
+};
+
+void RecordCatalogues::on(const RecordCall& call, roles::AskCatalogue ask) {
+  context_.work([this, sealed = std::move(ask.request)](
+                    RecordContext::Worker& /*own*/) { return roles::open_catalogue_request(context_.keys().sealing, sealed); },
+                [this, call](Checked<roles::CatalogueRequest> request) {
+                  auto view = request ? hospital_view(context_, call.caller, request->licence.licence) : reject(request.error());
+                  if (!view) return context_.refuse(call, view.error());
+                  std::make_shared<Listing>(*this, call, *std::move(request), *std::move(view))->gather();
+                });
+}
+
+void RecordCatalogues::start() {
+  context_.after(std::chrono::seconds(2), [this] {
+    constexpr std::size_t files_at_once = 64;
+    start();
+    // A restored node does not know yet what has ended.
+    if (!endings_.are_applied()) return;
+    roles::WriteSet step = context_.step();
+    next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
+    next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
+    if (!step.writes().empty()) context_.write(step, [] {});
+    for (const auto& row :
+         roles::read_page(context_.step(), roles::changed_files, {}, std::exchange(next_file_, {}), next_file_, files_at_once))
+      context_.after({}, [this, patient = row.first] { prompt(patient); });
+  });
+}
+
+void RecordCatalogues::prompt(const Identity& patient) {
+  roles::WriteSet step = context_.step();
+  step.erase(roles::changed_files, patient);
+  const bool is_analysed = roles::prompt_readers(step, context_.self(), patient, context_.now()).has_value();
+  context_.write(step, [this] { letters_.send_soon(); });
+  // A finished analysis marks the file as changed again.
+  if (!is_analysed) analyses_.run(patient, {}, [](bool /*has_succeeded*/) {});
+}
+
+}  // namespace caduceus

@@ -1,0 +1,136 @@
+#include "host/records/record_consents.h"
+
+#include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/coverage.h"
+#include "core/roles/hospital/team_grants.h"
+#include "host/records/record_access.h"
+
+namespace caduceus {
+
+void RecordConsents::on(const RecordCall& call, roles::AskConsent ask) {
+  context_.work([bytes = std::move(ask.question.value)](RecordContext::Worker& /*own*/) { return decode<roles::ConsentQuestion>(bytes); },
+                [this, call](const Checked<roles::ConsentQuestion>& question) {
+                  if (!question) return context_.refuse(call, question.error());
+                  const Checked<void> served = std::visit([&](const auto& one) { return this->serve(call, one); }, *question);
+                  if (!served) context_.refuse(call, served.error());
+                });
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskHeldBack& ask) {
+  TRY(const auto link, link_of_caller(call));
+  if (ask.policy.patient != call.caller || ask.policy.hospital != context_.self()) return reject(Reject::caller_other);
+  roles::WriteSet step = context_.step();
+  if (ask.terms && !roles::terms_of(step, ask.policy)) {
+    TRY_VOID(roles::check_in_force(step, ask.policy, context_.now()));
+    TRY(const roles::OpenTerms open, roles::open_terms(ask.policy, *ask.terms, link->agreement.keys()));
+    TRY_VOID(take_room(call));
+    TRY_VOID(roles::keep_grant(step, ask.policy, &open, context_.now()));
+    context_.write(step, [] {});
+  }
+  tell_held_back(call, ask.policy, ask.terms.has_value());
+  return {};
+}
+
+void RecordConsents::tell_held_back(const RecordCall& call, const Policy& policy, bool has_terms) {
+  const roles::WriteSet step = context_.step();
+  auto found = roles::held_back(step, policy, context_.now());
+  if (!found && found.error() == Reject::hospital_busy) {
+    return analyses_.run(policy.patient, RecordAnalyses::patience, [this, call, policy, has_terms](bool has_succeeded) {
+      return has_succeeded ? tell_held_back(call, policy, has_terms) : context_.refuse(call, Reject::hospital_busy);
+    });
+  }
+  if (!found) return context_.refuse(call, found.error());
+  if (!has_terms) found->terms = roles::terms_of(step, policy)->terms;
+  answer(call, step, [held = *std::move(found)](Rng& /*random*/) { return encode(held); });
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskAuthorReads& ask) {
+  TRY_VOID(link_of_caller(call));
+  answer(call, context_.step(), [this, entries = roles::author_reads_of(context_.step(), call.caller, ask)](Rng& random) {
+    roles::AuthorReads reads{{}, entries.size() <= roles::AuthorReads::most};
+    for (const roles::LogEntry& entry : std::span(entries).first(std::min(entries.size(), roles::AuthorReads::most)))
+      reads.entries.items.push_back(roles::sign_entry(context_.ppub(), context_.keys().keys.signing, entry, random));
+    return encode(reads);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::KeepTeamGrant& ask) {
+  using Opened = Checked<std::optional<Policy>>;
+  TRY_VOID(link_of_caller(call));
+  if (ask.grant) TRY_VOID(take_room(call));
+  context_.work(
+      [this, call, sealed = ask.grant](RecordContext::Worker& /*own*/) -> Opened {
+        if (!sealed) return std::nullopt;
+        TRY(const auto content, roles::open_team_grant(context_.keys().sealing, call.caller, context_.self(), *sealed));
+        return content.grant.grant.policy;
+      },
+      [this, call, ask](const Opened& policy) {
+        if (!policy) return context_.refuse(call, policy.error());
+        roles::WriteSet step = context_.step();
+        for (const Bytes32& revoked : ask.revoked.items) roles::drop_team_grant(step, call.caller, revoked);
+        const auto kept = *policy ? roles::keep_team_grant(step, **policy, *ask.grant, context_.now()) : Checked<void>();
+        if (!kept) return context_.refuse(call, kept.error());
+        answer(call, step, [held = roles::team_grants_of(step, call.caller, context_.now())](Rng& /*random*/) { return encode(held); });
+      });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskTeamGrants& ask) {
+  TRY(const HospitalView view, staff_view(call, ask.licence.licence));
+  TRY(const roles::Party reader, context_.party_of(call.caller));
+  const roles::WriteSet step = context_.step();
+  roles::TeamGrants found;
+  const bool has_any = !roles::team_grants_of(step, ask.patient, view.now).items.empty();
+  if (const auto link = has_any ? context_.visit_of(ask.patient).value_or(nullptr) : nullptr) {
+    found = roles::team_grants_for(step, ask, view.now);
+    found.card = link->card;
+  }
+  answer(call, step, [this, ask, view, reader, all = std::move(found)](Rng& random) mutable -> Checked<Bytes> {
+    TRY_VOID(check_standing(context_.ppub(), ask.licence, view.now, view));
+    for (SealedTo& sealed : all.grants.items) {
+      TRY(const auto content, roles::open_team_grant(context_.keys().sealing, ask.patient, context_.self(), sealed));
+      sealed = roles::seal_team_grant(reader, content, random);
+    }
+    return encode(all);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskTeamPatients& ask) {
+  TRY(const HospitalView view, staff_view(call, ask.licence.licence));
+  const roles::WriteSet step = context_.step();
+  answer(call, step, [this, ask, view, all = roles::team_patients(step, ask.after, view.now)](Rng& /*random*/) -> Checked<Bytes> {
+    TRY_VOID(check_standing(context_.ppub(), ask.licence, view.now, view));
+    return encode(all);
+  });
+  return {};
+}
+
+Checked<std::shared_ptr<const roles::Visit>> RecordConsents::link_of_caller(const RecordCall& call) {
+  if (call.caller.role != Role::patient) return reject(Reject::caller_other);
+  return context_.visit_of(call.caller);
+}
+
+Checked<void> RecordConsents::take_room(const RecordCall& call) {
+  if (!has_room_() || !budget_.take(to_string(call.caller), call.size, context_.now())) return reject(Reject::hospital_busy);
+  return {};
+}
+
+Checked<HospitalView> RecordConsents::staff_view(const RecordCall& call, const Licence& licence) {
+  TRY(HospitalView view, hospital_view(context_, call.caller, licence));
+  if (licence.hospital != context_.self()) return reject(Reject::team_other);
+  TRY_VOID(check_still_licensed(context_, licence));
+  return view;
+}
+
+void RecordConsents::answer(const RecordCall& call, const roles::WriteSet& step, std::function<Checked<Bytes>(Rng&)> make) {
+  context_.write(step, [this, call, waiting = std::move(make)]() mutable {
+    context_.work([compute = std::move(waiting)](RecordContext::Worker& own) { return compute(own.random); },
+                  [this, call](Checked<Bytes> made) {
+                    return made ? context_.answer(call, roles::EncodedAnswer{{*std::move(made)}}) : context_.refuse(call, made.error());
+                  });
+  });
+}
+
+}  // namespace caduceus
