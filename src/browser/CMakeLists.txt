@@ -70,6 +70,7 @@ wallet_unit(core chains
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
+  core/clinical/ folding frozen_folding
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     person presentation record_heading record_view
@@ -95,7 +96,7 @@ wallet_unit(linked client
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module shut_out system words
+  browser/ connection folder module shut_out system unicode words
   host/fhir/ ips json_text references
   client/patient/ patient_summary_document
   browser/ fhir_definitions)

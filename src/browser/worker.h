@@ -16,6 +16,8 @@ std::size_t CADUCEUS_IMPORT(read_log)();
 int CADUCEUS_IMPORT(post)(const char* to, std::size_t to_size, const Byte* frame, std::size_t size, int milliseconds);
 // Says whether a text matches a regular expression. The browser has an engine, and libc++'s is large.
 bool CADUCEUS_IMPORT(matches)(const char* pattern, std::size_t pattern_size, const char* text, std::size_t text_size);
+// Returns the size in bytes of clinical::normalised().
+std::size_t CADUCEUS_IMPORT(normalise)(const char32_t* text, std::size_t size, bool composes);
 
 enum class Gift : int {
   log_entry,  // is appended to the log, and flushed

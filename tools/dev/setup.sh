@@ -13,7 +13,7 @@ base_packages=(
   libvalijson-dev libcurl4-openssl-dev libpugixml-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev
   libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
   clang-19 lld-19 llvm-19 libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc binaryen googletest
-  libfprint-2-dev libglib2.0-dev pkgconf python3-aiosmtpd python3-hl7 openssl curl
+  libutf8proc-dev libfprint-2-dev libglib2.0-dev pkgconf python3-aiosmtpd python3-hl7 openssl curl
 )
 clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.

@@ -1,13 +1,16 @@
+find_library(UTF8PROC utf8proc REQUIRED)
 caduceus_library(clinical
   HEADERS base64.h mentions.h original.h plain_names.h record_heading.h record_origin.h search.h
+          folding.h frozen_folding.h unicode.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h
           proposal.h topics.h versions.h
   SOURCES base64.cpp mentions.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
+          folding.cpp frozen_folding.cpp unicode.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
           proposal.cpp topics.cpp value.cpp
   USES base
-  PRIVATE_USES nlohmann_json::nlohmann_json)
+  PRIVATE_USES nlohmann_json::nlohmann_json ${UTF8PROC})
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp

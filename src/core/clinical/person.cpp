@@ -6,66 +6,22 @@
 #include <set>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/frozen_folding.h"
 #include "core/clinical/terminology.h"
 
 namespace caduceus::clinical {
 namespace {
 
-// Latin letters with accents, in the order of Unicode: from this one on, up to the next, they stand for the plain letter.
-struct Accented {
-  char32_t first;
-  char plain;
-};
-constexpr std::array accented{
-    Accented{0xc0, 'a'},   Accented{0xc7, 'c'},   Accented{0xc8, 'e'},   Accented{0xcc, 'i'},   Accented{0xd0, 'd'},
-    Accented{0xd1, 'n'},   Accented{0xd2, 'o'},   Accented{0xd9, 'u'},   Accented{0xdd, 'y'},   Accented{0xde, 't'},
-    Accented{0xdf, 's'},   Accented{0xe0, 'a'},   Accented{0xe7, 'c'},   Accented{0xe8, 'e'},   Accented{0xec, 'i'},
-    Accented{0xf0, 'd'},   Accented{0xf1, 'n'},   Accented{0xf2, 'o'},   Accented{0xf9, 'u'},   Accented{0xfd, 'y'},
-    Accented{0xfe, 't'},   Accented{0xff, 'y'},   Accented{0x100, 'a'},  Accented{0x106, 'c'},  Accented{0x10e, 'd'},
-    Accented{0x112, 'e'},  Accented{0x11c, 'g'},  Accented{0x124, 'h'},  Accented{0x128, 'i'},  Accented{0x134, 'j'},
-    Accented{0x136, 'k'},  Accented{0x139, 'l'},  Accented{0x143, 'n'},  Accented{0x14c, 'o'},  Accented{0x154, 'r'},
-    Accented{0x15a, 's'},  Accented{0x162, 't'},  Accented{0x168, 'u'},  Accented{0x174, 'w'},  Accented{0x176, 'y'},
-    Accented{0x179, 'z'},  Accented{0x17f, 's'},  Accented{0x1ea0, 'a'}, Accented{0x1eb8, 'e'}, Accented{0x1ec8, 'i'},
-    Accented{0x1ecc, 'o'}, Accented{0x1ee4, 'u'}, Accented{0x1ef2, 'y'},
-};
-constexpr char32_t end_of_latin_1 = 0x180, vietnamese = 0x1ea0, end_of_vietnamese = 0x1efa;
-
-char32_t code_point(std::string_view character) {
-  const auto first = static_cast<unsigned char>(character.front());
-  if (character.size() == 1) return first;
-  char32_t code = first & (0xffU >> (character.size() + 1));
-  for (const char c : character.substr(1)) code = code << 6U | (static_cast<unsigned char>(c) & 0x3fU);
-  return code;
-}
-
-bool has_accent(char32_t c) { return (c >= accented.front().first && c < end_of_latin_1) || (c >= vietnamese && c < end_of_vietnamese); }
-// Returns a letter in lower case and without its accent.
-char32_t plain_letter(char32_t c) {
-  // Vietnamese, Pinyin and Romanian have these beyond the ranges of the table.
-  constexpr std::u32string_view further = U"ƠơƯưǍǎǏǐǑǒǓǔǕǖǗǘǙǚǛǜȘșȚț", plain = U"oouuaaiioouuuuuuuuuusstt";
-  if (has_accent(c)) return static_cast<char32_t>(std::prev(std::ranges::upper_bound(accented, c, {}, &Accented::first))->plain);
-  if (const std::size_t at = further.find(c); at != std::u32string_view::npos) return plain[at];
-  const bool is_capital = (c >= U'A' && c <= U'Z') || (c >= U'Α' && c <= U'Ω') || (c >= U'А' && c <= U'Я');
-  return is_capital ? c + (U'a' - U'A') : c;
-}
-bool is_left_out(char32_t c) {
-  const bool is_accent_alone = c >= 0x300 && c < 0x370;
-  return (c >= '0' && c <= '9') || c == '\'' || c == 0x2019 || is_accent_alone;
-}
 bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 0x180 && (c < 0x2000 || c >= 0x2070) && c != 0x3000 && c != 0x30fb); }
 // Names in these characters are written without a space between their parts.
 bool is_east_asian(char32_t c) { return c >= 0x2e80; }
 
-// Returns the words of a name without case and accents. A run of East Asian characters is one word.
-std::vector<std::u32string> words_of(std::string_view name) {
+// Returns the words of a folded name, without digits and apostrophes. A run of East Asian characters is one word.
+// name_key() depends on every detail.
+std::vector<std::u32string> words_of(std::u32string_view name) {
   std::vector<std::u32string> words(1);
-  while (!name.empty()) {
-    const std::size_t size = character_size(name);
-    char32_t c = size == 0 ? U'0' : code_point(name.substr(0, size));  // what is no UTF-8 is left out, too
-    name.remove_prefix(std::max<std::size_t>(size, 1));
-    if (is_left_out(c)) continue;
-    if (c == 0xdf) words.back() += U's';  // ß is ss
-    c = plain_letter(c);
+  for (const char32_t c : name) {
+    if ((c >= '0' && c <= '9') || c == '\'' || c == 0x2019) continue;
     const bool is_letter_here = is_letter(c) && c != 0xff0c;
     if (!is_letter_here || (!words.back().empty() && is_east_asian(words.back().back()) != is_east_asian(c))) words.emplace_back();
     if (is_letter_here) words.back() += c;
@@ -73,6 +29,7 @@ std::vector<std::u32string> words_of(std::string_view name) {
   std::erase(words, std::u32string());
   return words;
 }
+std::vector<std::u32string> words_of(std::string_view name) { return words_of(folded_text(name)); }
 
 // Returns the ways to write an East Asian name without spaces: as it stands, and with the last word first.
 std::array<std::u32string, 2> unspaced(const std::vector<std::u32string>& words) {
@@ -81,9 +38,15 @@ std::array<std::u32string, 2> unspaced(const std::vector<std::u32string>& words)
   return {all, words.back() + all.substr(0, all.size() - words.back().size())};
 }
 
-bool is_east_asian_name(std::string_view name) {
-  const std::vector<std::u32string> words = words_of(name);
+bool is_east_asian_name(const std::vector<std::u32string>& words) {
   return !words.empty() && std::ranges::all_of(words, [](const std::u32string& word) { return is_east_asian(word.front()); });
+}
+
+std::u32string words_as_key(std::vector<std::u32string> words) {
+  if (!is_east_asian_name(words)) std::ranges::sort(words);
+  std::u32string key;
+  for (const std::u32string& word : words) key += word;
+  return key;
 }
 
 Identifier identifier_from(const std::string& token) {
@@ -134,7 +97,7 @@ std::string name_from_parts(const Value& name) {
     given += one.text() + " ";
     unspaced_given += one.text();
   }
-  return is_east_asian_name(family + unspaced_given) ? family + unspaced_given : one_line(given + family);
+  return is_east_asian_name(words_of(family + unspaced_given)) ? family + unspaced_given : one_line(given + family);
 }
 
 }  // namespace
@@ -217,7 +180,7 @@ std::vector<Person> subjects_of(const Resources& record) {
 bool is_same_name(std::string_view one, std::string_view other) {
   if (one == other) return true;
   const std::vector<std::u32string> ours = words_of(one), theirs = words_of(other);
-  if (!is_east_asian_name(one) || !is_east_asian_name(other)) return std::ranges::is_permutation(ours, theirs);
+  if (!is_east_asian_name(ours) || !is_east_asian_name(theirs)) return std::ranges::is_permutation(ours, theirs);
   const auto a = unspaced(ours), b = unspaced(theirs);
   return a[0] == b[0] || a[1] == b[0] || a[0] == b[1];
 }
@@ -226,16 +189,10 @@ bool is_similar_name(std::string_view one, std::string_view other) {
   std::vector<std::u32string> fewer = words_of(one), more = words_of(other);
   if (fewer.size() > more.size()) fewer.swap(more);
   const bool is_part = !fewer.empty() && std::ranges::all_of(fewer, [&](const auto& word) { return std::ranges::count(more, word) > 0; });
-  return is_part || is_same_name(one, other) || name_key(one) == name_key(other);
+  return is_part || is_same_name(one, other) || words_as_key(fewer) == words_as_key(more);
 }
 
-std::u32string name_key(std::string_view name) {
-  std::vector<std::u32string> words = words_of(name);
-  if (!is_east_asian_name(name)) std::ranges::sort(words);
-  std::u32string key;
-  for (const std::u32string& word : words) key += word;
-  return key;
-}
+std::u32string name_key(std::string_view name) { return words_as_key(words_of(frozen_letters(name))); }
 
 Texts spellings_of(std::string_view named_system) {
   Texts all(1);
@@ -298,19 +255,6 @@ std::string age_of(const Formatter& format, const std::string& birth_date, Secon
                           : months >= 2 ? format.say("{0} months"_t, {std::to_string(months)})
                                         : format.say(days == 1 ? "{0} day"_t : "{0} days"_t, {std::to_string(days)});
   return birth_date.size() == 10 ? age : format.say("about {0}"_t, {age});
-}
-
-std::u32string folded_text(std::string_view text) {
-  std::u32string all;
-  while (!text.empty()) {
-    const std::size_t size = character_size(text);
-    char32_t c = size == 0 ? U' ' : code_point(text.substr(0, size));
-    text.remove_prefix(std::max<std::size_t>(size, 1));
-    if (c >= U'！' && c <= U'～') c -= U'！' - U'!';
-    if (c < U' ' || c == 0x3000) c = U' ';
-    if (c < 0x300 || c >= 0x370) all += plain_letter(c);
-  }
-  return all;
 }
 
 std::string described(const Formatter& format, const Person& person) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/clinical/dates.h"
+#include "core/clinical/folding.h"
 #include "core/clinical/resources.h"
 
 namespace caduceus::clinical {
@@ -51,9 +52,6 @@ struct Person {
 // Returns a name in a form that is the same however case, accents, spaces and the order of its words were typed. It is
 // empty if the name has no letter. Lookup handles are made of it, so it must never change.
 [[nodiscard]] std::u32string name_key(std::string_view name);
-
-// Returns any text without case, accents and full-width forms, for searching.
-[[nodiscard]] std::u32string folded_text(std::string_view text);
 
 // Returns the spellings, at least one, of a system that a hospital has named: "http://h.example/mrn|urn:oid:1.2.3|HOSP".
 [[nodiscard]] Texts spellings_of(std::string_view named_system);

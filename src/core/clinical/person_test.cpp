@@ -33,6 +33,26 @@ TEST(patient_names, are_compared_as_people_write_them) {
   EXPECT_TRUE(is_same_name("ИВАНОВ Иван", "Иван Иванов"));
 }
 
+TEST(patient_names, fold_in_every_script) {
+  using Pair = std::pair<const char*, const char*>;
+  for (const auto& [one, other] : {Pair{"Олійник", "ОЛІЙНИК"},
+                                   {"Παπαδόπουλος", "ΠΑΠΑΔΟΠΟΥΛΟΣ"},
+                                   {"Королёв", "КОРОЛЕВ"},
+                                   {"Սարգսյան", "ՍԱՐԳՍՅԱՆ"},
+                                   {"Işık İnce", "ISIK ince"},
+                                   {"ﾔﾏﾀﾞ", "ヤマダ"},
+                                   {"\u1100\u1175\u11b7", "김"},
+                                   {"Ｌｅ\u00adｅ", "lee"},
+                                   {"مُحَمَّد", "محمد"},
+                                   {"Марʼяна", "МАР'ЯНА"}})
+    EXPECT_TRUE(is_same_name(one, other)) << one;
+  for (const auto& [one, other] : {Pair{"ヤマダ", "ヤマタ"}, {"रीना", "राना"}, {"김민", "김미"}})
+    EXPECT_FALSE(is_same_name(one, other)) << one;
+  EXPECT_EQ(folded_text("\ufdfa").size(), 18U);
+}
+
+TEST(patient_names, keep_the_key_of_their_lookup_handle) { EXPECT_EQ(name_key("ОЛІЙНИК Weiß Ĳ"), U"iweissолІйник"); }
+
 TEST(patient_names, differ_by_the_order_of_chinese_characters) {
   EXPECT_TRUE(is_same_name("丽华 王", "王丽华"));
   for (const std::string_view other : {"王华丽", "王 华丽", "华丽 王", "王 华 丽"}) EXPECT_FALSE(is_same_name(other, "王丽华")) << other;

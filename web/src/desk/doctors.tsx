@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { LicensedDoctorRow as Doctor } from "../api_types.ts";
+import { folded } from "../folding.ts";
 import { formatDate } from "../format.ts";
 import { doctorName, doctorSpeciality } from "../names.ts";
 import { Button, Card, Details, Dialog, Empty, FileField, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
@@ -20,8 +21,8 @@ export function Doctors() {
   const [text, setText] = useKept("doctor", "");
   const [isHiring, setHiring] = useState(false);
   const [change, setChange] = useState<{ what: Change; doctor: Doctor }>();
-  const wordsOf = (one: Doctor) => `${one.name} ${doctorName(one.doctor)} ${doctorSpeciality(one.doctor)}`.toLowerCase();
-  const found = report?.doctors.filter((one) => wordsOf(one).includes(text.trim().toLowerCase())) ?? [];
+  const wordsOf = (one: Doctor) => folded(`${one.name} ${doctorName(one.doctor)} ${doctorSpeciality(one.doctor)}`);
+  const found = report?.doctors.filter((one) => wordsOf(one).includes(folded(text.trim()))) ?? [];
   return (
     <Page
       title={say("doctors")}

@@ -1,6 +1,7 @@
 // The first screen: what patients answered since the doctor last looked, what he should do, and his patients by name.
 import { useState } from "preact/hooks";
 import type { DoctorGrantRow, DoctorRequestRow, MetPatient } from "../api_types.ts";
+import { folded } from "../folding.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Card, Empty, List, Loading, Messages, Notice, Page, TextField, Troubles } from "../parts/index.ts";
@@ -132,8 +133,8 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
 const manyPatients = 8;
 
 function isFound(one: MetPatient, text: string): boolean {
-  const wanted = text.trim().toLowerCase();
-  return `${one.name ?? ""} ${one.birth_date} ${one.patient}`.toLowerCase().includes(wanted);
+  const wanted = folded(text.trim());
+  return folded(`${one.name ?? ""} ${one.birth_date} ${one.patient}`).includes(wanted);
 }
 
 function Patients({ all }: { all: readonly MetPatient[] }) {

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { inBrowser } from "../api.ts";
 import type { DirectoryHospital } from "../api_types.ts";
+import { folded } from "../folding.ts";
 import { directory, hospitalName, plainId } from "../names.ts";
 import { useWork, WorkNews } from "../parts/button.tsx";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
@@ -41,8 +42,6 @@ function Hospital({ hospital }: { hospital: string }) {
     </div>
   );
 }
-
-const folded = (text: string) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
 
 // Returns the hospitals that have all these words in their name or address, in either language, sorted by name.
 export function findHospitals(all: readonly DirectoryHospital[], text: string): string[] {

@@ -1,4 +1,5 @@
 // Runs one instance of the wallet's module, and does what it asks for (src/browser/worker.h).
+import { caseless } from "../folding.ts";
 import type { Log } from "./log.ts";
 import { Fault, type Outcome } from "./messages.ts";
 
@@ -47,6 +48,11 @@ export function instantiate(module: WebAssembly.Module, log: Log, tell: (progres
     read_log: () => offer(log.read()),
     matches: (pattern: number, patternSize: number, text: number, size: number) =>
       new RegExp(decoder.decode(view(pattern, patternSize))).test(decoder.decode(view(text, size))),
+    normalise(at: number, size: number, composes: number) {
+      const text = String.fromCodePoint(...new Uint32Array(exports.memory.buffer, at, size));
+      const made = composes ? text.normalize("NFC") : caseless(text);
+      return offer(new Uint8Array(Uint32Array.from(made, (one) => one.codePointAt(0) ?? 0).buffer));
+    },
     post(to: number, toSize: number, frame: number, size: number, patience: number) {
       const came = post(decoder.decode(view(to, toSize)), view(frame, size).slice(), patience);
       return typeof came === "number" ? -came : offer(came);

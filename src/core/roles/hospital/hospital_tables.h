@@ -7,6 +7,7 @@
 #define CADUCEUS_HOSPITAL_TABLES(X)            \
   X(6, sealed_backups, backed_up)              \
   X(8, sealed_backup_bytes, backed_up)         \
+  X(9, refolded_names, backed_up)              \
   X(14, visits, backed_up)                     \
   X(15, hospital_counts, backed_up)            \
   X(16, held_records, backed_up)               \
@@ -34,6 +35,8 @@
   X(37, readmissions, backed_up)               \
   X(38, med_accounts, backed_up)               \
   X(39, names_of_patients, backed_up)          \
+  X(40, feed_states, backed_up)                \
+  X(41, feed_journals, backed_up)              \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \

@@ -160,6 +160,43 @@ TEST(register_search, finds_other_spellings_and_both_readings_of_a_date) {
   for (const char* text : {"brien", "obrienweiss", "1952-03-02"}) EXPECT_EQ(h.named(text), std::set{SearchedHospital::patient(1)}) << text;
 }
 
+TEST(register_search, finds_names_of_any_script_in_capitals) {
+  SearchedHospital h;
+  h.build();
+  h.name(1, "Оксана Олійник");
+  h.name(2, "Ελένη Παπαδοπούλου");
+  h.name(3, "Сергей Королёв");
+  std::uint32_t i = 0;
+  for (const char* text : {"ОЛІЙНИК", "ΠΑΠΑΔΟΠΟΥΛΟΥ", "КОРОЛЁВ"})
+    EXPECT_EQ(h.named(text), std::set{SearchedHospital::patient(++i)}) << text;
+}
+
+TEST(register_search, refolds_the_names_of_a_released_index) {
+  constexpr std::uint32_t people = 70;
+  SearchedHospital h;
+  h.build();
+  h.run([&](WriteSet& step) {
+    step.put_bytes(hospital_table::refolded_names.id, {0}, std::nullopt);
+    const ListTags tags = ListTags::of(step).value();
+    for (std::uint32_t i = 0; i < people; ++i) {
+      const Identity who = SearchedHospital::patient(i);
+      step.put(names_of_patients, who, PatientName{{"Цой"}, {}});
+      for (const ListTag& list : {tags.named(U"ц"), tags.named(U"цо"), tags.named(U"цой")}) {
+        step.put(patient_lists, {list, tags.member(list, who)}, who);
+        step.put(patient_list_sizes, list, std::uint64_t{people});
+      }
+    }
+    EXPECT_FALSE(has_search_index(step));
+  });
+  h.name(0, "Ким");
+  h.build();
+  EXPECT_EQ(h.named("ЦОЙ").size(), people - 1);
+  h.run([&](WriteSet& step) {
+    for (std::uint32_t i = 0; i < people; ++i) set_registered_name(step, SearchedHospital::patient(i), std::nullopt);
+    EXPECT_FALSE(step.has_under(patient_lists, {}) || step.has_under(patient_list_sizes, {}));
+  });
+}
+
 TEST(register_search, reads_no_more_rows_in_ten_times_the_hospital) {
   const auto reads_at = [](std::uint32_t size) {
     SearchedHospital h;

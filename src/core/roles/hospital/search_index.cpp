@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/clinical/format.h"
-#include "core/clinical/person.h"
+#include "core/clinical/frozen_folding.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -23,6 +23,8 @@ struct SearchIndexState {
   static auto fields(auto& self, auto visit) { return visit(self.key, self.source, self.next); }
 };
 constexpr Table<Byte, SearchIndexState> search_index_state{hospital_table::search_index_state};
+// Has the next name that may be listed by its frozen folding. It is empty once none is.
+constexpr Table<Byte, ConsoleCursor> refolded_names{hospital_table::refolded_names};
 
 constexpr std::size_t longest_indexed_word = 10;  // a date
 
@@ -67,6 +69,10 @@ std::string typed_spellings(const PatientName& name) {
   return all + " " + std::min(month, day) + "-" + std::max(month, day) + "-" + born.substr(0, 4);
 }
 
+bool is_refolded(const PatientName& name) {
+  return clinical::folded_text(name.known_as.value) != clinical::frozen_search_text(name.known_as.value);
+}
+
 Bytes person_key(const Identity& who) { return bare_key(to_string(who)); }
 RecordPosition position_of(const HeldRecord& record) { return {~record.terms.written.value(), record.patient, record.place}; }
 
@@ -98,11 +104,8 @@ class SearchIndexWriter {
 
   void list_name(const Identity& patient, const PatientName& name, bool is_listed) {
     if (!tags_) return;
-    for (const std::u32string& word : indexed_words(name)) {
-      for (std::size_t size = 1; size <= std::min(word.size(), longest_indexed_word); ++size) {
-        set_member(*tags_, tags_->named(word.substr(0, size)), patient, is_listed);
-      }
-    }
+    if (is_refolded(name)) list_words(patient, indexed_words(name, clinical::frozen_search_text), false);
+    list_words(patient, indexed_words(name), is_listed);
     const IndexedPerson person = known(patient);
     if (is_listed) {
       keep(person);
@@ -130,6 +133,14 @@ class SearchIndexWriter {
     if (person.who.role == Role::patient) step_.put(patients_by_newest, {~person.newest.value(), person.who}, person.who);
   }
 
+  void list_words(const Identity& patient, const std::vector<std::u32string>& words, bool is_listed) {
+    for (const std::u32string& word : words) {
+      for (std::size_t size = 1; size <= std::min(word.size(), longest_indexed_word); ++size) {
+        set_member(*tags_, tags_->named(word.substr(0, size)), patient, is_listed);
+      }
+    }
+  }
+
   void set_member(const ListTags& tags, const ListTag& list, const Identity& patient, bool is_member) {
     const std::pair key(list, tags.member(list, patient));
     if (step_.get(patient_lists, key).has_value() == is_member) return;
@@ -141,6 +152,16 @@ class SearchIndexWriter {
   WriteSet& step_;
   std::optional<ListTags> tags_;
 };
+
+void refold_names(WriteSet& step, std::size_t most) {
+  ConsoleCursor next;
+  SearchIndexWriter index(step);
+  const ConsoleCursor from = step.get(refolded_names, Byte{0}).value_or(ConsoleCursor{});
+  for (const auto& [patient, name] : read_page(step, names_of_patients, {}, from, next, most)) {
+    if (is_refolded(name)) index.list_name(patient, name, true);
+  }
+  step.put(refolded_names, Byte{0}, next);
+}
 
 }  // namespace
 
@@ -163,11 +184,11 @@ ListTag ListTags::tag(std::string_view use, ByteView what) const {
   return cut;
 }
 
-std::vector<std::u32string> search_words(std::string_view text) {
+std::vector<std::u32string> search_words(std::string_view text, TextFolding fold) {
   std::vector<std::u32string> words(1);
   char32_t before = U' ';
   const std::string plain = respelled(std::string(text), {{"ß", "ss"}, {"ẞ", "ss"}, {"'", ""}, {"’", ""}, {"ʼ", ""}});
-  for (const char32_t c : clinical::folded_text(plain)) {
+  for (const char32_t c : fold(plain)) {
     const bool belongs = is_of_word(c) || (c == U'-' && is_decimal(before));
     if (!belongs || is_unspaced(c) != is_unspaced(before)) words.emplace_back();
     if (belongs) words.back() += c;
@@ -177,9 +198,9 @@ std::vector<std::u32string> search_words(std::string_view text) {
   return words;
 }
 
-std::vector<std::u32string> indexed_words(const PatientName& name) {
+std::vector<std::u32string> indexed_words(const PatientName& name, TextFolding fold) {
   std::vector<std::u32string> words;
-  for (const std::u32string& word : search_words(typed_spellings(name))) {
+  for (const std::u32string& word : search_words(typed_spellings(name), fold)) {
     if (std::ranges::find(words, word) != words.end()) continue;
     words.push_back(word);
     for (std::size_t i = 1; i < word.size() && is_unspaced(word[i]); ++i) words.push_back(word.substr(i));
@@ -226,7 +247,11 @@ void set_successor(WriteSet& step, const Identity& before, const Identity& succe
 bool build_search_index(WriteSet& step, Rng& rng) {
   constexpr std::size_t rows_at_once = 256, names_at_once = 32;
   auto stored = step.get(search_index_state, Byte{0});
-  if (stored && stored->source == SearchIndexState::sources) return true;
+  if (stored && stored->source == SearchIndexState::sources) {
+    if (!has_search_index(step)) refold_names(step, names_at_once);
+    return has_search_index(step);
+  }
+  if (!stored) step.put(refolded_names, Byte{0}, {});
   SearchIndexState state = stored ? *std::move(stored) : SearchIndexState{SecretKey(rng.bytes<32>())};
   step.put(search_index_state, Byte{0}, state);
   SearchIndexWriter index(step);
@@ -246,12 +271,13 @@ bool build_search_index(WriteSet& step, Rng& rng) {
     for (const auto& [before, successor] : next_rows(replaced_patients, rows_at_once)) index.add_replaced(before, successor);
   }
   step.put(search_index_state, Byte{0}, state);
-  return state.source == SearchIndexState::sources;
+  return has_search_index(step);
 }
 
 bool has_search_index(const WriteSet& step) {
   const auto state = step.get(search_index_state, Byte{0});
-  return state && state->source == SearchIndexState::sources;
+  const auto refolded = step.get(refolded_names, Byte{0});
+  return state && state->source == SearchIndexState::sources && refolded && refolded->value.empty();
 }
 
 }  // namespace caduceus::roles
