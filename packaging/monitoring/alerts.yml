@@ -133,6 +133,20 @@ groups:
         annotations:
           summary: The records service keeps turning requests away.
           description: Check the disk, the S3 service and SUP.
+      - alert: CaduceusFeedSilent
+        expr: caduceus_feed_silent == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The system {{ $labels.source }} has stopped sending, so charts may lack its records.
+          description: Check its queue and connection. caduceus hospital watch-feed changes the limit.
+      - alert: CaduceusFeedRefused
+        expr: increase(caduceus_feed_entries_total{outcome="refused"}[1h]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Messages from {{ $labels.source }} were refused.
+          description: Find them with caduceus hospital feeds --journal, fix the cause, and send them again.
       - alert: CaduceusOverloaded
         expr: rate(caduceus_event_loop_delay_seconds_total[5m]) > 0.2
         for: 15m

@@ -38,7 +38,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and audit",
      "records import erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
-    {"hospital", "Connecting other systems", "token feeds"},
+    {"hospital", "Connecting other systems", "token feeds watch-feed"},
     {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
     {"hospital", "Consortium membership", "members join apply admit expel rotate rules shares take-over close"},
     {"sup", "Running the node", "init serve"},

@@ -82,7 +82,7 @@ caduceus_library(doctor_client
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
-          hospital/hospital_directory.h hospital/intake_port.h
+          hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/paged_search.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h

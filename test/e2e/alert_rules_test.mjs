@@ -35,6 +35,8 @@ const healthy = {
   'caduceus_certificate_expiry_timestamp_seconds certificate="web"': [30 * 86_400],
   'caduceus_record_requests_total outcome="ok"': [0, 600],
   'caduceus_record_requests_total outcome="unavailable"': [0, 1],
+  caduceus_feed_silent: [0],
+  'caduceus_feed_entries_total outcome="refused"': [3],
   caduceus_recovery_backup_bytes: [70],
   caduceus_recovery_backup_limit_bytes: [100],
 };
@@ -61,6 +63,8 @@ const faults = [
   ['BackupOld', 136, { caduceus_last_backup_timestamp_seconds: [-3600] }],
   ['CertificateExpiring', 15, { 'caduceus_certificate_expiry_timestamp_seconds certificate="web"': [13 * 86_400] }],
   ['RequestsUnavailable', 11, { 'caduceus_record_requests_total outcome="unavailable"': [0, 60] }],
+  ['FeedSilent', 5, { caduceus_feed_silent: [1] }],
+  ['FeedRefused', 6, { 'caduceus_feed_entries_total outcome="refused"': [3, 1] }],
   ['Overloaded', 17, { caduceus_event_loop_delay_seconds_total: [0, 40] }],
   ['Restarting', 3, { process_start_time_seconds: [0, 60] }],
   ['RecoveryBackupsAlmostFull', 15, { caduceus_recovery_backup_bytes: [81] }],

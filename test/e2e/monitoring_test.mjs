@@ -106,6 +106,8 @@ function startPrometheus() {
 }
 
 async function checkMetrics() {
+  await net.of('h1', 'hospital', 'watch-feed', '--source', 'lab\\1', '--minutes', '60');
+  await becomes('caduceus_feed_silent{source=`lab\\1`} == 0');
   const before = await scrape();
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h1');
   for (let i = 0; i < 3; ++i) await writeNote(net, 'dr-lee', 'pat-a', `asthma ${i}`);
@@ -117,7 +119,8 @@ async function checkMetrics() {
 
   const text = await scrape();
   assert.deepEqual(seriesIn(text), seriesIn(before), 'patients and records add no series');
-  for (const [, value] of text.matchAll(/(?<!version)="([^"]*)"/g)) assert.match(value, /^(h[1-4]|ok|refused|unavailable|member|fhir)$/);
+  const labels = /^(h[1-4]|ok|refused|unavailable|member|fhir|lab..1|written|repeated|not_member|unresolved)$/;
+  for (const [, value] of text.matchAll(/(?<!version)="([^"]*)"/g)) assert.match(value, labels);
   const linted = await run('promtool', ['check', 'metrics'], { input: text });
   assert.equal(linted.status, 0, linted.err);
   const names = text.match(/(?<=^# TYPE )\w+/gm);

@@ -69,6 +69,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
   const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{Identity{Role::patient, {"ann"}, 1}, {"title"}, {"text/plain"}}};
   corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteIntake{{{"ehr"}}, {{change}}}), "valid_write");
+  const roles::FeedEvents events{{roles::FeedEvent{{}, {"invalid"}, {"ORU^R01 7"}}}};
+  corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteFeed{{{{"lab"}}}, false, 1, events}), "valid_feed");
   add("valid_deposit", roles::Deposit{seeds.envelope});
   add("valid_collect", roles::Collect{3});
   add("valid_discard", roles::Discard{4});

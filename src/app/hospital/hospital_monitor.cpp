@@ -22,9 +22,11 @@ namespace {
 
 std::uint64_t unix_seconds(Time time) { return time.value() / 1000; }
 
-// REQUIRES: the value needs no escaping, like the name of a member.
+// REQUIRES: the value is one line.
 std::string metric_label(std::string_view name, std::string_view value) {
-  return std::string(name).append("=\"").append(value).append("\"");
+  std::string label = std::string(name) + "=\"";
+  for (const char c : value) label.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
+  return label + "\"";
 }
 
 // Returns 0 if the file has no certificate.
@@ -115,6 +117,27 @@ void add_record_metrics(MetricsText& out, const RecordServer::Figures& figures) 
   requests("unavailable", figures.answers.unavailable);
 }
 
+void add_feed_metrics(MetricsText& out, const std::vector<roles::Feed>& feeds) {
+  const auto source = [](const roles::Feed& one) { return metric_label("source", one.counts.source.value); };
+  for (const roles::Feed& one : feeds) {
+    const auto entries = [&](std::string_view outcome, std::uint64_t count) {
+      out.add("caduceus_feed_entries_total", "Messages and resources that a system has sent.", count,
+              source(one) + "," + metric_label("outcome", outcome));
+    };
+    entries("written", one.counts.written);
+    entries("repeated", one.counts.repeated);
+    entries("not_member", one.counts.not_member);
+    entries("unresolved", one.state.unresolved);
+    entries("refused", one.counts.refused);
+  }
+  for (const roles::Feed& one : feeds)
+    out.add("caduceus_feed_last_timestamp_seconds", "When a system last sent anything; 0 if never.", unix_seconds(one.counts.last),
+            source(one));
+  for (const roles::Feed& one : feeds)
+    out.add("caduceus_feed_silent", "1 if a system has been silent for longer than its limit.", one.state.is_silent(wall_clock()),
+            source(one));
+}
+
 }  // namespace
 
 Result<HttpPlace> metrics_place(const std::string& text) {
@@ -148,6 +171,7 @@ void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, R
   MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.is_available()};
   sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents answers.", sample.has_blobs);
   add_record_metrics(sample.metrics, figures);
+  add_feed_metrics(sample.metrics, figures.feeds);
   add_committee_metrics(sample.metrics, node.sup());
   sample.metrics.add("caduceus_event_loop_delay_seconds_total", "Time that samples waited for the event loop.", delay_.count());
   service_.publish(std::move(sample));

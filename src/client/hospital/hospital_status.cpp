@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/feed_counts.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
@@ -230,6 +231,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
     warnings.insert(warnings.begin(), desk.say(outage));
   }
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
+  if (auto silent = feed_warnings(desk)) std::ranges::move(*silent, std::back_inserter(warnings));
 
   Reported<HospitalStatus> report;
   HospitalStatus& output = report.output;

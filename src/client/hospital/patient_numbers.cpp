@@ -34,9 +34,9 @@ tl::unexpected<Failure> verdict_as_failure(roles::NumberVerdict verdict, const c
 }  // namespace
 
 Result<Bytes> NumbersClient::answer_to(const roles::NumberQuestion& question) const {
-  TRY(roles::RecordResponse response, node_.exchange(hospital_, roles::AskNumbers{{encode(question)}}));
+  TRY(roles::RecordResponse response, node_.exchange(roles::AskNumbers{{encode(question)}}));
   auto* const answer = std::get_if<roles::ConsoleAnswer>(&response);
-  if (answer == nullptr || !answer->message) return RecordsClient::unexpected(hospital_, response);
+  if (answer == nullptr || !answer->message) return RecordsClient::unexpected(node_.hospital, response);
   return std::move(answer->message->value);
 }
 
@@ -71,8 +71,10 @@ Result<roles::NumberedPatient> NumbersClient::bind(const Identity& patient, cons
 }
 
 Result<std::vector<std::string>> NumbersClient::systems() const {
-  TRY(const roles::Register known, node_.ask<roles::Register>(hospital_, roles::AskRegister{}));
-  return roles::system_declarations(known.systems);
+  TRY(const roles::RecordResponse response, node_.exchange(roles::AskRegister{}));
+  const auto* const known = std::get_if<roles::Register>(&response);
+  if (known == nullptr) return RecordsClient::unexpected(node_.hospital, response);
+  return roles::system_declarations(known->systems);
 }
 
 Result<roles::MedicalRecordNumber> NumbersClient::number_in(std::string_view text) const {

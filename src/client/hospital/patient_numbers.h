@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/own_node.h"
 #include "core/roles/number_request.h"
 
 namespace caduceus {
@@ -11,7 +12,8 @@ namespace caduceus {
 class NumbersClient {
  public:
   // REQUIRES: the client has the hospital's own credentials, and outlives this.
-  NumbersClient(RecordsClient& node, Identity hospital) : node_(node), hospital_(std::move(hospital)) {}
+  NumbersClient(RecordsClient& node, const Identity& hospital) : node_(node, hospital) {}
+  explicit NumbersClient(OwnNode node) : node_(std::move(node)) {}
 
   // Returns one match for each person, in their order, at one round trip for 256 people. A person is found by number,
   // by the Patient id that patient_id() gives, or by a `caduceus:` identifier, and never by name. Nothing is kept.
@@ -36,17 +38,13 @@ class NumbersClient {
 
   template <class Question>
   [[nodiscard]] Result<typename Question::Answer> ask(const Question& question) const {
-    TRY(const Bytes message, answer_to(question));
-    auto answer = decode<typename Question::Answer>(message);
-    if (!answer) return tl::unexpected(Failure::of(answer.error()));
-    return *std::move(answer);
+    return decoded_answer<typename Question::Answer>(answer_to(question));
   }
 
  private:
   [[nodiscard]] Result<Bytes> answer_to(const roles::NumberQuestion& question) const;
 
-  RecordsClient& node_;
-  Identity hospital_;
+  OwnNode node_;
 };
 
 // Failure: says why nothing was changed. It may name another patient, so it must not be logged.

@@ -20,7 +20,7 @@ caduceus_library(hospital_roles
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/register_search.h hospital/search_index.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
-          hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
+          hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
@@ -31,7 +31,7 @@ caduceus_library(hospital_roles
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/register_search.cpp hospital/search_index.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
-          hospital/hospital_intake.cpp
+          hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
@@ -70,7 +70,7 @@ caduceus_test(roles
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
-          hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
+          hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/letter.h"
+#include "core/roles/number_request.h"
 
 namespace caduceus::roles {
 
@@ -93,6 +94,7 @@ struct IntakeCounts {
 };
 
 // Makes all changes or none. Answered with no bytes once they are on disk, with all that was found before them.
+// Only `hospital import` sends it by itself.
 struct WriteIntake {
   static constexpr std::size_t most = 500'000;
 
@@ -109,6 +111,88 @@ struct ListIntakeSources {
 };
 using IntakeSources = List<IntakeCounts, ListIntakeSources::most>;
 
-using IntakeRequest = std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources>;
+// An entry of a sender's journal. It has nothing of the patient or the content.
+struct FeedEvent {
+  static constexpr std::size_t longest_code = 64, longest_item = 128;
+  static constexpr std::size_t most_alike = 100;  // with one kind and code
+  enum class Kind : std::uint8_t { refused, unresolved, warning };
+
+  Kind kind = Kind::refused;
+  Text<0, longest_code> code{};
+  Text<0, longest_item> item{};  // a message's type and control id, or a resource's type and id
+  Time time{};                   // by the node's clock
+
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.code, self.item, self.time); }
+};
+constexpr bool is_known(FeedEvent::Kind kind) { return kind <= FeedEvent::Kind::warning; }
+constexpr std::size_t most_feed_events = 8192;
+using FeedEvents = List<FeedEvent, most_feed_events>;
+
+// Is answered like its WriteIntake.
+struct WriteFeed {
+  WriteIntake write{};
+  bool is_import = true;  // its records are history, and show nothing about the live feed
+  std::uint64_t unresolved = 0;
+  FeedEvents events{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.write, self.is_import, self.unresolved, self.events); }
+};
+
+// What is known of a sender beside its IntakeCounts.
+struct FeedState {
+  std::uint64_t unresolved = 0;
+  Time heard{};                            // its last live message, or else when its limit was set
+  std::optional<std::uint32_t> minutes{};  // of silence that raise the alert; 0: never
+
+  [[nodiscard]] bool is_silent(Time now) const { return minutes.value_or(0) > 0 && now > heard + std::uint64_t{*minutes} * 60'000; }
+  static auto fields(auto& self, auto visit) { return visit(self.unresolved, self.heard, self.minutes); }
+};
+struct Feed {
+  IntakeCounts counts{};
+  FeedState state{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.counts, self.state); }
+};
+
+struct ListFeeds {
+  using Answer = List<Feed, ListIntakeSources::most>;
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+};
+
+struct ListFeedEvents {
+  using Answer = FeedEvents;
+
+  Text<1, 64> source{};
+  static auto fields(auto& self, auto visit) { return visit(self.source); }
+};
+
+// Sets the limit of a sender, which need not have sent anything.
+struct WatchFeed {
+  using Answer = Feed;
+
+  Text<1, 64> source{};
+  std::uint32_t minutes = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.source, self.minutes); }
+};
+
+// All that may be kept of somebody whose numbers found no member.
+struct Unmatched {
+  List<Bytes32, most_record_numbers> numbers{};  // keyed hashes
+  std::optional<Identity> likely_member{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.numbers, self.likely_member); }
+};
+// Asks whether such people may be members all the same. Each comes with the earlier answer about them, if there is one.
+struct CheckUnmatched {
+  static constexpr std::size_t most = 256;
+  using Answer = List<Unmatched, most>;
+
+  List<std::pair<StatedPerson, Unmatched>, most> people{};
+  static auto fields(auto& self, auto visit) { return visit(self.people); }
+};
+
+using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched>;
+using IntakeRequest = std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources, WriteFeed, FeedQuestion>;
 
 }  // namespace caduceus::roles

@@ -1,6 +1,7 @@
 #include "host/records/record_intake.h"
 
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_feeds.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -9,7 +10,7 @@ namespace caduceus {
 
 struct RecordIntake::Write {
   RecordCall call;
-  roles::WriteIntake order;
+  roles::WriteFeed order;
   roles::IntakeTerms terms{};
   std::vector<const roles::IntakeChange*> unstored{};  // whose bytes came in the message
   store::Batch keys{};                                 // of the bodies that are stored
@@ -76,11 +77,17 @@ void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool 
     const auto body = roles::intake_body(context_.step(), *part);
     return body ? read(call, *body, part->offset) : context_.refuse(call, body.error());
   }
-  auto* const order = std::get_if<roles::WriteIntake>(&*request);
+  if (const auto* const question = std::get_if<roles::FeedQuestion>(&*request)) {
+    roles::WriteSet step = context_.step();
+    const auto reply = [this, call, bytes = roles::answer_feeds(step, *question, context_.now())] { answer(call, bytes); };
+    return step.writes().empty() ? reply() : context_.write(step, reply);
+  }
+  if (auto* const imported = std::get_if<roles::WriteIntake>(&*request)) *request = roles::WriteFeed{std::move(*imported)};
+  auto* const order = std::get_if<roles::WriteFeed>(&*request);
   if (order == nullptr) return answer(call, encode(roles::intake_sources(context_.step())));
   if (!has_room) return context_.refuse(call, Reject::hospital_busy);
   if (context_.chains().sup().departure(context_.self())) return context_.refuse(call, Reject::hospital_gone);
-  for (roles::IntakeChange& change : order->changes.items) hide(change.key);
+  for (roles::IntakeChange& change : order->write.changes.items) hide(change.key);
   claim(std::make_shared<Write>(Write{call, std::move(*order)}));
 }
 
@@ -102,9 +109,9 @@ void RecordIntake::read(const RecordCall& call, const Bytes32& body, std::uint64
 }
 
 void RecordIntake::claim(const Writing& job) {
-  const auto& changes = job->order.changes.items;
+  const auto& changes = job->order.write.changes.items;
   if (std::ranges::any_of(changes, [&](const auto& one) { return claimed_.contains(one.key); })) return waiting_.push_back(job);
-  if (const auto fits = roles::check_intake(context_.step(), job->order); !fits) return context_.refuse(job->call, fits.error());
+  if (const auto fits = roles::check_intake(context_.step(), job->order.write); !fits) return context_.refuse(job->call, fits.error());
   for (const roles::IntakeChange& change : changes) {
     claimed_.insert(change.key);
     if (change.record) job->patients.insert(change.record->patient);
@@ -120,7 +127,7 @@ void RecordIntake::claim(const Writing& job) {
 // The bodies of a write that fails stay in doubt, and go when the records are opened again.
 void RecordIntake::expect_bodies(const Writing& job) {
   roles::WriteSet step = context_.step();
-  for (const roles::IntakeChange& change : job->order.changes.items) {
+  for (const roles::IntakeChange& change : job->order.write.changes.items) {
     if (!change.record) continue;
     if (const auto visit = context_.visit_of(change.record->patient); !visit) return finish(job, reject(visit.error()));
     if (change.record->upload) continue;
@@ -156,10 +163,10 @@ void RecordIntake::take_turns(const Writing& job) {
 }
 
 Checked<void> RecordIntake::take(roles::WriteSet& step, Write& job) {
-  TRY_VOID(roles::check_intake(step, job.order));
+  TRY_VOID(roles::check_intake(step, job.order.write));
   std::vector<std::shared_ptr<const roles::Visit>> visits;
   std::vector<RecordDeliveries::UploadId> uploads;
-  for (const roles::IntakeChange& change : job.order.changes.items) {
+  for (const roles::IntakeChange& change : job.order.write.changes.items) {
     if (!change.record) continue;
     TRY(visits.emplace_back(), context_.visit_of(change.record->patient));
     job.terms.agreed[change.record->patient] = &visits.back()->agreement.factors();
@@ -169,15 +176,17 @@ Checked<void> RecordIntake::take(roles::WriteSet& step, Write& job) {
     job.terms.bodies.emplace(change.key, *upload->whole);
   }
   job.terms.hospital = context_.self();
+  job.terms.is_import = job.order.is_import;
   job.terms.now = context_.now();
-  TRY_VOID(roles::take_intake(step, job.order, job.terms));
+  TRY_VOID(roles::take_intake(step, job.order.write, job.terms));
+  roles::count_feed(step, job.order, job.terms.now);
   for (const RecordDeliveries::UploadId& id : uploads) uploads_.release(id);
   return {};
 }
 
 void RecordIntake::finish(const Writing& job, const Checked<void>& done) {
   for (const RecordCall& turn : job->turns) static_cast<void>(context_.end_turn(turn));
-  for (const roles::IntakeChange& change : job->order.changes.items) claimed_.erase(change.key);
+  for (const roles::IntakeChange& change : job->order.write.changes.items) claimed_.erase(change.key);
   done ? answer(job->call, {}) : context_.refuse(job->call, done.error());
   for (const Writing& next : std::exchange(waiting_, {})) claim(next);
 }

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "core/roles/intake_request.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/service_signers.h"
 

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "core/roles/hospital/hospital_feeds.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_succession.h"
 #include "host/records/record_renewals.h"
@@ -121,7 +122,8 @@ RecordServer::Figures RecordServer::figures() {
           .backup_bytes = context_->step().get(roles::sealed_backup_bytes, Byte{0}).value_or(0),
           .backup_limit = backups_.limits().bytes,
           .is_current = context_->is_sup_current() && endings_.are_applied(),
-          .lacks_share = !held && held.error() == Reject::share_missing};
+          .lacks_share = !held && held.error() == Reject::share_missing,
+          .feeds = roles::all_feeds(context_->step()).items};
 }
 
 bool RecordServer::admits(const Caller& caller) const { return caller ? std::holds_alternative<Identity>(*caller) : backups_.has_place(); }

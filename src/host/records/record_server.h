@@ -46,6 +46,7 @@ class RecordServer final : public TransportEvents {
     std::uint64_t callers = 0, backup_bytes = 0, backup_limit = 0;
     bool is_current = false;  // requests are not refused with Reject::sup_behind
     bool lacks_share = false;
+    std::vector<roles::Feed> feeds{};
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as

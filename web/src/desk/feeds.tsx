@@ -1,12 +1,16 @@
 // Counts what the hospital's systems have sent. A hospital without any sees nothing.
-import { formatAge } from "../format.ts";
-import { Troubles } from "../parts/index.ts";
+import { useState } from "preact/hooks";
+import type { FeedRow } from "../api_types.ts";
+import { formatAge, formatTime } from "../format.ts";
+import { Button, Dialog, Form, Loading, TextField, Troubles } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
-import { useReport } from "./operations.ts";
-import { Table } from "./table.tsx";
+import { useMayChange } from "./account.ts";
+import { call, useReport } from "./operations.ts";
+import { Badge, Table } from "./table.tsx";
 
 export function Feeds() {
   const { report, ...rest } = useReport("feeds", {});
+  const [chosen, setChosen] = useState<FeedRow>();
   if (!report?.feeds.length) return <Troubles of={rest} />;
   return (
     <section>
@@ -22,9 +26,51 @@ export function Feeds() {
           [say("feed_repeated"), (one) => one.repeated, "short"],
           [say("feed_not_member"), (one) => one.not_member, "short"],
           [say("feed_refused"), (one) => one.refused, "short"],
-          [say("feed_last"), (one) => formatAge(one.last), "short"],
+          [say("feed_unresolved"), (one) => one.unresolved, "short"],
+          [say("feed_last"), (one) => <LastMessage of={one} />],
+          [say("action"), (one) => <Button onPress={() => setChosen(one)}>{say("view")}</Button>, "action"],
         ]}
       />
+      {chosen && <FeedDialog of={chosen} close={() => setChosen(undefined)} />}
     </section>
+  );
+}
+
+function LastMessage({ of }: { of: FeedRow }) {
+  return (
+    <>
+      {of.last ? formatAge(of.last) : say("feed_never")} {of.silent && <Badge tone="bad">{say("feed_silent")}</Badge>}
+    </>
+  );
+}
+
+function FeedDialog({ of: { source, silence_minutes }, close }: { of: FeedRow; close: () => void }) {
+  const { report, error } = useReport("feeds", { source, journal: true });
+  const [minutes, setMinutes] = useState(String(silence_minutes));
+  const mayChange = useMayChange();
+  const save = () => call("watch-feed", { source, minutes: Number(minutes) }).then(close);
+  return (
+    <Dialog title={source} onClose={close}>
+      {mayChange && (
+        <Form send={say("feed_set_limit")} onSend={save}>
+          <TextField label={say("feed_limit")} hint={say("feed_limit_hint")} type="number" required value={minutes} onValue={setMinutes} />
+        </Form>
+      )}
+      <h3>{say("feed_journal")}</h3>
+      {!report && (error ? <Troubles of={{ error }} /> : <Loading />)}
+      {report && (
+        <Table
+          name={say("feed_journal")}
+          of={report.journal}
+          keyOf={(one) => report.journal.indexOf(one)}
+          empty={say("feed_no_events")}
+          columns={[
+            [say("feed_received"), (one) => formatTime(one.time)],
+            [say("feed_outcome"), (one) => `${say(`feed_${one.kind}`)} (${one.code})`],
+            [say("feed_item"), (one) => <bdi>{one.item}</bdi>],
+          ]}
+        />
+      )}
+    </Dialog>
   );
 }

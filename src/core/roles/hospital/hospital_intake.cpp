@@ -44,15 +44,6 @@ Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask) 
   return held->body;
 }
 
-IntakeSources intake_sources(const WriteSet& step) {
-  IntakeSources all;
-  step.for_each_under(intake_counts, {}, [&](const auto& /*source*/, const IntakeCounts& counts) {
-    all.items.push_back(counts);
-    return all.items.size() < ListIntakeSources::most;
-  });
-  return all;
-}
-
 Checked<void> check_intake(const WriteSet& step, const WriteIntake& order) {
   std::set<Bytes32> keys;
   std::set<ByteArray<16>> uploads;
@@ -93,11 +84,6 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
   for (const auto& [patient, records] : batches) {
     TRY_VOID(take_service_records(step, {patient, terms.signer, terms.hospital}, *terms.agreed.at(patient), records));
   }
-  const IntakeCounts& more = order.counts;
-  const IntakeCounts before = step.get(intake_counts, more.source).value_or(IntakeCounts{});
-  step.put(intake_counts, more.source,
-           {more.source, before.written + more.written, before.repeated + more.repeated, before.not_member + more.not_member,
-            before.refused + more.refused, terms.now});
   return {};
 }
 

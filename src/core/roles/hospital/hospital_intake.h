@@ -16,12 +16,10 @@ struct IntakeRow {
 };
 
 inline constexpr Table<Bytes32, IntakeRow> intake_rows{hospital_table::intake_rows};
-inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{hospital_table::intake_counts};
 
 [[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);
 // Returns where the record's bytes are. Errors: Reject::intake_conflict if the row has changed, or has no record.
 [[nodiscard]] Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask);
-[[nodiscard]] IntakeSources intake_sources(const WriteSet& step);
 
 // Errors: Reject::intake_conflict if a row has changed since it was found; delivery_records if a key or upload comes twice.
 [[nodiscard]] Checked<void> check_intake(const WriteSet& step, const WriteIntake& order);
@@ -34,8 +32,9 @@ struct IntakeTerms {
   Time now;
   std::map<Bytes32, UploadedRecord> bodies{};          // by the key of each change that has a record
   std::map<Identity, const InitialFactors*> agreed{};  // of each record's patient
+  bool is_import = false;  // the records are history that `hospital import` brings
 };
-// Stores one batch for each patient, and changes the rows and the counts.
+// Stores one batch for each patient, and changes the rows.
 // REQUIRES: check_intake() holds; as take_service_records(). Errors: as that function; the step is then to be dropped.
 [[nodiscard]] Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const IntakeTerms& terms);
 

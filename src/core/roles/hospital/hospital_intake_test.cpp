@@ -41,7 +41,6 @@ TEST_F(HospitalIntakeTest, ARowsRecordIsCorrectedAndThenWithdrawn) {
   EXPECT_EQ(found().record->patient, owner);
   ASSERT_TRUE(take({change(2, true)}));
   EXPECT_FALSE(found().record);
-  EXPECT_EQ(intake_sources(read()).items.at(0).not_member, 9U);
 }
 
 TEST_F(HospitalIntakeTest, AWriteThatComesTwiceConflicts) {

@@ -24,6 +24,15 @@ constexpr Table<Byte, NumberTableState> number_table_state{hospital_table::numbe
 
 NumberTableState state_of_numbers(const WriteSet& step) { return step.get(number_table_state, Byte{0}).value_or(NumberTableState{}); }
 
+std::vector<Identity> holders_of_value(const WriteSet& step, const Bytes32& digest) {
+  std::vector<Identity> all;
+  step.for_each_under(holders_by_number, digest, [&](const auto& key, Byte /*unused*/) {
+    all.push_back(key.second);
+    return true;
+  });
+  return all;
+}
+
 }  // namespace
 
 MedicalRecordNumbers HeldNumbers::all() const {
@@ -60,16 +69,27 @@ std::set<Identity> NumberTable::holders_of(const MedicalRecordNumbers& numbers) 
   std::set<Identity> holders;
   const MedicalRecordNumbers declared = declared_numbers(numbers, systems_);
   for (const MedicalRecordNumber& number : declared.items) {
-    std::vector<Identity> with_value;
-    step_.for_each_under(holders_by_number, number_digest(step_, encode(number.value)), [&](const auto& key, Byte /*unused*/) {
-      with_value.push_back(key.second);
-      return true;
-    });
-    for (const Identity& one : with_value) {
+    for (const Identity& one : holders_of_value(step_, number_digest(step_, encode(number.value)))) {
       if (held_by(one).has(number)) holders.insert(one);
     }
   }
   return holders;
+}
+
+std::vector<Bytes32> NumberTable::digests_of(const MedicalRecordNumbers& numbers) const {
+  std::vector<Bytes32> all;
+  std::ranges::transform(declared_numbers(numbers, systems_).items, std::back_inserter(all),
+                         [&](const MedicalRecordNumber& one) { return number_digest(step_, encode(one.value)); });
+  return all;
+}
+
+std::optional<Identity> NumberTable::member_by_digest(std::span<const Bytes32> digests) const {
+  for (const Bytes32& digest : digests) {
+    for (const Identity& one : holders_of_value(step_, digest)) {
+      if (held_by(one).has_joined()) return one;
+    }
+  }
+  return std::nullopt;
 }
 
 std::vector<Identity> NumberTable::joined_after(std::uint64_t cursor, std::size_t most) const {

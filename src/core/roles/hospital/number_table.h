@@ -37,6 +37,10 @@ class NumberTable {
   [[nodiscard]] HeldNumbers held_by(const Identity& holder) const;
   // Numbers of systems that are not declared have no holders.
   [[nodiscard]] std::set<Identity> holders_of(const MedicalRecordNumbers& numbers) const;
+  // Returns keyed hashes of the values of those numbers whose systems are declared.
+  [[nodiscard]] std::vector<Bytes32> digests_of(const MedicalRecordNumbers& numbers) const;
+  // Returns a member who has such a value, in whichever system.
+  [[nodiscard]] std::optional<Identity> member_by_digest(std::span<const Bytes32> digests) const;
   [[nodiscard]] std::vector<Identity> joined_after(std::uint64_t cursor, std::size_t most) const;
   [[nodiscard]] std::vector<Identity> expired_at(Time now, std::size_t most) const;
 

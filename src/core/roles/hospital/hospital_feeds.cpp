@@ -1,0 +1,146 @@
+#include "core/roles/hospital/hospital_feeds.h"
+
+#include <algorithm>
+
+#include "core/roles/hospital/console_page.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/number_table.h"
+
+namespace caduceus::roles {
+namespace {
+
+using FeedName = Text<1, 64>;
+// Each cause has a row of its own, so that a frequent one does not displace a rare one.
+using FeedCause = std::pair<FeedEvent::Kind, Text<0, FeedEvent::longest_code>>;
+
+constexpr Table<FeedName, IntakeCounts> intake_counts{hospital_table::intake_counts};
+constexpr Table<FeedName, FeedState> feed_states{hospital_table::feed_states};
+constexpr Table<std::pair<FeedName, FeedCause>, FeedEvents> feed_journals{hospital_table::feed_journals};
+
+Feed feed_named(const WriteSet& step, const FeedName& source) {
+  return {step.get(intake_counts, source).value_or(IntakeCounts{source}), step.get(feed_states, source).value_or(FeedState{})};
+}
+
+void store_feed(WriteSet& step, const Feed& feed) {
+  step.put(intake_counts, feed.counts.source, feed.counts);
+  step.put(feed_states, feed.counts.source, feed.state);
+}
+
+void journal_feed_events(WriteSet& step, const FeedName& source, const FeedEvents& events, Time now) {
+  std::map<std::pair<FeedEvent::Kind, std::string>, FeedEvents> rows;
+  for (const FeedEvent& one : events.items) {
+    auto& row = rows[{one.kind, one.code.value}].items;
+    if (row.empty()) row = step.get(feed_journals, {source, {one.kind, one.code}}).value_or(FeedEvents{}).items;
+    if (row.size() == FeedEvent::most_alike) row.erase(row.begin());
+    row.emplace_back(one).time = now;
+  }
+  for (const auto& [cause, row] : rows) step.put(feed_journals, {source, {cause.first, {cause.second}}}, row);
+}
+
+// Finds a member who has this person's name and birth date, or their number without its leading zeros.
+std::optional<Identity> member_resembling(const WriteSet& step, const NumberTable& table, const StatedPerson& person) {
+  MedicalRecordNumbers unpadded = person.numbers;
+  for (MedicalRecordNumber& one : unpadded.items) {
+    std::string& digits = one.value.value;
+    digits.erase(0, std::min(digits.find_first_not_of('0'), digits.size() - 1));
+  }
+  std::set<Identity> found = table.holders_of(unpadded);
+  if (ConsoleCursor rest; !person.born.value.empty()) {
+    for (const auto& row : read_page(step, patients_by_birth, encode(person.born), {}, rest)) {
+      const PatientName known = step.get(names_of_patients, row.first.second).value_or(PatientName{});
+      const auto is_same = [&](const auto& stated) { return clinical::is_same_name(known.known_as.value, stated.value); };
+      if (known.born == person.born && std::ranges::any_of(person.names.items, is_same)) found.insert(row.first.second);
+    }
+  }
+  const auto member = std::ranges::find_if(found, [&](const Identity& one) { return table.held_by(one).has_joined(); });
+  return member == found.end() ? std::nullopt : std::optional(*member);
+}
+
+class FeedService {
+ public:
+  FeedService(WriteSet& step, Time now) : step_(step), now_(now) {}
+
+  [[nodiscard]] ListFeeds::Answer on(const ListFeeds& /*ask*/) const { return all_feeds(step_); }
+
+  [[nodiscard]] FeedEvents on(const ListFeedEvents& ask) const {
+    FeedEvents all;
+    step_.for_each_under(feed_journals, encode(ask.source), [&](const auto& /*key*/, const FeedEvents& row) {
+      all.items.insert(all.items.end(), row.items.rbegin(), row.items.rend());
+      return all.items.size() + FeedEvent::most_alike <= most_feed_events;
+    });
+    return all;
+  }
+
+  Feed on(const WatchFeed& order) {
+    Feed feed = feed_named(step_, order.source);
+    feed.state.minutes = order.minutes;
+    if (feed.state.heard == Time{}) feed.state.heard = now_;
+    store_feed(step_, feed);
+    return feed;
+  }
+
+  [[nodiscard]] CheckUnmatched::Answer on(const CheckUnmatched& ask) const {
+    const NumberTable table(step_);
+    CheckUnmatched::Answer all;
+    for (const auto& [person, earlier] : ask.people.items) {
+      Unmatched one = earlier;
+      if (std::vector<Bytes32> digests = table.digests_of(person.numbers); !digests.empty()) {
+        one = {{std::move(digests)}, member_resembling(step_, table, person)};
+      } else if (auto joined = table.member_by_digest(one.numbers.items)) {
+        one.likely_member = std::move(joined);
+      }
+      if (one.likely_member) one.likely_member = present_name(step_, *one.likely_member);
+      all.items.push_back(std::move(one));
+    }
+    return all;
+  }
+
+ private:
+  WriteSet& step_;
+  Time now_;
+};
+
+}  // namespace
+
+void count_feed(WriteSet& step, const WriteFeed& news, Time now) {
+  constexpr std::uint32_t default_minutes = 24 * 60;
+  const IntakeCounts& more = news.write.counts;
+  const bool has_room = step.get(intake_counts, more.source) || intake_sources(step).items.size() < most_counted_senders;
+  Feed feed = feed_named(step, has_room ? more.source : FeedName{"(others)"});
+  feed.counts.written += more.written;
+  feed.counts.repeated += more.repeated;
+  feed.counts.not_member += more.not_member;
+  feed.counts.refused += more.refused;
+  feed.counts.last = now;
+  feed.state.unresolved += news.unresolved;
+  if (!news.is_import) feed.state.heard = now;
+  // A sender whose messages were all refused may be a mistake, and is not waited for.
+  if (!news.is_import && !feed.state.minutes && (more.refused == 0 || more.written > 0)) feed.state.minutes = default_minutes;
+  store_feed(step, feed);
+  journal_feed_events(step, feed.counts.source, news.events, now);
+}
+
+IntakeSources intake_sources(const WriteSet& step) {
+  IntakeSources all;
+  step.for_each_under(intake_counts, {}, [&](const auto& /*source*/, const IntakeCounts& counts) {
+    all.items.push_back(counts);
+    return all.items.size() < ListIntakeSources::most;
+  });
+  return all;
+}
+
+ListFeeds::Answer all_feeds(const WriteSet& step) {
+  ListFeeds::Answer all;
+  std::ranges::transform(intake_sources(step).items, std::back_inserter(all.items),
+                         [&](const IntakeCounts& one) { return Feed{one, step.get(feed_states, one.source).value_or(FeedState{})}; });
+  return all;
+}
+
+Bytes answer_feeds(WriteSet& step, const FeedQuestion& question, Time now) {
+  FeedService service(step, now);
+  return std::visit([&](const auto& one) { return encode(service.on(one)); }, question);
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,20 @@
+// Keeps the counts, the journal and the limit of silence of each system that sends to a hospital (docs/monitoring.md, "Feeds").
+#pragma once
+
+#include "core/roles/intake_request.h"
+#include "core/roles/tables.h"
+
+namespace caduceus::roles {
+
+// Any HL7 v2 message can name a new sender. Those beyond this number are counted together.
+constexpr std::size_t most_counted_senders = 256;
+
+void count_feed(WriteSet& step, const WriteFeed& news, Time now);
+
+[[nodiscard]] IntakeSources intake_sources(const WriteSet& step);
+[[nodiscard]] ListFeeds::Answer all_feeds(const WriteSet& step);
+
+// Returns the encoded answer.
+[[nodiscard]] Bytes answer_feeds(WriteSet& step, const FeedQuestion& question, Time now);
+
+}  // namespace caduceus::roles
