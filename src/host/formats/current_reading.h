@@ -1,0 +1,13 @@
+// Reads a stored record with today's readers (docs/documents.md, "Older records").
+#pragma once
+
+#include <string>
+
+namespace caduceus::formats {
+
+// Returns the FHIR from which a record's entries are shown: what older readers derived is derived again from the
+// original, and wrapped documents are read. Every stored entry keeps its position, which is what a stop names. Any
+// other text comes back as it is. The result is for showing only: it is not what was signed.
+[[nodiscard]] std::string current_reading(std::string record);
+
+}  // namespace caduceus::formats

@@ -1,0 +1,32 @@
+// Reads the documents that a record carries in its attachments (docs/documents.md, "Wrapped documents"). Their entries
+// become part of that record, so they have its labels, and are corrected, withdrawn and erased with it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/clinical/person.h"
+#include "host/fhir/bundle.h"
+
+namespace caduceus::formats {
+
+// What was found in attachments, at any depth.
+struct Enclosed {
+  std::vector<clinical::Person> people{};  // whom the documents are about; the caller checks each like the record's patient
+  std::size_t unread = 0;                  // parts that the chart shows as unread
+  clinical::Texts links{};                 // addresses of attachments whose content did not come
+};
+
+// Appends the entries of each CDA document, HL7 v2 message and FHIR text that a FHIR record has in a DocumentReference,
+// Binary, DiagnosticReport or Media, also inside ZIP archives and each other, and renews the keywords. The record's own
+// entries keep their bytes and positions. What an earlier call appended is replaced. Other records stay as they are.
+// Failure: a document is broken, a limit is exceeded, or (reason "patient_other") a document contradicts the record's Patient.
+[[nodiscard]] Result<Enclosed> unwrap(fhir::Emr& record);
+
+// Makes the same checks of one resource or bundle, and keeps no entries.
+[[nodiscard]] Result<Enclosed> enclosed_in(std::string_view json);
+
+// Says whether unwrap() appended this resource.
+[[nodiscard]] bool is_enclosed(std::string_view resource);
+
+}  // namespace caduceus::formats
