@@ -97,7 +97,7 @@ wallet_unit(linked client
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
   browser/ connection folder module shut_out system unicode words
-  host/fhir/ ips json_text references
+  host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
   browser/ fhir_definitions)
 

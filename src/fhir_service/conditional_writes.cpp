@@ -7,6 +7,7 @@
 #include "fhir_service/search_scope.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/preconditions.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
 
@@ -66,6 +67,8 @@ class WritePlanner {
 
   std::vector<PlannedEntry> plan() && {
     for (std::size_t i = 0; i < entries_.size(); ++i) {
+      if (entries_[i].writes() && fhir::has_version_precondition(fhir::member_json(entries_[i].text, "request")))
+        refuse(i, precondition_refusal(view_.language));
       if (is_readable(i) && !entries_[i].if_none_exist.empty() && is_about_patient(entries_[i])) create_if_none(i);
     }
     const bool writes = std::ranges::any_of(plan_, [](const PlannedEntry& one) { return !one.answer && !one.resource.empty(); });

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "client/words/refusals.h"
+#include "host/fhir/preconditions.h"
 #include "host/store/durable_file.h"
 #include "http/page_service.h"
 
@@ -131,8 +133,19 @@ FhirRequest read_request(const HttpRequest& request, std::string_view path, std:
   read.wants_bytes = accepts.find("json") == std::string_view::npos && read.parameter("_format").find("json") == std::string::npos;
   read.known_versions = request.header("if-none-match");
   read.if_none_exist = request.header("if-none-exist");
+  read.has_version_precondition =
+      !read.known_versions.empty() || !request.header("if-match").empty() || !request.header("if-unmodified-since").empty();
   read.security_context = request.header("x-security-context");
   return read;
+}
+
+FhirRefusal precondition_refusal(Language language) {
+  return {412, "not-supported", in_words(language, fhir::unsupported_precondition()), fhir::precondition_reason, {}};
+}
+
+FhirResult<void> check_preconditions(const FhirRequest& request, bool creates_one) {
+  if (!request.has_version_precondition && (creates_one || request.if_none_exist.empty())) return {};
+  return tl::unexpected(precondition_refusal(request.language));
 }
 
 bool takes_json(const HttpRequest& request) {

@@ -68,6 +68,7 @@ struct FhirRequest {
   std::filesystem::path body;  // what is posted
   bool is_file = false;  // it is no JSON
   std::string if_none_exist;
+  bool has_version_precondition = false;  // If-Match, If-None-Match or If-Unmodified-Since
 
   // Returns the value of the first parameter of this name; empty: there is none.
   [[nodiscard]] std::string parameter(std::string_view name) const;
@@ -78,6 +79,10 @@ struct FhirRequest {
 
 // Takes apart what a request says beside its token and its body. `path` is below the service's address.
 [[nodiscard]] FhirRequest read_request(const HttpRequest& request, std::string_view path, std::string base, Language language);
+
+// Refuses a write with a precondition that is not honoured, which includes If-None-Exist unless it creates one resource.
+[[nodiscard]] FhirResult<void> check_preconditions(const FhirRequest& request, bool creates_one);
+[[nodiscard]] FhirRefusal precondition_refusal(Language language);
 
 // Whether the answer may be JSON. Who takes XML and JSON alike gets JSON.
 [[nodiscard]] bool takes_json(const HttpRequest& request);

@@ -5,9 +5,11 @@
 #include "client/doctor/doctor_operations.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
 #include "core/roles/doctor/patient_index.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_search.h"
+#include "fhir_service/labelled_file.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
@@ -31,6 +33,7 @@ class FhirWriter {
   FhirWriter(DoctorSession& session, const FhirRequest& request) : session_(session), request_(request) {}
 
   FhirResult<HttpResponse> answer() {
+    TRY_VOID(check_preconditions(request_, !request_.path.empty() && !clinical::is_among(request_.path.front(), {"Binary", "Bundle"})));
     if (request_.is_file) return post_file(request_.body, request_.security_context);
     const auto body = read_whole(request_.body, fhir::most_bundle_size);
     if (!body) return tl::unexpected(refusal_of(body.error()));
@@ -89,6 +92,8 @@ class FhirWriter {
     HttpResponse response = fhir_response(one.status, request_.wants_no_body || !one.may_be_shown ? std::string() : one.made->text());
     response.headers.emplace_back("Location", request_.base + "/" + address_of(*one.made));
     response.headers.emplace_back("ETag", "W/\"" + one.made->version() + "\"");
+    if (!one.warnings.empty() && !one.warnings.front().reason.empty())
+      response.headers.emplace_back("X-Warning", one.warnings.front().reason);
     return response;
   }
 
@@ -99,8 +104,13 @@ class FhirWriter {
     if (!bytes) return refuse(400, "value", Phrase::fhir_bad_value, {"data", ""});
     const std::filesystem::path file = request_.body.parent_path() / default_file_name(fhir::text_at(tree, "/contentType"));
     if (const auto written = write_durably(file, *bytes, IfExists::replace); !written) return tl::unexpected(refusal_of(written.error()));
-    const std::string whose = fhir::text_at(tree, "/securityContext/reference");
-    return post_file(file, whose.empty() ? request_.security_context : whose);
+    const std::string whose = clinical::first_of({fhir::text_at(tree, "/securityContext/reference"), request_.security_context});
+    if (!clinical::has_security_label(fhir::wrapper_labels(text))) return post_file(file, whose);
+    const std::string document =
+        labelled_file(text, file.filename(), media_type_of_record(file, nullptr), *bytes, "Patient/" + id_in_reference(whose));
+    if (const auto written = write_durably(request_.body, as_bytes(document), IfExists::replace); !written)
+      return tl::unexpected(refusal_of(written.error()));
+    return post_file(request_.body, whose);
   }
 
   FhirResult<HttpResponse> post_file(const std::filesystem::path& file, const std::string& whose) {

@@ -52,7 +52,7 @@ FhirResult<HttpResponse> answer_joined(const FeedCall& call) {
   }
   TRY(const std::uint64_t cursor, number_asked(call, "cursor", 0));
   TRY(const std::uint64_t count, number_asked(call, "_count", roles::JoinedPage::most));
-  const auto page = NumbersClient(call.node, call.hospital.known.identity).joined_since(cursor, count);
+  const auto page = NumbersClient(call.node).joined_since(cursor, count);
   if (!page) return call.refuse(503, "transient", page.error());
   FhirJson all = list_of({{"name", "cursor"}, {"valueString", std::to_string(page->cursor)}});
   all.push_back({{"name", "more"}, {"valueBoolean", !page->is_all}});
@@ -66,13 +66,13 @@ FhirResult<HttpResponse> answer_invite(const FeedCall& call) {
   const clinical::Person person = clinical::person_of(patient);
   if (patient["resourceType"].raw() != "Patient" || person.names.empty())
     return call.refuse(400, "required", Failure("send a Patient with name, birthDate and the medical record number"));
-  const auto matches = NumbersClient(call.node, call.hospital.known.identity).match({&person, 1});
+  const auto matches = NumbersClient(call.node).match({&person, 1});
   if (!matches) return call.refuse(503, "transient", matches.error());
   if (const roles::NumberVerdict verdict = matches->front().verdict; verdict != roles::NumberVerdict::not_member) {
     const Failure why("{0}", {explain_verdict(verdict, person, call.request.language)});
     return verdict == roles::NumberVerdict::member ? call.refuse(409, "duplicate", why) : call.refuse(422, "business-rule", why);
   }
-  const auto made = invite_person(call.folder, call.hospital, person);
+  const auto made = call.invite(person);
   if (!made) return call.refuse(422, "processing", made.error());
   FhirJson all = list_of({{"name", "invitation"}, {"valueString", made->invitation.value_or(made->token)}});
   if (made->link) all.push_back({{"name", "link"}, {"valueUrl", *made->link}});

@@ -4,6 +4,7 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "client/consortium/member.h"
+#include "client/hospital/patient_numbers.h"
 #include "core/base/version.h"
 #include "fhir_service/fhir_listener.h"
 #include "fhir_service/fhir_server.h"
@@ -122,7 +123,8 @@ class FeedServer::Service final : public HttpService {
   void stop() { workers_.reset(); }
 
   [[nodiscard]] tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& http) override {
-    return admitted(http).map_error([](const FhirRefusal& why) {
+    return admitted(http).map_error([&](const FhirRefusal& why) {
+      count_later(http, why);
       HttpResponse response = fhir_response(why);
       if (why.status == 405) response.headers.emplace_back("Allow", "POST, PUT, DELETE");
       if (why.status == 415) response.headers.emplace_back("Accept-Encoding", "gzip");
@@ -138,6 +140,8 @@ class FeedServer::Service final : public HttpService {
     if (!place) return answer(fhir_response(place.error()));
     boost::asio::post(*workers_, [this, http = std::move(http), answer = std::move(answer), held = *place]() mutable {
       auto done = work(http);
+      if (const auto refused = done ? std::nullopt : refused_write(http, done.error()))
+        count_refusal(workers_node(), *refused, done.error());
       http.file.reset();
       held.reset();
       HttpResponse response = done ? *std::move(done) : fhir_response(done.error());
@@ -147,7 +151,9 @@ class FeedServer::Service final : public HttpService {
   }
 
   [[nodiscard]] HttpResponse refuse(const HttpRequest& http, unsigned status) override {
-    return fhir_response(transport_refusal(status, asked_language(http, language_), feed_bodies));
+    const FhirRefusal why = transport_refusal(status, asked_language(http, language_), feed_bodies);
+    count_later(http, why);
+    return fhir_response(why);
   }
 
  private:
@@ -199,9 +205,30 @@ class FeedServer::Service final : public HttpService {
     return most_body(request);
   }
 
+  // The workers are this service's own, so each has one connection to the node, which ends with it.
+  [[nodiscard]] OwnNode workers_node() const {
+    thread_local RecordsClient client(network_, hospital_.credentials());
+    return {client, hospital_.known.identity};
+  }
+
+  // Returns the request, if this is a final refusal of a known sender's write.
+  [[nodiscard]] std::optional<FhirRequest> refused_write(const HttpRequest& http, const FhirRefusal& why) const {
+    if (http.only_looks() || why.status >= 429) return std::nullopt;
+    auto token = tokens_.find(bearer_of(http));
+    FhirRequest request = read(http);
+    if (!token || route_of(request).value_or(FeedRoute{write_scope, answer_write}).answer != answer_write) return std::nullopt;
+    request.token = *std::move(token);
+    return request;
+  }
+
+  // The server's thread must not wait for the node.
+  void count_later(const HttpRequest& http, const FhirRefusal& why) {
+    const auto request = refused_write(http, why);
+    if (const auto place = request ? places_.take(request->token.id) : nullptr)
+      boost::asio::post(*workers_, [this, request, why, place] { count_refusal(workers_node(), *request, why); });
+  }
+
   [[nodiscard]] FhirResult<HttpResponse> work(const HttpRequest& http) const {
-    // The workers are this service's own, so each has one connection to the node, which ends with it.
-    thread_local RecordsClient node(network_, hospital_.credentials());
     TRY(FhirRequest request, authorised(http));  // The token may have been revoked while the body came.
     tokens_.mark_used(request.token.id);
     if (const auto body = std::static_pointer_cast<PostedBody>(http.file)) {
@@ -211,7 +238,8 @@ class FeedServer::Service final : public HttpService {
     }
     try {
       TRY(const std::string json, decoded_body(http, request));
-      return route_of(request)->answer({http, request, json, node, folder_, hospital_});
+      const auto invites = [this](const clinical::Person& person) { return invite_person(folder_, hospital_, person); };
+      return route_of(request)->answer({http, request, json, workers_node(), invites});
     } catch (const std::exception& error) {  // of libraries
       return feed_refusal(500, "exception", error.what());
     }

@@ -1,9 +1,12 @@
 // Translates FHIR's writes for Intake, and its outcomes into FHIR's responses.
 #include "client/hospital/patient_numbers.h"
-#include "client/intake/intake.h"
+#include "client/intake/sent_documents.h"
 #include "client/intake/sent_entries.h"
+#include "core/clinical/proposal.h"
+#include "fhir_service/labelled_file.h"
 #include "hospital_fhir/feed_call.h"
 #include "host/fhir/json_edit.h"
+#include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
 
 namespace caduceus {
@@ -12,42 +15,46 @@ namespace {
 using intake::Status;
 
 std::string outcome_name(Status status) {
-  constexpr std::array names{"written", "repeat", "outdated", "not_member", "refused", "try_again"};
+  constexpr std::array names{"written", "repeat", "outdated", "not_member", "unresolved", "refused", "try_again"};
   return names.at(static_cast<std::size_t>(status));
 }
 
+bool retries_unresolved(const FeedCall& call) { return call.http.header("prefer").find("unresolved=retry") != std::string_view::npos; }
+
 // Most of a hospital's patients have not joined. That is no error, which would stop the sender's queue.
-FhirRefusal in_fhir_terms(const IntakeOutcome& one) {
+FhirRefusal in_fhir_terms(const FeedCall& call, const IntakeOutcome& one) {
   const std::string name = outcome_name(one.status);
   const auto as = [&](unsigned status, const char* issue_type) {
     return FhirRefusal{status, issue_type, clinical::first_of({one.why, name}), clinical::first_of({one.code, name}), {}};
   };
   if (one.status == Status::try_again) return as(503, "transient");
   if (one.status == Status::not_member) return as(202, "suppressed");
+  if (one.status == Status::unresolved) return retries_unresolved(call) ? as(503, "transient") : as(202, "not-found");
   if (one.status != Status::refused) return as(one.status == Status::written && !one.is_update ? 201 : 200, "informational");
   if (one.code == "invalid") return as(400, "invalid");
+  if (one.code == fhir::precondition_reason) return as(412, "not-supported");
   if (one.code == "write_only") return as(405, "not-supported");
   return one.code == "multiple_matches" ? as(412, "multiple-matches") : as(422, "business-rule");
 }
 
-FhirJson operation_outcome(const IntakeOutcome& one) {
+FhirJson operation_outcome(const FeedCall& call, const IntakeOutcome& one) {
   const Severity mild = one.why.empty() ? Severity::information : Severity::warning;
-  return outcome_of(list_of(issue_of(one.status >= Status::refused ? Severity::error : mild, in_fhir_terms(one))));
+  return outcome_of(list_of(issue_of(one.status >= Status::refused ? Severity::error : mild, in_fhir_terms(call, one))));
 }
 
 // The answer has only what the sender sent, under its id here.
 HttpResponse single_response(const FeedCall& call, const IntakeOutcome& one, std::string_view sent) {
-  const FhirRefusal terms = in_fhir_terms(one);
+  const FhirRefusal terms = in_fhir_terms(call, one);
   const bool wants_outcome = call.http.header("prefer").find("return=OperationOutcome") != std::string_view::npos;
   std::string body;
   if (one.location.empty() || one.status > Status::repeat || wants_outcome) {
-    body = text_of(operation_outcome(one));
+    body = text_of(operation_outcome(call, one));
   } else if (!call.request.wants_no_body) {
     const std::size_t slash = one.location.find('/');
     body = R"({"resourceType":")" + one.location.substr(0, slash) + R"(","id":")" + one.location.substr(slash + 1) + "\"" +
            fhir::members_without(sent, {"resourceType", "id"}) + "}";
   }
-  HttpResponse response = one.status >= Status::refused ? fhir_response(terms) : fhir_response(terms.status, std::move(body));
+  HttpResponse response = terms.status >= 400 ? fhir_response(terms) : fhir_response(terms.status, std::move(body));
   if (!one.location.empty()) response.headers.emplace_back("Location", call.request.base + "/" + one.location);
   response.headers.emplace_back("X-Outcome", outcome_name(one.status));
   if (one.status < Status::refused && !one.code.empty() && one.code != outcome_name(one.status))
@@ -56,31 +63,34 @@ HttpResponse single_response(const FeedCall& call, const IntakeOutcome& one, std
 }
 
 IntakeSource source_of(const FeedCall& call) {
-  return {call.request.token.terms.name.value, false, call.request.language, call.request.base};
+  return {call.request.token.terms.name.value, false, call.request.language, call.request.base, {}, retries_unresolved(call)};
 }
-Intake intake_of(const FeedCall& call) { return {call.node, call.hospital.known.identity}; }
 
 FhirResult<HttpResponse> write_bundle(const FeedCall& call) {
   const auto entries = intake_entries(call.json);
   if (!entries) return call.refuse(400, "structure", entries.error());
   const bool is_transaction = fhir::text_member(call.json, "type") == "transaction";
-  const auto outcomes = intake_of(call).take(source_of(call), *entries, is_transaction ? Intake::Atomicity::all : Intake::Atomicity::each);
-  const auto later = std::ranges::count(outcomes, Status::try_again, &IntakeOutcome::status);
-  if (later > 0 && (is_transaction || later == std::ssize(outcomes)))
-    return tl::unexpected(in_fhir_terms(*std::ranges::find(outcomes, Status::try_again, &IntakeOutcome::status)));
+  const auto outcomes =
+      Intake(call.node).take(source_of(call), *entries, is_transaction ? Intake::Atomicity::all : Intake::Atomicity::each);
+  const auto is_later = [&](const IntakeOutcome& one) {
+    return in_fhir_terms(call, one).status == 503 && one.code != "transaction_failed";
+  };
+  const auto later = std::ranges::find_if(outcomes, is_later);
+  if (later != outcomes.end() && (is_transaction || std::ranges::all_of(outcomes, is_later))) return single_response(call, *later, {});
   FhirJson bundle{{"resourceType", "Bundle"}, {"type", is_transaction ? "transaction-response" : "batch-response"}}, causes;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const IntakeOutcome& one = outcomes[i];
-    FhirRefusal terms = in_fhir_terms(one);
+    FhirRefusal terms = in_fhir_terms(call, one);
     FhirJson response{{"status", std::to_string(terms.status).append(" ").append(reason_of(terms.status))}};
     if (!one.location.empty()) response["location"] = one.location;
-    if (terms.status != 201 || !one.why.empty()) response["outcome"] = operation_outcome(one);
+    if (terms.status != 201 || !one.why.empty()) response["outcome"] = operation_outcome(call, one);
     bundle["entry"].push_back({{"response", std::move(response)}});
     if (!is_transaction || one.status != Status::refused || one.code == "transaction_failed") continue;
     terms.expression.append("Bundle.entry[").append(std::to_string(i)).append("]");
     causes.push_back(issue_of(Severity::error, terms));
   }
-  return causes.empty() ? fhir_response(200, bundle) : fhir_response(422, outcome_of(std::move(causes)));
+  const bool has_precondition = std::ranges::count(outcomes, fhir::precondition_reason, &IntakeOutcome::code) > 0;
+  return causes.empty() ? fhir_response(200, bundle) : fhir_response(has_precondition ? 412 : 422, outcome_of(std::move(causes)));
 }
 
 // Returns a query without the parameters that only shape the response.
@@ -108,7 +118,7 @@ FhirResult<HttpResponse> write_resource(const FeedCall& call) {
     entry.action = create_if_absent;
     entry.target += conditions_in(unless.substr(unless.find('?') + 1));
   }
-  return single_response(call, intake_of(call).take(source_of(call), {&entry, 1}).front(), call.json);
+  return single_response(call, Intake(call.node).take(source_of(call), {&entry, 1}).front(), call.json);
 }
 
 // A document's own number decides. The sender's word counts where it has none of this hospital's, and must not contradict it.
@@ -120,12 +130,23 @@ FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, cl
     return call.refuse(422, "required",
                        Failure("name the file's patient in the header X-Security-Context: Patient/ID or Patient?identifier=SYSTEM|VALUE"));
   }
-  const auto own = NumbersClient(call.node, call.hospital.known.identity).match({&patient, 1});
+  const auto own = NumbersClient(call.node).match({&patient, 1});
   if (!own) return call.refuse(503, "transient", own.error());
   if (own->front().verdict == roles::NumberVerdict::not_member && !patient.identifiers.empty()) return {};
   patient.id = named.id;
   patient.identifiers.insert(patient.identifiers.begin(), named.identifiers.begin(), named.identifiers.end());
   return {};
+}
+
+// REQUIRES: the record holds its bytes.
+void label_record(const std::string& labels, fhir::Emr& record) {
+  const Bytes& bytes = std::get<Bytes>(record.content);
+  const std::string text = record.media_type == "application/fhir+json"
+                               ? fhir::with_labels_of(labels, as_text(bytes))
+                               : R"({"resourceType":"Bundle","type":"collection","entry":[{"resource":)" +
+                                     labelled_file(labels, record.title, record.media_type, bytes, {}) + "}]}";
+  record.media_type = "application/fhir+json";
+  record.content = Bytes(text.begin(), text.end());
 }
 
 FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::Reading> reading, const std::string& whose,
@@ -141,17 +162,20 @@ FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::R
       clinical::is_among(declared_type, {"application/msword", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"});
   if (is_word && clinical::is_among(first.record.media_type, {"application/zip", "application/octet-stream"}))
     first.record.media_type = declared_type;
+  if (const std::string labels = fhir::wrapper_labels(call.json); clinical::has_security_label(labels)) {
+    for (IntakeDocument& one : documents) label_record(labels, one.record);
+  }
   if (call.request.method == "PUT") {
     if (documents.size() != 1 || call.request.path.size() != 2 || !intake::is_resource_id(call.request.path.back()))
       return call.refuse(400, "invalid", Failure("PUT takes one document, at Binary/ID"));
     first.key = "Binary/" + call.request.path.back();
-    first.action = IntakeDocument::Action::replace;
+    first.action = IntakeAction::write;
   }
-  const auto outcomes = intake_of(call).take(source_of(call), documents);
+  const auto outcomes = Intake(call.node).take(source_of(call), documents);
   const FhirJson echo{{"contentType", declared_type.empty() ? first.record.media_type : std::string(declared_type)}};
   // Of a file with several messages, a failure is reported first, and else the most that was done.
   const auto [best, worst] = std::ranges::minmax_element(outcomes, {}, &IntakeOutcome::status);
-  return single_response(call, worst->status >= Status::refused ? *worst : *best, text_of(echo));
+  return single_response(call, worst->status >= Status::unresolved ? *worst : *best, text_of(echo));
 }
 
 FhirResult<HttpResponse> write_binary_resource(const FeedCall& call) {
@@ -164,20 +188,27 @@ FhirResult<HttpResponse> write_binary_resource(const FeedCall& call) {
 
 }  // namespace
 
+void count_refusal(const OwnNode& node, const FhirRequest& request, const FhirRefusal& why) {
+  const std::string code = clinical::first_of({why.reason, "http_" + std::to_string(why.status)});
+  Intake(node).count({request.token.terms.name.value}, IntakeOutcome{Status::refused, code},
+                     request.method + " /" + clinical::joined(request.path, "/"));
+}
+
 FhirResult<HttpResponse> answer_write(const FeedCall& call) {
   const FhirRequest& request = call.request;
+  const std::string type = fhir::text_member(call.json, "resourceType");
+  const bool is_list = type == "Bundle" && fhir::text_member(call.json, "type") != "document";
+  TRY_VOID(check_preconditions(request, request.method == "POST" && !request.is_file && type != "Binary" && !is_list));
   if (request.method == "DELETE") return write_resource(call);
   if (request.is_file) {
-    const std::string_view type = call.http.header("content-type");
+    const std::string_view declared = call.http.header("content-type");
     return write_documents(call, formats::read_any(formats::FileGroup{request.body}), request.security_context,
-                           type.substr(0, type.find(';')));
+                           declared.substr(0, declared.find(';')));
   }
-  const std::string type = fhir::text_member(call.json, "resourceType");
   if (type.empty()) return tl::unexpected(FhirRefusal{400, "structure", say(request.language, Phrase::fhir_no_resource), {}, {}});
   const bool is_at_its_type = type == (request.path.empty() ? "Bundle" : request.path.front());
   if (is_at_its_type && type == "Binary") return write_binary_resource(call);
-  const bool has_entries = is_at_its_type && type == "Bundle" && fhir::text_member(call.json, "type") != "document";
-  return has_entries && request.method == "POST" ? write_bundle(call) : write_resource(call);
+  return is_at_its_type && is_list && request.method == "POST" ? write_bundle(call) : write_resource(call);
 }
 
 }  // namespace caduceus

@@ -16,9 +16,11 @@ set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};$
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
 
 caduceus_library(fhir
-  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
+  HEADERS fhir/ips_profiles.h fhir/preconditions.h
+          fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
           fhir/validate.h fhir/visits.h fhir/json_edit.h
-  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
+  SOURCES fhir/ips_profiles.cpp
+          fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp
   USES base clinical nlohmann_json::nlohmann_json)
 

@@ -5,19 +5,11 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/format.h"
-#include "host/formats/hl7v2_message.h"
 
 namespace caduceus::mllp {
 namespace {
 
 namespace v2 = formats::v2;
-
-// Parses the MSH alone, so that a broken message is still answered under its control id.
-v2::Message header_of(std::string_view message) {
-  message.remove_prefix(std::min(message.size(), message.find("MSH")));
-  auto parsed = v2::parse_message(message.substr(0, message.find_first_of("\r\n")));
-  return parsed ? *std::move(parsed) : *v2::parse_message("MSH|^~\\&|||||||||P|2.5.1");
-}
 
 std::string escaped(const std::string& text, const v2::Syntax& syntax) {
   const std::string delimiters{syntax.field, syntax.component, syntax.repetition, syntax.escape, syntax.subcomponent};
@@ -72,6 +64,12 @@ std::string error_segment(const Verdict& verdict, const v2::Message& message) {
 }
 
 }  // namespace
+
+v2::Message header_of(std::string_view message) {
+  message.remove_prefix(std::min(message.size(), message.find("MSH")));
+  auto parsed = v2::parse_message(message.substr(0, message.find_first_of("\r\n")));
+  return parsed ? *std::move(parsed) : *v2::parse_message("MSH|^~\\&|||||||||P|2.5.1");
+}
 
 std::string acknowledgement(std::string_view message, const Verdict& verdict, clinical::Seconds now, const std::string& control_id) {
   constexpr std::size_t longest_summary = 80;

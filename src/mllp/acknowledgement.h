@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/clinical/dates.h"
+#include "host/formats/hl7v2_message.h"
 
 namespace caduceus::mllp {
 
@@ -17,6 +18,9 @@ struct Verdict {
   std::string code{};  // such as "stored"; it may be logged
   std::string text{};
 };
+
+// Parses the MSH alone, so that a broken message is still answered under its control id.
+[[nodiscard]] formats::v2::Message header_of(std::string_view message);
 
 // Answers any bytes, with the message's own delimiters. Empty if the sender wants no acknowledgement, or sent one.
 [[nodiscard]] std::string acknowledgement(std::string_view message, const Verdict& verdict, clinical::Seconds now,

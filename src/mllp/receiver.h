@@ -1,14 +1,13 @@
 // Decides what becomes of an HL7 v2 message, and stores it in the hospital's node (docs/hl7v2.md).
 #pragma once
 
-#include "client/network/node_client.h"
+#include "client/hospital/own_node.h"
 #include "mllp/framer.h"
 
 namespace caduceus::mllp {
 
 // Returns the acknowledgement once the message is on disk or refused for good; it is empty if the sender wants none.
 // Failure: the node is down or busy, and the sender has to send the message again.
-// REQUIRES: the client has the hospital's own credentials.
-[[nodiscard]] Result<std::string> receive(RecordsClient& node, const Identity& hospital, const Block& block);
+[[nodiscard]] Result<std::string> receive(const OwnNode& node, const Block& block);
 
 }  // namespace caduceus::mllp

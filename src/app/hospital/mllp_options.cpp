@@ -34,7 +34,7 @@ Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {
     one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()),
-           self = hospital.known.identity](const mllp::Block& block) { return mllp::receive(*node, self, block); };
+           self = hospital.known.identity](const mllp::Block& block) { return mllp::receive({*node, self}, block); };
   }
   return mllp::Listener::open(at, client_ca, std::move(responders));
 }

@@ -1,6 +1,7 @@
 #include "client/import/document_import.h"
 
 #include "client/import/input_file.h"
+#include "client/intake/sent_documents.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus::importing {
@@ -10,10 +11,7 @@ constexpr std::string_view document_owners = "document owners";
 
 bool is_replacement(const formats::Heading& heading) { return heading.replaces != clinical::Identifier(); }
 
-// Only the MLLP listener knows which documents were cancelled or replaced, and it keeps training messages out of charts.
-bool needs_listener(const formats::Heading& message) {
-  return !message.identity.value.empty() || is_replacement(message) || message.title.find("[TEST]") != std::string::npos;
-}
+bool is_training(const formats::Heading& message) { return message.title.starts_with("[TEST]"); }
 
 Result<formats::Reading> read_files(const formats::FileGroup& files, const formats::ReadOptions& options = {}) {
   TRY(InputFile first, InputFile::open(files.front()));
@@ -30,7 +28,7 @@ Result<formats::Reading> read_files(const formats::FileGroup& files, const forma
 Result<bool> DocumentImport::add(const std::string& name) {
   const auto reading = read_files({run_.root / name});
   if (!reading) {
-    run_.tally.skip(Skip::unreadable, name, reading.error());
+    run_.tally.skip(reading.error().reason == "patient_other" ? Skip::conflict : Skip::unreadable, name, reading.error());
     return true;
   }
   if (reading->format == formats::Format::fhir) return false;
@@ -55,8 +53,8 @@ Result<bool> DocumentImport::add(const std::string& name) {
     for (std::size_t i = 0; i < people.size(); ++i) run_.tally.skip(matches[i].verdict, people[i], name);
     return true;
   }
-  if (reading->format == formats::Format::hl7v2 && std::ranges::any_of(reading->headings, needs_listener)) {
-    run_.tally.skip(Skip::refused, name, Failure("it has MDM or training messages, which an import cannot apply: send the file over MLLP"));
+  if (reading->format != formats::Format::cda && std::ranges::any_of(reading->headings, is_training)) {
+    run_.tally.skip(Skip::refused, name, Failure("it has training messages: MSH-11 must be P"));
     return true;
   }
   TRY(const bool is_first, run_.index.mark("owner " + member));

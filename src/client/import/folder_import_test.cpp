@@ -235,7 +235,7 @@ TEST_F(folder_import, sends_a_members_documents_from_the_oldest_on) {
   EXPECT_EQ(skipped(), (Counts{{"not_member", 1}}));
 }
 
-TEST_F(folder_import, leaves_document_and_training_messages_to_the_listener) {
+TEST_F(folder_import, takes_document_messages_and_refuses_training_ones) {
   const auto message = [](const std::string& header, const std::string& segment) {
     return "MSH|^~\\&|LAB|H1|||20250611||" + header + "|2.5\rPID|1||m1\r" + segment + "\rOBX|1|TX|N^Note||Well||||||F\r";
   };
@@ -243,8 +243,8 @@ TEST_F(folder_import, leaves_document_and_training_messages_to_the_listener) {
   put("training.hl7", message("ORU^R01|2|T", "OBR|1||8|N^Note"));
   put("letter.hl7", message("MDM^T02|3|P", "TXA|1|DS||||||||||9"));
   ASSERT_TRUE(run());
-  EXPECT_EQ(target.dates.size(), 1U);
-  EXPECT_EQ(skipped(), (Counts{{"refused", 2}}));
+  EXPECT_EQ(target.dates.size(), 2U);
+  EXPECT_EQ(skipped(), (Counts{{"refused", 1}}));
 }
 
 }  // namespace

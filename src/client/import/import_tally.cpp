@@ -10,7 +10,8 @@ struct SkipWords {
   const char* name;
   Phrase phrase;
 };
-constexpr std::array<SkipWords, 7> skip_words{{{"not_member", Phrase::bulk_not_member},
+constexpr std::array<SkipWords, 8> skip_words{{{"not_member", Phrase::bulk_not_member},
+                                               {"unresolved", Phrase::bulk_unresolved},
                                                {"unused", Phrase::bulk_unused},
                                                {"outdated", Phrase::bulk_outdated},
                                                {"no_patient", Phrase::bulk_no_patient},
@@ -61,6 +62,7 @@ void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
     case not_member:
       if (!outcome.code.empty() && outcome.code != "not_member") note("warning", totals.warnings, {where, outcome.why}, 1);
       return skip(Skip::not_member, ImportRemark());
+    case unresolved: return skip(Skip::unresolved, {where, outcome.why});
     case refused: return skip(Skip::refused, {where, outcome.why});
     case try_again: CHECK(false);
   }

@@ -10,7 +10,7 @@
 namespace caduceus::importing {
 
 // The reasons from `no_patient` on need the operator's attention.
-enum class Skip : std::uint8_t { not_member, unused, outdated, no_patient, conflict, unreadable, refused };
+enum class Skip : std::uint8_t { not_member, unresolved, unused, outdated, no_patient, conflict, unreadable, refused };
 
 struct ImportRemark {
   std::string where;  // "Observation.ndjson:17"

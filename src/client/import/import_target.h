@@ -21,7 +21,7 @@ class NodeTarget final : public Target {
  public:
   // REQUIRES: the client and the tally outlive this.
   NodeTarget(RecordsClient& node, const Identity& hospital, IntakeSource source, Tally& tally)
-      : numbers_(node, hospital), intake_(node, hospital), source_(std::move(source)), tally_(tally) {}
+      : numbers_(node, hospital), intake_({node, hospital}), source_(std::move(source)), tally_(tally) {}
 
   Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) override;
   Result<std::vector<IntakeOutcome>> take(std::span<const IntakeEntry> entries) override;
@@ -29,7 +29,7 @@ class NodeTarget final : public Target {
 
  private:
   template <class Input>
-  Result<std::vector<IntakeOutcome>> take_all(std::span<const Input> inputs);
+  Result<std::vector<IntakeOutcome>> take_all(const IntakeSource& source, std::span<const Input> inputs);
 
   NumbersClient numbers_;
   Intake intake_;

@@ -86,14 +86,19 @@ void EntrySubjects::inherit() {
   }
 }
 
-Result<void> EntrySubjects::match(RecordsClient& node, const Identity& hospital, NodeRows& rows) {
-  TRY(matched_, match_subjects(node, hospital, rows, stated_, filing_.source().language));
+Result<void> EntrySubjects::match(NodeRows& rows) {
+  TRY(matched_, match_subjects(rows, stated_, filing_.source()));
   matched_.front() = unclear_;
   for (std::size_t i = 0; i < chosen_.size(); ++i) {
     if (!entries_.all[i].is_written()) continue;
     for (const std::size_t one : named_[i]) chosen_[i] = either(chosen_[i], &matched_[one]);
   }
   inherit();
+  std::vector<Wrapper> wrappers(chosen_.size());
+  for (std::size_t i = 0; i < chosen_.size(); ++i) wrappers[i] = {chosen_[i], entries_.all[i].enclosed.people};
+  TRY(const auto wrong, wrappers_of_others(rows.node(), wrappers));
+  wrong_document_ = enclosing_another(filing_.source().language);
+  for (const std::size_t i : wrong) chosen_[i] = &wrong_document_;
   return {};
 }
 

@@ -13,7 +13,7 @@ class EntrySubjects {
   EntrySubjects(const SentEntries& entries, Filing& filing);
 
   // Failure: the node does not answer.
-  [[nodiscard]] Result<void> match(RecordsClient& node, const Identity& hospital, NodeRows& rows);
+  [[nodiscard]] Result<void> match(NodeRows& rows);
 
   // Returns null for a shared resource, and for an entry that is not written. REQUIRES: match() has succeeded.
   [[nodiscard]] const Subject* of(std::size_t entry) const { return chosen_[entry]; }
@@ -28,7 +28,7 @@ class EntrySubjects {
 
   const SentEntries& entries_;
   Filing& filing_;
-  Subject unclear_, several_;
+  Subject unclear_, several_, wrong_document_;
   std::vector<StatedSubject> stated_{1};  // the first stands for a Patient that cannot be read
   std::map<std::pair<std::string, std::string>, std::optional<std::size_t>> by_link_;
   std::vector<std::set<std::size_t>> named_;  // by each entry, among stated_

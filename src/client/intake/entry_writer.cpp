@@ -3,33 +3,15 @@
 #include <deque>
 
 #include "client/intake/entry_subjects.h"
+#include "client/intake/patient_merges.h"
+#include "client/intake/versions.h"
+#include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
-#include "host/fhir/json_text.h"
 #include "host/fhir/visits.h"
 
 namespace caduceus::intake {
 namespace {
-
-// Leaves out what changes whenever a server stores or exports the resource.
-Bytes32 resource_digest(std::string_view json) {
-  return hash({as_bytes(fhir::members_without(json, {"id", "meta"})),
-               as_bytes(fhir::members_without(fhir::member_json(json, "meta"), {"versionId", "lastUpdated", "source"}))});
-}
-
-// All results of an order may share its number, and all bundles of a sender the id "1". What was observed or given,
-// and when, tells them apart. A resource that says neither has only its content.
-Bytes32 essence_of(const SentEntry& entry, const Version& version) {
-  const fhir::Resource& resource = version.resource.resource;
-  if (resource.type == "Patient") return sha256(as_bytes(resource.type));
-  if (entry.resource().id.empty() && entry.aliases.empty()) return version.digest;
-  static constexpr auto names =
-      std::to_array<std::string_view>({"code", "medicationCodeableConcept", "medicationReference", "vaccineCode", "name", "class"});
-  std::string what;
-  for (const fhir::Member& one : fhir::members_named(resource.text, names).value_or(std::vector<fhir::Member>())) what += one.value;
-  if (what.empty() || (entry.aliases.empty() && resource.date.empty())) return version.digest;
-  return hash({as_bytes(what), as_bytes(resource.date), as_bytes(fhir::member_json(resource.text, "identifier"))});
-}
 
 void prefetch_named(const SentEntries& entries, Filing& filing) {
   std::set<std::string> names, aliases;
@@ -49,8 +31,8 @@ void prefetch_named(const SentEntries& entries, Filing& filing) {
 
 class EntryWriter {
  public:
-  EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, Filing& filing)
-      : entries_(entries), subjects_(subjects), filing_(filing), plans_(entries.all.size()) {}
+  EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, NodeRows& rows, Filing& filing)
+      : entries_(entries), subjects_(subjects), filing_(filing), versions_(rows, filing), plans_(entries.all.size()) {}
 
   std::vector<IntakeOutcome> write() {
     for (std::size_t i = 0; i < plans_.size(); ++i) name_as_asked(i);
@@ -70,12 +52,12 @@ class EntryWriter {
   }
 
   // A Patient id that has come for somebody else must not lead to its earlier member, even if nothing else is written.
-  void dispute_patients(Filing& filing) const {
+  void dispute_patients(NodeRows& rows, Filing& filing) const {
     for (std::size_t i = 0; i < plans_.size(); ++i) {
       const SentEntry& entry = entries_.all[i];
       if (!entry.is_written() || entry.resource().type != "Patient" || entry.resource().id.empty()) continue;
       const std::string name = name_of(entry.resource());
-      if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) filing.dispute(name, entry.stamp);
+      if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) Versions(rows, filing).dispute(name, entry.stamp);
     }
   }
 
@@ -95,6 +77,10 @@ class EntryWriter {
     Plan& plan = plans_[i];
     plan.refusal = entry.refusal;
     if (plan.refusal) return;
+    plan.version.subject = subjects_.of(i);
+    plan.version.stamp = entry.stamp;
+    // A created resource gets a name that it may write to.
+    plan.version.action = entry.action == IntakeAction::create ? IntakeAction::write : entry.action;
     // A Patient keeps the sender's id, which later references have.
     const bool keeps_id = entry.resource().type == "Patient" && !entry.resource().id.empty();
     const auto matches = entry.condition.empty() || keeps_id ? std::vector<std::string>() : filing_.names_of(entry.condition);
@@ -130,7 +116,7 @@ class EntryWriter {
     const SentEntry& entry = entries_.all[i];
     const auto without_uuids = [](const std::string& text, bool /*is_url*/) { return text.starts_with("urn:uuid:") ? "" : text; };
     const Bytes32 content = resource_digest(fhir::with_references(entry.resource().text, without_uuids));
-    std::string name = derived_name(i, hash({content, encode(std::uint64_t{i})}));
+    std::string name = derived_name(entry.resource(), subjects_.of(i), hash({content, encode(std::uint64_t{i})}));
     if (is_stored(i)) plans_[i].version.name = name;
     return name;
   }
@@ -139,33 +125,11 @@ class EntryWriter {
     return entries_.all[i].is_written() && !plans_[i].refusal && (subjects_.of(i) == nullptr || subjects_.of(i)->member);
   }
 
-  [[nodiscard]] std::string derived_name(std::size_t i, const Bytes32& from) const {
-    const fhir::Resource& resource = entries_.all[i].resource();
-    const Bytes32 whose = subjects_.of(i) == nullptr ? Bytes32{} : subjects_.of(i)->digest;
-    return resource.type + "/" + to_hex(hash({whose, as_bytes(resource.id), from})).substr(0, 32);
-  }
-
-  // Two entries of one call are never versions of each other by their essence: they may be the steps of a taper.
-  std::string chosen_name(std::size_t i) {
-    const SentEntry& entry = entries_.all[i];
-    const Version& version = plans_[i].version;
-    const auto claim = [&](const std::string& name) {
-      const Bytes32 content = hash({version.digest, version.subject == nullptr ? Bytes32{} : version.subject->digest});
-      return claimed_.emplace(name, content).first->second == content;
-    };
-    if (std::string own = name_of(entry.resource()); !entry.resource().id.empty() && filing_.may_have(own, version) && claim(own))
-      return own;
-    if (!entry.condition.empty()) return derived_name(i, sha256(as_bytes(entry.condition)));
-    std::string name = derived_name(i, version.essence);
-    return claim(name) ? name : derived_name(i, version.digest);
-  }
-
   void prepare(std::size_t i, unsigned depth) {
     if (std::exchange(plans_[i].is_begun, true) || !is_stored(i)) return;
     const SentEntry& entry = entries_.all[i];
     Version& version = plans_[i].version;
-    version.subject = subjects_.of(i);
-    version.stamp = entry.stamp;
+    version.encloses = !entry.enclosed.people.empty();
     version.aliases = entry.aliases;
     version.resource = entry.sent;
     fhir::Resource& resource = version.resource.resource;
@@ -181,9 +145,7 @@ class EntryWriter {
       resource.references.assign(references.begin(), references.end());
       for (std::string& one : resource.encounters) one = renamed(i, one, false, depth).value_or(one);
     }
-    version.digest = resource_digest(resource.text);
-    version.essence = essence_of(entry, version);
-    if (version.name.empty()) version.name = chosen_name(i);
+    versions_.identify(entry, version);
     resource.id = version.name.substr(resource.type.size() + 1);
     resource.text = R"({"resourceType":")" + resource.type + R"(","id":")" + resource.id + "\"" +
                     fhir::members_without(resource.text, {"resourceType", "id"}) + "}";
@@ -193,58 +155,71 @@ class EntryWriter {
       plans_[i].refusal = refused("invalid", Failure("a resource that is about no patient may have 900 kB: leave out its attachments"));
   }
 
+  // Returns what the sender should know about an entry that was stored.
+  IntakeOutcome warning_about(const SentEntry& entry, const Subject* subject) {
+    const Language language = filing_.source().language;
+    for (const std::string& link : entry.enclosed.links) {
+      if (const auto beside = entries_.find(link, entry); beside && is_stored(*beside)) continue;
+      const std::string name = relative(link, entry, filing_.source());
+      const Known file = name.starts_with("Binary/") ? filing_.known(name) : Known{};
+      if (file.state != Known::State::current || !filing_.is_about(name, subject))
+        return explained(Status::written, "link_only", formats::link_only_warning(), language);
+      if (!file.is_whole || !clinical::has_security_label(entry.resource().text)) continue;
+      const Failure why("the Binary came by itself, so it does not get this label: label it, too, or send both in one bundle");
+      return explained(Status::written, "label_not_inherited", why, language);
+    }
+    return {Status::written, entry.flaw.empty() ? "" : "invalid", entry.flaw};
+  }
+
   IntakeOutcome file(std::size_t i) {
     const SentEntry& entry = entries_.all[i];
-    Plan& plan = plans_[i];
-    const std::string& name = plan.version.name;
-    if (plan.refusal) return *plan.refusal;
-    if (entry.action == IntakeEntry::Action::remove) return name.empty() ? IntakeOutcome{Status::repeat} : filing_.remove(name);
-    const bool only_creates = entry.action == IntakeEntry::Action::create_if_absent;
-    if (!is_stored(i)) {
-      const IntakeOutcome& verdict = subjects_.of(i)->verdict;
-      return verdict.status != Status::not_member || name.empty() || only_creates ? verdict : filing_.disown(name, entry.stamp, verdict);
-    }
-    if (only_creates && filing_.known(name).state == Known::State::current) {
-      if (filing_.is_about(name, subjects_.of(i))) return {Status::repeat, {}, {}, name};
-      return refused("patient_other", Failure("another patient's resource has this identifier: use PUT to move it"));
-    }
-    IntakeOutcome outcome = filing_.write(std::move(plan.version));
-    if (outcome.code.empty() && !entry.flaw.empty()) {
-      outcome.code = "invalid";
-      outcome.why = entry.flaw;
-    }
+    if (plans_[i].refusal) return *plans_[i].refusal;
+    IntakeOutcome outcome = versions_.take(std::move(plans_[i].version));
+    if (outcome.status > Status::repeat) return outcome;
+    const IntakeOutcome warning = warning_about(entry, subjects_.of(i));
+    if (outcome.code.empty() || warning.code == "link_only") std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
     return outcome;
   }
 
   const SentEntries& entries_;
   const EntrySubjects& subjects_;
   Filing& filing_;
+  Versions versions_;
   std::vector<Plan> plans_;
-  std::map<std::string, Bytes32> claimed_;
   std::deque<fhir::Emr> patients_;  // A Patient is a record of its own, so that a new address corrects no clinical one.
 };
 
 }  // namespace
 
-Result<std::vector<IntakeOutcome>> write_entries(RecordsClient& node, const Identity& hospital, NodeRows& rows, const IntakeSource& source,
-                                                 const SentEntries& entries, Intake::Atomicity atomicity) {
+Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSource& source, const SentEntries& entries,
+                                                 Intake::Atomicity atomicity) {
   Filing filing(rows, source);
   prefetch_named(entries, filing);
+  TRY(const auto refused_merges, follow_merges(rows, filing, entries));
   EntrySubjects subjects(entries, filing);
-  TRY_VOID(subjects.match(node, hospital, rows));
-  EntryWriter writer(entries, subjects, filing);
+  TRY_VOID(subjects.match(rows));
+  EntryWriter writer(entries, subjects, rows, filing);
   std::vector<IntakeOutcome> outcomes = writer.write();
-  const auto has_failed = [](const IntakeOutcome& one) { return one.status >= Status::refused; };
+  // A member's Patient keeps its link for good, so refusing it would stop all transactions that have it.
+  for (const auto& [i, why] : refused_merges) {
+    if (outcomes[i].status == Status::not_member || outcomes[i].status == Status::unresolved) outcomes[i].status = Status::refused;
+    outcomes[i].code = "merge_refused";
+    outcomes[i].why = why;
+  }
+  const auto has_failed = [&](const IntakeOutcome& one) {
+    return one.status >= (source.retries_unresolved ? Status::unresolved : Status::refused);
+  };
   if (atomicity == Intake::Atomicity::each || std::ranges::none_of(outcomes, has_failed)) {
-    writer.dispute_patients(filing);
+    writer.dispute_patients(rows, filing);
     filing.finish();
     return outcomes;
   }
   rows.roll_back();
   Filing disputes(rows, source);
-  writer.dispute_patients(disputes);
+  writer.dispute_patients(rows, disputes);
   const Failure why("another entry of the transaction was refused");
-  std::ranges::replace_if(outcomes, std::not_fn(has_failed), explained(Status::refused, "transaction_failed", why, source.language));
+  const Status status = std::ranges::count(outcomes, Status::refused, &IntakeOutcome::status) > 0 ? Status::refused : Status::try_again;
+  std::ranges::replace_if(outcomes, std::not_fn(has_failed), explained(status, "transaction_failed", why, source.language));
   return outcomes;
 }
 

@@ -7,8 +7,7 @@
 namespace caduceus::intake {
 
 // Changes the rows, which the caller commits. Failure: the node does not answer.
-[[nodiscard]] Result<std::vector<IntakeOutcome>> write_entries(RecordsClient& node, const Identity& hospital, NodeRows& rows,
-                                                               const IntakeSource& source, const SentEntries& entries,
+[[nodiscard]] Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSource& source, const SentEntries& entries,
                                                                Intake::Atomicity atomicity);
 
 }  // namespace caduceus::intake

@@ -74,13 +74,6 @@ bool Filing::is_about(const std::string& name, const Subject* subject) {
   return owner ? owner == subject->member : row.subject == subject->digest;
 }
 
-bool Filing::may_have(const std::string& name, const Version& version) {
-  const Known row = known(name);
-  const bool has_patient = is_about(name, version.subject) || (version.subject != nullptr && is_misfiled(name, *version.subject));
-  if (row.state == State::superseded) return has_patient;
-  return row.essence == Bytes32{} || (has_patient && row.essence == version.essence);
-}
-
 StatedSubject Filing::completed(clinical::Person person) {
   const Known row = person.id.empty() ? Known{} : known("Patient/" + person.id);
   if (row.state != State::current) return {std::move(person)};
@@ -94,11 +87,6 @@ StatedSubject Filing::completed(clinical::Person person) {
   if (person.names.empty()) person.names = sent.names;
   if (person.birth_date.empty()) person.birth_date = sent.birth_date;
   return {std::move(person), json, row.is_disputed};
-}
-
-bool Filing::is_outdated(const Known& row, const Stamp& stamp) const {
-  if (row.state == State::absent || row.state == State::superseded) return row.state == State::superseded;
-  return source_.is_back_catalogue ? row.state == State::deleted || !row.stamp.is_before(stamp) : stamp.is_before(row.stamp);
 }
 
 bool Filing::is_moving(const std::optional<Bytes32>& record) {
@@ -128,20 +116,11 @@ Bytes32 Filing::medicines_of(const Version& version, IntakeOutcome& outcome) {
   return digest;
 }
 
-IntakeOutcome Filing::write(Version version) {
+IntakeOutcome Filing::write(Version version, bool is_repeat) {
   Known row = known(version.name);
   const Bytes32 subject = version.subject == nullptr ? Bytes32{} : version.subject->digest;
   IntakeOutcome outcome = version.subject == nullptr ? IntakeOutcome{} : version.subject->verdict;
   const Bytes32 medicines = medicines_of(version, outcome);
-  const bool has_content = row.state == State::current && row.digest == version.digest;
-  const bool is_repeat = has_content && is_about(version.name, version.subject);
-  const bool is_rebound = has_content && row.subject == subject;
-  const bool is_old = !version.is_addition && is_outdated(row, version.stamp);
-  if (!is_repeat && !is_rebound && is_old) {
-    outcome = explained(Status::outdated, "outdated", Failure("a later version or a deletion has come already"), source_.language);
-    outcome.location = version.name;
-    return outcome;
-  }
   if (is_moving(row.record)) return wait_for_move();
   if (is_repeat) {
     if (row.medicines != medicines && row.record && drafts_.owner_of(*row.record)) drafts_.refresh(*row.record);
@@ -152,10 +131,9 @@ IntakeOutcome Filing::write(Version version) {
   }
   outcome.status = is_repeat ? Status::repeat : Status::written;
   outcome.location = version.name;
-  outcome.is_update = !is_repeat && !version.is_addition && row.state == State::current;
+  outcome.is_update = !is_repeat && version.action != IntakeAction::add && row.state == State::current;
   if (!is_repeat || row.stamp.is_before(version.stamp)) row.stamp = version.stamp;
   row.state = State::current;
-  row.is_disputed = row.is_disputed && is_old;
   std::tie(row.digest, row.essence, row.subject, row.medicines) = std::tie(version.digest, version.essence, subject, medicines);
   if (!is_repeat || version.aliases.size() > row.aliases.items.size()) keep_aliases(version, row);
   keep(version.name, row);
@@ -179,7 +157,7 @@ void Filing::store_shared(const Version& version, Known& row, IntakeOutcome& out
 void Filing::store(Version& version, Known& row) {
   const Subject& subject = *version.subject;
   const bool is_whole = version.whole != nullptr;
-  if (version.is_addition) row.record.reset();
+  if (version.action == IntakeAction::add) row.record.reset();
   if (owner_of(version.name, row) != subject.member || row.is_whole != is_whole) take_out(version.name, row);
   row.is_whole = is_whole;
   row.json.value.clear();
@@ -195,7 +173,7 @@ void Filing::store(Version& version, Known& row) {
     for (const std::string& name : version.resource.resource.references) referrers_.emplace(name, *row.record);
     drafts_.put(*row.record, std::move(version.resource), subject.patient_json);
   } else {
-    unplaced_[version.name] = {arrivals_++, &subject, std::move(version.resource)};
+    unplaced_[version.name] = {arrivals_++, &subject, std::move(version.resource), version.encloses};
   }
 }
 
@@ -230,20 +208,9 @@ IntakeOutcome Filing::remove(const std::string& name, State state) {
   return {is_there ? Status::written : Status::repeat, {}, {}, {}, is_there};
 }
 
-IntakeOutcome Filing::disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict) {
-  const Known row = known(name);
-  if (row.state != State::current || is_outdated(row, stamp)) return verdict;
-  if (remove(name).status == Status::try_again) return wait_for_move();
-  const Failure why("{0}; the earlier version was withdrawn from the chart that had it", {verdict.why});
-  IntakeOutcome outcome = explained(verdict.status, verdict.code, why, source_.language);
-  outcome.is_update = true;
-  return outcome;
-}
-
-void Filing::dispute(const std::string& name, const Stamp& stamp) {
+void Filing::set_disputed(const std::string& name, bool is_disputed) {
   Known row = known(name);
-  if (row.state != State::current || is_outdated(row, stamp)) return;
-  row.is_disputed = true;
+  row.is_disputed = is_disputed;
   keep(name, row);
 }
 
@@ -253,6 +220,23 @@ void Filing::place(Unplaced& one, const Bytes32& record) {
   row.record = record;
   keep(name, row);
   drafts_.put(record, std::move(one.resource), std::exchange(one.subject, nullptr)->patient_json);
+}
+
+// A document that is read gets a record of its own, with its Binaries, as it does without a wrapper.
+void Filing::place_wrappers() {
+  for (auto& [name, one] : unplaced_) {
+    if (!name.starts_with("DocumentReference/")) continue;
+    std::vector<Unplaced*> parts{&one};
+    for (const std::string& reference : one.resource.resource.references) {
+      const auto file = reference.starts_with("Binary/") ? unplaced_.find(reference) : unplaced_.end();
+      if (file != unplaced_.end() && file->second.subject != nullptr && file->second.subject->member == one.subject->member)
+        parts.push_back(&file->second);
+    }
+    if (std::ranges::none_of(parts, &Unplaced::encloses)) continue;
+    const Bytes32 record = drafts_.begin(*one.subject->member);
+    for (Unplaced* part : parts) place(*part, record);
+  }
+  std::erase_if(unplaced_, [](const auto& one) { return one.second.subject == nullptr; });
 }
 
 // Each resource is in one record only, and records are small, since a correction writes the whole record again.
@@ -301,6 +285,7 @@ std::string Filing::shared_text(const std::string& name, const Bytes32& record) 
 }
 
 void Filing::finish() {
+  place_wrappers();
   std::map<Identity, std::vector<Unplaced>> by_patient;
   for (auto& [name, one] : unplaced_) {
     const Identity& patient = *one.subject->member;

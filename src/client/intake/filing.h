@@ -1,5 +1,4 @@
-// Decides what a version of a resource or a document does to the records: it is new, a repeat, outdated, a correction,
-// or has moved to another patient (docs/hospital-fhir.md, "Versions"). Each has a name, "Type/id", within its source.
+// Keeps each resource and document of a source under its name, "Type/id", and in its record. versions.h decides what is kept.
 #pragma once
 
 #include "client/intake/record_drafts.h"
@@ -40,14 +39,15 @@ constexpr bool is_known(Known::State state) { return state <= Known::State::supe
 
 struct Version {
   std::string name{};
-  const Subject* subject = nullptr;  // a member, who outlives the filing; null for a shared resource
+  const Subject* subject = nullptr;  // outlives the filing; null for a shared resource
   Bytes32 digest{};                  // of the content
   Bytes32 essence{};                 // of what no correction changes unless it comes under a trusted id
   Stamp stamp{};
   std::vector<std::string> aliases{};  // other names, which need not be unique: "Type?system|value"
   fhir::Accepted resource{};           // or else
   const fhir::Emr* whole = nullptr;    // which outlives the filing
-  bool is_addition = false;            // it leaves the earlier version as it is
+  IntakeAction action = IntakeAction::write;
+  bool encloses = false;  // its attachments have documents that are read
   std::string replaces{};              // the name of another document
 };
 
@@ -67,18 +67,18 @@ class Filing {
   [[nodiscard]] bool is_misfiled(const std::string& name, const Subject& subject) {
     return known(name).subject == subject.digest && !is_about(name, &subject);
   }
-  // Says whether a version may have a name that senders reuse: it is free, or has the same patient and essence.
-  [[nodiscard]] bool may_have(const std::string& name, const Version& version);
+  // Says whether a name is about the member whom somebody unresolved is likely to be.
+  [[nodiscard]] bool is_likely_about(const std::string& name, const Subject& subject) {
+    return subject.likely_member && owner_of(name, known(name)) == subject.likely_member;
+  }
   // Adds what this source has said about the Patient with the person's id.
   [[nodiscard]] StatedSubject completed(clinical::Person person);
 
-  // REQUIRES: shared resources come before those that refer to them.
-  [[nodiscard]] IntakeOutcome write(Version version);
+  // REQUIRES: it is about a member or nobody; shared resources come before those that refer to them.
+  [[nodiscard]] IntakeOutcome write(Version version, bool is_repeat);
   [[nodiscard]] IntakeOutcome remove(const std::string& name, Known::State state = Known::State::deleted);
-  // Takes a version about somebody who has not joined: what a member had under its name is withdrawn.
-  [[nodiscard]] IntakeOutcome disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict);
-  // Refuses references to a known Patient until it is written again.
-  void dispute(const std::string& name, const Stamp& stamp);
+  // Says whether references to a known Patient are refused.
+  void set_disputed(const std::string& name, bool is_disputed);
   // Says whether a name has a record of this member that is neither erased, withdrawn nor waiting for new keys.
   [[nodiscard]] bool can_correct(const std::string& name, const Subject& subject);
   // These REQUIRE can_correct(), and a name that is a whole record. A repeat of what was sent stays a repeat.
@@ -94,11 +94,11 @@ class Filing {
     std::size_t order = 0;
     const Subject* subject = nullptr;
     fhir::Accepted resource{};
+    bool encloses = false;
   };
 
   void keep(const std::string& name, const Known& row) { rows_.put(rows_.key_of(name), row); }
   [[nodiscard]] std::optional<Identity> owner_of(const std::string& name, const Known& row);
-  [[nodiscard]] bool is_outdated(const Known& row, const Stamp& stamp) const;
   [[nodiscard]] bool is_moving(const std::optional<Bytes32>& record);
   [[nodiscard]] IntakeOutcome wait_for_move() const;
   [[nodiscard]] Bytes32 medicines_of(const Version& version, IntakeOutcome& outcome);
@@ -108,6 +108,7 @@ class Filing {
   void store_shared(const Version& version, Known& row, IntakeOutcome& outcome);
   void store(Version& version, Known& row);
   void place(Unplaced& one, const Bytes32& record);
+  void place_wrappers();
   void place_by_encounter(std::vector<Unplaced>& of_patient);
   [[nodiscard]] std::string shared_text(const std::string& name, const Bytes32& record);
 

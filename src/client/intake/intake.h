@@ -2,8 +2,8 @@
 // MLLP listener and `hospital import` all write through this class, which is a client of the hospital's records port.
 #pragma once
 
+#include "client/hospital/own_node.h"
 #include "client/intake/sent_orders.h"
-#include "client/network/node_client.h"
 #include "core/base/language.h"
 #include "core/clinical/person.h"
 #include "host/fhir/bundle.h"
@@ -19,13 +19,24 @@ struct IntakeSource {
   bool is_back_catalogue = false;
   Language language = Language::english;  // of IntakeOutcome::why
   std::string base{};  // the address that it sends to, which its absolute references may have
+  std::string sender{};  // under which it is counted, if that is not its name
+  bool retries_unresolved = false;  // an unresolved entry changes nothing and fails its transaction, since it will come again
+};
+
+// Says what the sender means by a name that the node knows already.
+enum class IntakeAction : std::uint8_t {
+  write,  // corrects the earlier version, or withdraws it if that is another patient's
+  create_if_absent,
+  remove,
+  create,  // the name may be reused: it corrects a resource only if patient, code and time agree as well, and no document
+  add,     // leaves the earlier document; the name counts for this patient alone
+  unsupported,
+  unsupported_precondition,
 };
 
 // One FHIR R4 resource, or the order to delete one. It is recognised by its id, else by an identifier, else by its content.
 struct IntakeEntry {
-  // `write` trusts the resource's id. `create` is FHIR's POST, whose ids may be local to one bundle: it corrects an
-  // earlier resource only if patient, code and time agree as well.
-  enum class Action : std::uint8_t { write, create_if_absent, remove, create, unsupported };
+  using Action = IntakeAction;
 
   std::string resource{};  // JSON; empty for `remove`
   std::string full_url{};  // by which other entries of the call may refer to it
@@ -35,22 +46,16 @@ struct IntakeEntry {
 
 // One record that is kept as it is: a message, a document or a study of formats::read_any(), or any file.
 struct IntakeDocument {
-  // Says what another content under a known key does.
-  enum class Action : std::uint8_t {
-    replace,   // corrects the earlier record, or withdraws it if that is another patient's
-    add,       // leaves the earlier record; the key then counts for this patient alone
-    withdraw,  // withdraws the earlier record; `record` is not stored
-    create,  // leaves the earlier record, which keeps the key: the files of a study share one, and senders reuse them
-  };
-
   clinical::Person patient{};  // with a medical record number, or with the id of a Patient that this source has sent
   fhir::Emr record{};          // a file is read in parts, up to 4 GiB
   std::string key{};           // such as the document's number; if it is empty, patient and content are the key
-  Action action = Action::replace;
+  IntakeAction action = IntakeAction::create;
   std::string replaces{};           // the key of another document, which this one corrects if the node has it
   std::optional<Bytes32> digest{};  // stands for the content: a repeat has the key's latest digest
   std::string message{};            // a message with this id is a repeat whatever came since; may be empty
   intake::SentOrders orders{};  // by which it is recognised in another patient's chart
+  std::vector<clinical::Person> enclosed{};  // whom the documents in its attachments are about
+  std::string item = "Binary";  // names it in the sender's journal
 };
 
 struct IntakeOutcome {
@@ -58,7 +63,8 @@ struct IntakeOutcome {
     written,     // it is on disk
     repeat,      // it was on disk before, or there was nothing to delete
     outdated,    // the node has a newer version
-    not_member,  // nothing is kept but a count
+    not_member,  // it is not stored
+    unresolved,  // it is not stored, though it may be about a member
     refused,     // sending it again will not help
     try_again,   // the node is down or busy; sending it again is safe
   };
@@ -76,8 +82,7 @@ class Intake {
   // With `all`, one refused entry keeps all others from being written. Entries about non-members do not.
   enum class Atomicity : std::uint8_t { each, all };
 
-  // REQUIRES: the client has the hospital's own credentials, and outlives this.
-  Intake(RecordsClient& node, Identity hospital) : node_(node), hospital_(std::move(hospital)) {}
+  explicit Intake(OwnNode node) : node_(std::move(node)) {}
 
   // Both return one outcome for each input, in order. Inputs may be about any number of patients. A call costs a few
   // round trips and syncs whatever its size, so pass hundreds at a time.
@@ -86,26 +91,19 @@ class Intake {
                                                 Atomicity atomicity = Atomicity::each);
   [[nodiscard]] std::vector<IntakeOutcome> take(const IntakeSource& source, std::span<const IntakeDocument> documents);
 
-  // Adds a message that was refused before it came to take() to the counts of `hospital feeds`, if the node answers.
-  void count_refusal(const IntakeSource& source);
+  // Counts a message that did not come to take(), if the node answers. Without an outcome, only its time is kept.
+  void count(const IntakeSource& source, const std::optional<IntakeOutcome>& outcome, const std::string& item);
 
   // Counts the records that this object has stored.
   [[nodiscard]] std::uint64_t records_written() const { return records_written_; }
 
  private:
-  RecordsClient& node_;
-  Identity hospital_;
+  OwnNode node_;
   std::uint64_t records_written_ = 0;
 };
 
-namespace formats {
-struct Reading;
-}
-// Makes a document of each record, with the patient and the keys of its heading. Without headings, the caller names the patient.
-[[nodiscard]] std::vector<IntakeDocument> documents_of(formats::Reading reading);
-
 // Returns the entries of any FHIR JSON text: a resource, NDJSON, or a bundle with its `request`s. A document bundle is
-// one entry. Failure: the text is not that.
+// one entry. Entries inherit their bundle's security labels. Failure: the text is not that.
 [[nodiscard]] Result<std::vector<IntakeEntry>> intake_entries(std::string_view json);
 
 }  // namespace caduceus

@@ -102,7 +102,8 @@ class Mover {
   void note(Finding finding) { finding_ = std::max(finding_, finding); }
   bool is_current(const std::string& name) { return filing_.known(name).state == Known::State::current; }
   bool is_anothers(const std::string& name) {
-    return (is_current(name) || filing_.known(name).state == Known::State::superseded) && !filing_.is_about(name, &subject_);
+    return (is_current(name) || filing_.known(name).state == Known::State::superseded) && !filing_.is_about(name, &subject_) &&
+           !filing_.is_likely_about(name, subject_);
   }
   void withdraw(const std::string& name, Known::State state) {
     note(filing_.remove(name, state).status == Status::try_again ? Finding::stays : Finding::moved);

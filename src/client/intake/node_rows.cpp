@@ -55,7 +55,7 @@ Result<Bytes32> content_digest(const fhir::Emr& record) {
   return digest;
 }
 
-Bytes32 NodeRows::key_of(std::string_view name) const { return hash({encode(hospital_), as_bytes(source_), as_bytes(name)}); }
+Bytes32 NodeRows::key_of(std::string_view name) const { return hash({encode(node_.hospital), as_bytes(source_), as_bytes(name)}); }
 
 void NodeRows::fail(const Failure& why) {
   if (!failure_) failure_ = why;
@@ -64,7 +64,7 @@ void NodeRows::fail(const Failure& why) {
 Result<void> NodeRows::fetch(std::span<const Bytes32> keys) {
   while (!keys.empty() && !failure_) {
     const auto some = keys.first(std::min(keys.size(), roles::FindIntakeRows::most));
-    TRY(const Bytes answer, ask_intake(node_, hospital_, roles::FindIntakeRows{{{some.begin(), some.end()}}}));
+    TRY(const Bytes answer, ask_intake(node_, roles::FindIntakeRows{{{some.begin(), some.end()}}}));
     auto found = decode<roles::FoundIntakeRows>(answer);
     if (!found || found->items.size() > some.size()) return tl::unexpected(Failure::of(Reject::reply_kind));
     for (std::size_t i = 0; i < found->items.size(); ++i) rows_.emplace(some[i], std::move(found->items[i]));
@@ -97,7 +97,7 @@ Bytes32 NodeRows::new_key() { return rows_.try_emplace(SystemRandom().bytes<32>(
 std::string NodeRows::read_record(const Bytes32& key) {
   std::string text;
   while (!failure_ && text.size() < record_at(key)->size) {
-    const auto part = ask_intake(node_, hospital_, roles::ReadIntakeRecord{key, row(key).revision, text.size()});
+    const auto part = ask_intake(node_, roles::ReadIntakeRecord{key, row(key).revision, text.size()});
     if (part && !part->empty()) {
       text += as_text(*part);
     } else {
@@ -112,8 +112,8 @@ Result<void> NodeRows::upload(const ByteArray<16>& id, const fhir::Emr& record) 
   return for_each_piece(record, [&](ByteView piece, std::uint64_t size) -> Result<void> {
     part.size = size;
     part.bytes.value.assign(piece.begin(), piece.end());
-    TRY(const roles::RecordResponse response, node_.exchange(hospital_, part));
-    if (!std::holds_alternative<roles::Uploaded>(response)) return RecordsClient::unexpected(hospital_, response);
+    TRY(const roles::RecordResponse response, node_.exchange(part));
+    if (!std::holds_alternative<roles::Uploaded>(response)) return RecordsClient::unexpected(node_.hospital, response);
     part.offset += piece.size();
     return {};
   });
@@ -144,14 +144,17 @@ void NodeRows::roll_back() {
   records_.clear();
 }
 
-Result<std::size_t> NodeRows::commit(const roles::IntakeCounts& counts) && {
+Result<std::size_t> NodeRows::commit(roles::WriteFeed news) && {
   if (failure_) return tl::unexpected(*failure_);
   const std::size_t records = records_.size();
-  roles::WriteIntake order{counts, {std::move(records_)}};
+  roles::WriteIntake& order = news.write;
+  order.changes.items = std::move(records_);
   order.changes.items.reserve(records + notes_.size());
   for (auto& [key, note] : notes_) order.changes.items.push_back({key, row(key).revision, std::move(note)});
   if (order.changes.items.size() > roles::WriteIntake::most) return tl::unexpected(Failure::of(Reject::too_long));
-  TRY_VOID(ask_intake(node_, hospital_, std::move(order)));
+  // The plain request also reaches a node that has not been restarted since an upgrade.
+  const bool is_plain = news.is_import && news.unresolved == 0;
+  TRY_VOID(is_plain ? ask_intake(node_, std::move(order)) : ask_intake(node_, std::move(news)));
   return records;
 }
 

@@ -2,7 +2,7 @@
 // once, changed in memory, and written together, unless somebody else has changed one of them meanwhile.
 #pragma once
 
-#include "client/network/node_client.h"
+#include "client/hospital/own_node.h"
 #include "core/roles/intake_request.h"
 #include "host/fhir/bundle.h"
 
@@ -14,8 +14,9 @@ namespace caduceus::intake {
 // After a failure every row that was not read yet seems absent, and commit() returns that failure.
 class NodeRows {
  public:
-  NodeRows(RecordsClient& node, const Identity& hospital, const std::string& source) : node_(node), hospital_(hospital), source_(source) {}
+  NodeRows(const OwnNode& node, const std::string& source) : node_(node), source_(source) {}
 
+  [[nodiscard]] const OwnNode& node() const { return node_; }
   [[nodiscard]] Bytes32 key_of(std::string_view name) const;
   // Reads many rows with few round trips. Without it, each row takes one.
   void prefetch(std::vector<Bytes32> keys);
@@ -44,7 +45,7 @@ class NodeRows {
   // Forgets all changes.
   void roll_back();
   // Returns the number of new records. Failure with the reason `intake_conflict`: begin again.
-  [[nodiscard]] Result<std::size_t> commit(const roles::IntakeCounts& counts) &&;
+  [[nodiscard]] Result<std::size_t> commit(roles::WriteFeed news) &&;
 
  private:
   roles::FoundIntakeRow& row(const Bytes32& key);
@@ -53,8 +54,7 @@ class NodeRows {
   [[nodiscard]] Result<void> fetch(std::span<const Bytes32> keys);
   [[nodiscard]] Result<void> upload(const ByteArray<16>& id, const fhir::Emr& record);
 
-  RecordsClient& node_;
-  const Identity& hospital_;
+  const OwnNode& node_;
   const std::string& source_;
   std::map<Bytes32, roles::FoundIntakeRow> rows_;
   std::map<Bytes32, roles::IntakeNote> notes_;  // that have changed

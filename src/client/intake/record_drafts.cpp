@@ -7,6 +7,7 @@
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/visits.h"
+#include "host/formats/unwrapping.h"
 
 namespace caduceus::intake {
 namespace {
@@ -72,6 +73,7 @@ RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resource
   const auto entries = fhir::elements_of(fhir::member_json(text, "entry"), SIZE_MAX).value_or(std::vector<std::string_view>());
   for (const std::string_view entry : entries) {
     const std::string_view json = fhir::member_json(entry, "resource");
+    if (formats::is_enclosed(entry)) continue;
     fhir::Resource resource = fhir::read_resource(parse_json(json), json);
     if (resource.type == "Patient") {
       one.patient_json = json;
@@ -138,7 +140,10 @@ fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText
       if (const std::string json = shared_text(name, key); !json.empty()) all.push_back(parsed(json));
     }
   }
-  return fhir::record_of(all);
+  fhir::Emr record = fhir::record_of(all);
+  // New attachments were checked as they came. One that an earlier release stored unchecked stays unread, and blocks no correction.
+  std::ignore = formats::unwrap(record);
+  return record;
 }
 
 void RecordDrafts::finish(const SharedText& shared_text) {

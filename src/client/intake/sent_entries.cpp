@@ -6,6 +6,8 @@
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/labels.h"
+#include "host/fhir/preconditions.h"
 #include "host/fhir/validate.h"
 
 namespace caduceus {
@@ -79,6 +81,7 @@ Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
   entry.sent.resource.text = as_text(std::get<Bytes>(entry.whole->content));
   for (clinical::Person& one : subjects_of(clinical::Resources(entry.resource().text))) entry.people.push_back({std::move(one)});
   entry.has_subject = true;
+  TRY(entry.enclosed, formats::unwrap(*entry.whole));
   return {};
 }
 
@@ -109,6 +112,7 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
   if (given.action == Action::remove) return read_target(given.target, entry);
   resource.type = fhir::type_of(given.resource);
   resource.id = fhir::text_member(given.resource, "id");
+  if (given.action == Action::unsupported_precondition) return tl::unexpected(fhir::unsupported_precondition());
   TRY_VOID(read_target(given.target, entry));
   if (resource.type == "Bundle") {
     TRY_VOID(read_document_bundle(given.resource, entry));
@@ -121,16 +125,30 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
     resource = fhir::read_resource(examined.resource, given.resource);
     resource.id = id;
     read_people(examined.resource, entry);
+    TRY(entry.enclosed, formats::enclosed_in(resource.text));
   }
   read_labels(given.resource, entry);
   return {};
 }
 
-IntakeEntry entry_in_bundle(std::string_view json) {
+std::string refusal_code(Action action, const Failure& why) {
+  if (action == Action::unsupported_precondition) return fhir::precondition_reason;
+  return action == Action::unsupported                                    ? "write_only"
+         : clinical::is_among(why.reason, {"patient_other", "too_large"}) ? why.reason
+                                                                          : "invalid";
+}
+
+IntakeEntry entry_in_bundle(std::string_view json, const std::string& labels) {
   const std::string_view request = fhir::member_json(json, "request");
   const std::string method = fhir::text_member(request, "method"), unless = fhir::text_member(request, "ifNoneExist");
   IntakeEntry entry{std::string(fhir::member_json(json, "resource")), fhir::text_member(json, "fullUrl"), Action::create};
-  if (method == "PUT" || method == "DELETE") {
+  // A label on a shared resource would reach other patients' records.
+  const bool is_personal = !may_name_shared(fhir::type_of(entry.resource)) || !fhir::member_json(entry.resource, "patient").empty();
+  if (is_personal && !entry.resource.empty()) entry.resource = fhir::with_labels_of(labels, entry.resource);
+  const bool changes = method == "PUT" || method == "DELETE";
+  if (fhir::has_version_precondition(request) || (changes && !unless.empty())) {
+    entry.action = Action::unsupported_precondition;
+  } else if (changes) {
     entry.action = method == "PUT" ? Action::write : Action::remove;
     entry.target = fhir::text_member(request, "url");
     // An absolute URL counts from its type on.
@@ -180,7 +198,10 @@ SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language
     entry.action = entries[i].action;
     entry.sent.full_url = entries[i].full_url;
     if (const auto read = read_entry(entries[i], entry, version); !read) {
-      entry.refusal = explained(Status::refused, entry.action == Action::unsupported ? "write_only" : "invalid", read.error(), language);
+      entry.refusal = explained(Status::refused, refusal_code(entry.action, read.error()), read.error(), language);
+    } else if (entry.is_written() && entry.resource().type == "Patient" && !entry.resource().id.empty()) {
+      entry.people.front().person.id = entry.resource().id;
+      entry.people.front().has_lasting_id = entry.has_trusted_id || all.size() == 1;
     }
     if (entry.action == Action::remove) continue;
     for (const std::string& alias : entry.aliases) by_alias.emplace(alias, i);
@@ -218,7 +239,8 @@ Result<std::vector<IntakeEntry>> intake_entries(std::string_view json) {
     } else if (const std::string_view list = fhir::member_json(one, "entry"); !list.empty()) {
       const auto entries = fhir::elements_of(list, fhir::most_entries);
       if (!entries) return tl::unexpected(Failure::of(entries.error() == Reject::too_long ? Reject::fhir_resources : entries.error()));
-      std::ranges::transform(*entries, std::back_inserter(all), intake::entry_in_bundle);
+      const std::string labels = fhir::wrapper_labels(one);
+      for (const std::string_view entry : *entries) all.push_back(intake::entry_in_bundle(entry, labels));
     }
   }
   return all;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/intake/filing.h"
+#include "host/formats/unwrapping.h"
 
 namespace caduceus::intake {
 
@@ -17,6 +18,7 @@ struct SentEntry {
   bool has_subject = false;                // even if that names no patient
   std::optional<IntakeOutcome> refusal{};
   std::string flaw{};                      // a violation of R4 that does not keep it from being read
+  formats::Enclosed enclosed{};
 
   [[nodiscard]] const fhir::Resource& resource() const { return sent.resource; }
   [[nodiscard]] bool is_written() const { return !refusal && action != IntakeEntry::Action::remove; }

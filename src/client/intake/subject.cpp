@@ -2,11 +2,13 @@
 
 #include <nlohmann/json.hpp>
 
+#include "client/hospital/intake_port.h"
 #include "client/hospital/patient_numbers.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
+#include "host/net/certificate.h"
 
 namespace caduceus::intake {
 namespace {
@@ -36,12 +38,10 @@ std::string numbers_only(const clinical::Person& person, const roles::NumberedPa
   return patient.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
+bool is_bare_id(const clinical::Person& person) { return person.identifiers.empty() && person.names.empty() && !person.id.empty(); }
+
 IntakeOutcome verdict_on(const clinical::Person& person, roles::NumberVerdict verdict, Language language) {
-  if (!is_conflict(verdict) && person.identifiers.empty() && person.names.empty() && !person.id.empty()) {
-    const Failure why("Patient/{0} has not joined, or this system has not sent that Patient resource since they joined",
-                      {shown_text(person.id, 80)});
-    return explained(Status::not_member, "not_member", why, language);
-  }
+  if (!is_conflict(verdict) && is_bare_id(person)) verdict = roles::NumberVerdict::not_member;
   std::string why = explain_verdict(verdict, person, language);
   if (verdict == roles::NumberVerdict::not_member) return {Status::not_member, "not_member", std::move(why)};
   return {Status::refused, is_conflict(verdict) ? "patient_other" : "patient_unclear", std::move(why)};
@@ -99,17 +99,57 @@ Subject subject_of(NodeRows& rows, const StatedSubject& stated, const roles::Num
   return subject;
 }
 
+void mark_if_unresolved(Subject& subject, const clinical::Person& person, const roles::Unmatched& found, Language language) {
+  subject.likely_member = found.likely_member;
+  if (is_bare_id(person) && (found.likely_member || found.numbers.items.empty())) {
+    const Failure why("Patient/{0} is not known here, or has joined or been merged since it came: send that Patient, and then this again",
+                      {shown_text(person.id, 80)});
+    subject.verdict = explained(Status::unresolved, "unresolved_id", why, language);
+  } else if (found.likely_member) {
+    const Failure why(
+        "this person seems to have joined under another medical record number: send the merge or bind the number, and then send this again");
+    subject.verdict = explained(Status::unresolved, "unresolved_number", why, language);
+  }
+}
+
+// Tells those who have not joined from those who may have.
+Result<void> find_unresolved(NodeRows& rows, std::span<const StatedSubject> stated, std::span<Subject> subjects, Language language) {
+  std::vector<std::size_t> open;
+  std::vector<Bytes32> keys;
+  const auto key_of = [&](std::size_t i) { return unmatched_key(rows, stated[i].person.id); };
+  for (std::size_t i = 0; i < stated.size(); ++i) {
+    if (subjects[i].verdict.status != Status::not_member) continue;
+    open.push_back(i);
+    if (stated[i].has_lasting_id || is_bare_id(stated[i].person)) keys.push_back(key_of(i));
+  }
+  rows.prefetch(std::move(keys));
+  for (std::size_t done = 0; done < open.size(); done += roles::CheckUnmatched::most) {
+    const auto some = std::span(open).subspan(done, std::min(roles::CheckUnmatched::most, open.size() - done));
+    roles::CheckUnmatched question;
+    std::ranges::transform(some, std::back_inserter(question.people.items), [&](std::size_t i) {
+      const clinical::Person& person = stated[i].person;
+      return std::pair(roles::StatedPerson::of(person), is_bare_id(person) ? rows.get<roles::Unmatched>(key_of(i)) : roles::Unmatched{});
+    });
+    TRY(const auto found, ask_feeds(rows.node(), question));
+    if (found.items.size() != some.size()) return tl::unexpected(Failure::of(Reject::reply_kind));
+    for (std::size_t k = 0; k < some.size(); ++k) {
+      mark_if_unresolved(subjects[some[k]], stated[some[k]].person, found.items[k], language);
+      if (stated[some[k]].has_lasting_id) rows.put(key_of(some[k]), found.items[k]);
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 IntakeOutcome explained(Status status, std::string code, const Failure& why, Language language) {
   return {status, std::move(code), in_words(language, why)};
 }
 
-Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital, NodeRows& rows,
-                                            std::span<const StatedSubject> stated, Language language) {
+Result<std::vector<Subject>> match_subjects(NodeRows& rows, std::span<const StatedSubject> stated, const IntakeSource& source) {
   std::vector<clinical::Person> people;
   std::ranges::transform(stated, std::back_inserter(people), &StatedSubject::person);
-  TRY(const auto matches, NumbersClient(node, hospital).match(people));
+  TRY(const auto matches, NumbersClient(rows.node()).match(people));
   std::vector<Bytes32> keys;
   for (const roles::NumberMatch& match : matches) {
     if (!match.member) continue;
@@ -119,8 +159,34 @@ Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity&
   rows.prefetch(std::move(keys));
   std::vector<Subject> all;
   all.reserve(stated.size());
-  for (std::size_t i = 0; i < stated.size(); ++i) all.push_back(subject_of(rows, stated[i], matches[i], language));
+  for (std::size_t i = 0; i < stated.size(); ++i) all.push_back(subject_of(rows, stated[i], matches[i], source.language));
+  TRY_VOID(find_unresolved(rows, stated, all, source.language));
   return all;
+}
+
+// A document needs no number of this hospital's, but nothing in it may contradict the register.
+Result<std::vector<std::size_t>> wrappers_of_others(const OwnNode& node, std::span<const Wrapper> wrappers) {
+  std::vector<clinical::Person> people;
+  std::vector<std::size_t> owners, wrong;
+  for (std::size_t i = 0; i < wrappers.size(); ++i) {
+    if (wrappers[i].subject == nullptr || !wrappers[i].subject->member) continue;
+    const Identity& member = *wrappers[i].subject->member;
+    for (const clinical::Person& one : wrappers[i].enclosed) {
+      auto& numbers = people.emplace_back(one).identifiers;
+      numbers.insert(numbers.begin(), {std::string(roles::member_uri_system), certificate_name(member), {}});
+      owners.push_back(i);
+    }
+  }
+  TRY(const auto matches, NumbersClient(node).match(people));
+  for (std::size_t i = 0; i < matches.size(); ++i) {
+    if (!matches[i].member) wrong.push_back(owners[i]);
+  }
+  return wrong;
+}
+
+Subject enclosing_another(Language language) {
+  const Failure why("the number, name or birth date in an attached document is not this patient's");
+  return {{}, explained(Status::refused, "patient_other", why, language)};
 }
 
 }  // namespace caduceus::intake

@@ -9,6 +9,7 @@
   X(bulk_done, "Files: {0}; patients who have joined: {1}; new records: {2}") \
   X(bulk_items, "Items imported: {0}; already there: {1}") \
   X(bulk_not_member, "Skipped, about people who have not joined: {0}") \
+  X(bulk_unresolved, "Skipped, it is not known whether the patient has joined: {0}") \
   X(bulk_unused, "Skipped, not needed by any imported record: {0}") \
   X(bulk_outdated, "Skipped, not newer than the hospital's version: {0}") \
   X(bulk_no_patient, "Skipped, the patient cannot be identified: {0}") \

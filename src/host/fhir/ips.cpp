@@ -7,6 +7,7 @@
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
+#include "host/fhir/ips_profiles.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/validate.h"
 
@@ -16,7 +17,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::string_view uuid_scheme = "urn:uuid:";
-constexpr std::size_t most_members_copied = 1000;
 
 // The values of an object's members of these names, in the order of the names; empty for one that is not there.
 template <std::size_t N>
@@ -35,32 +35,9 @@ std::string as_string(std::string_view value) {
   return parsed.is_string() ? parsed.get<std::string>() : std::string();
 }
 
-// Returns the resource under another id. Its other members stay as they are written: numbers keep their digits.
-std::string with_id(std::string_view resource, std::string_view id) {
-  const auto members = members_of(resource, most_members_copied);
-  std::string text = "{";
-  for (const Member& one : members ? *members : std::vector<Member>()) {
-    if (one.name != "id") text.append("\"").append(one.name).append("\":").append(one.value).append(",");
-  }
-  return text.append(R"("id":")").append(id).append("\"}");
-}
-
-// Returns the text with each reference, and each attachment's address, as `renamed` has it; nothing: as it is.
-// REQUIRES: there is no white space outside of strings, so that these characters stand before such values alone.
-std::string with_references(std::string text, const std::function<std::optional<std::string>(const std::string&)>& renamed) {
-  for (const std::string_view before : {std::string_view(R"("reference":")"), std::string_view(R"("url":")")}) {
-    std::string changed;
-    std::size_t done = 0;
-    for (std::size_t at = text.find(before); at != std::string::npos; at = text.find(before, done)) {
-      const std::size_t begin = at + before.size() - 1, end = end_of_scalar(text, begin);
-      const std::string_view value = std::string_view(text).substr(begin, end - begin);
-      const auto name = renamed(as_string(value));
-      changed.append(text, done, begin - done).append(name ? json(*name).dump() : std::string(value));
-      done = end;
-    }
-    text = changed.append(text, done);
-  }
-  return text;
+bool is_exportable(const Resource& resource) {
+  return parse_resource(ips_resource(resource.text, "1", "Patient/1", [](const std::string& to, bool /*is_url*/) { return to; }))
+      .has_value();
 }
 
 bool means_a_patient(const std::string& reference) {
@@ -326,7 +303,7 @@ std::optional<std::string> ResourceCopies::take(std::size_t source, std::size_t 
   const Accepted& one = from.resources[entry];
   if (one.resource.type == "Patient") return patient_url_;
   const auto [place, is_new] = urls_.try_emplace(one.full_url + " " + one.resource.text);
-  if (is_new && names_her(one.resource) && parse_resource(one.resource.text)) {
+  if (is_new && names_her(one.resource) && is_exportable(one.resource)) {
     place->second = new_uuid(rng_);
     taken_.push_back({source, entry, *place->second});
   }
@@ -341,16 +318,15 @@ std::optional<std::string> ResourceCopies::renamed(std::size_t source, const Acc
 
 ResourceCopies::Copy ResourceCopies::copy(const Taken& taken) {
   const Accepted& one = record(taken.source).resources[taken.entry];
-  const std::string text = with_id(one.resource.text, taken.full_url.substr(uuid_scheme.size()));
-  return {taken.full_url, with_references(text, [&](const std::string& reference) { return renamed(taken.source, one, reference); }),
-          taken.source};
+  const auto rename = [&](const std::string& reference, bool /*is_url*/) { return renamed(taken.source, one, reference); };
+  return {taken.full_url, ips_resource(one.resource.text, taken.full_url.substr(uuid_scheme.size()), patient_url_, rename), taken.source};
 }
 
 ResourceCopies::Copy ResourceCopies::copy_of_patient() {
   const std::string_view id = std::string_view(patient_url_).substr(uuid_scheme.size());
   if (!patient_) return {patient_url_, plain_patient(id, "", ""), {}};
   const Resource& her = record(patient_->source).resources.at(patient_->entry).resource;
-  if (parse_resource(her.text)) return copy(*patient_);
+  if (is_exportable(her)) return copy(*patient_);
   const clinical::Person person = clinical::person_of(clinical::Value::parse(her.text));
   return {patient_url_, plain_patient(id, person.name(), person.birth_date), patient_->source};
 }

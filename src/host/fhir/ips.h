@@ -35,7 +35,7 @@ class ResourceCopies {
     std::optional<std::size_t> source;  // nothing: she was made here
   };
   // Returns the copies, the Patient first, each under its own fullUrl and id. What a reference means that leads out of
-  // its record is not known, and it stays as it is.
+  // its record is not known, and it becomes a text.
   [[nodiscard]] std::vector<Copy> finish() &&;
 
  private:

@@ -1,5 +1,6 @@
 #include "host/fhir/ips.h"
 
+#include "host/fhir/ips_profiles.h"
 #include "host/fhir/test_bundles.h"
 #include "host/fhir/validate.h"
 
@@ -103,11 +104,48 @@ TEST_F(IpsTest, a_resource_comes_with_what_it_refers_to_and_keeps_its_digits) {
       R"({"resourceType":"Immunization","id":"i","status":"completed","vaccineCode":{"text":"Tetanus"},"patient":{"reference":"Patient/p"},)" R"("performer":[{"actor":{"reference":"Practitioner/d"}}],"occurrenceDateTime":"2021-03-04"})";
   const Ips made = make({bundle_of({patient, doctor, result}), bundle_of({patient, doctor, shot})});
   EXPECT_EQ(std::ranges::count(types_in(made), "Practitioner"), 1) << "both records have the same one";
-  EXPECT_NE(made.text.find(R"("value":4.10,)"), std::string::npos);
+  EXPECT_NE(made.text.find(R"("value":4.10})"), std::string::npos);
   const json potassium = referenced_in(made, section(made, "30954-2")["entry"][0]);
   EXPECT_EQ(referenced_in(made, potassium["performer"][0])["name"][0]["text"], "Dr Wu");
-  EXPECT_EQ(potassium["performer"][1]["reference"], "Practitioner/far");
+  EXPECT_EQ(potassium["performer"][1], (json{{"display", "Practitioner/far"}}));
   EXPECT_EQ(referenced_in(made, section(made, "11369-6")["entry"][0])["vaccineCode"]["text"], "Tetanus");
+}
+
+TEST_F(IpsTest, an_allergy_with_long_ids_is_an_entry_whose_references_resolve) {
+  const std::string id(66, 'x');
+  json allergy = json::parse(allergy_to("Penicillin"));
+  allergy["id"] = id;
+  allergy["contained"].push_back({{"resourceType", "Practitioner"}, {"id", id}});
+  allergy["recorder"]["reference"] = "#" + id;
+  allergy["encounter"] = {{"reference", "https://ehr.example/Encounter/7"}, {"display", "Visit"}};
+  const Ips made = make({bundle_of({patient, allergy.dump()})});
+  json exported = referenced_in(made, section(made, "48765-2").at("entry")[0]);
+  EXPECT_EQ(exported["code"]["text"], "Penicillin");
+  EXPECT_EQ(exported["recorder"]["reference"], "#" + exported["contained"][0]["id"].get<std::string>());
+  EXPECT_EQ(exported["encounter"], (json{{"display", "Visit"}}));
+}
+
+TEST_F(IpsTest, a_laboratory_result_has_what_its_profile_requires) {
+  const auto exported = [&](const std::string& unit) {
+    const Ips made = make({bundle_of(
+        {patient,
+         R"({"resourceType":"Observation","status":"final","code":{"text":"Test"},"valueQuantity":{"value":4,"unit":")" + unit + "\"}}"})});
+    return referenced_in(made, section(made, "30954-2").at("entry")[0]);
+  };
+  const json result = exported("µmol/l"), score = exported("points");
+  EXPECT_EQ(text_at(result, "/category/0/coding/0/code"), "laboratory");
+  EXPECT_EQ(text_at(result, "/valueQuantity/code"), "umol/L");
+  EXPECT_EQ(text_at(result, "/performer/0/extension/0/valueCode"), "unknown");
+  EXPECT_EQ(text_at(result, "/_effectiveDateTime/extension/0/valueCode"), "unknown");
+  EXPECT_FALSE(score.contains("category") || score["valueQuantity"].contains("code"));
+}
+
+TEST(ucum_codes, are_given_only_to_units_with_one_reading) {
+  using Pair = std::pair<const char*, const char*>;
+  for (const auto& [unit, code] :
+       {Pair{"MG/DL", "mg/dL"}, {"x10^9/l", "10*9/L"}, {"mIU/L", "m[IU]/L"}, {"/hpf", "/[HPF]"}, {"mmHg", "mm[Hg]"}})
+    EXPECT_EQ(ucum_code(unit), code);
+  for (const char* unit : {"G/L", "MU/L", "", "/", "mg/", "109/L", "mg%"}) EXPECT_EQ(ucum_code(unit), "") << unit;
 }
 
 TEST_F(IpsTest, of_two_hospitals_with_the_same_ids_nothing_is_mixed_up) {

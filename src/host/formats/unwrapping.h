@@ -17,6 +17,10 @@ struct Enclosed {
   clinical::Texts links{};                 // addresses of attachments whose content did not come
 };
 
+[[nodiscard]] inline Failure link_only_warning() {
+  return Failure("an attachment is only a link, which neither the patient nor other hospitals can open: send its content");
+}
+
 // Appends the entries of each CDA document, HL7 v2 message and FHIR text that a FHIR record has in a DocumentReference,
 // Binary, DiagnosticReport or Media, also inside ZIP archives and each other, and renews the keywords. The record's own
 // entries keep their bytes and positions. What an earlier call appended is replaced. Other records stay as they are.

@@ -1,0 +1,42 @@
+// Decides whether what a system sends is new, a repeat, outdated, a correction, or has moved to another patient
+// (docs/hospital-fhir.md, "Versions"). Every resource, document and message of every way in passes Versions::take().
+#pragma once
+
+#include "client/intake/sent_entries.h"
+
+namespace caduceus::intake {
+
+// Leaves out what changes whenever a server stores or exports the resource.
+[[nodiscard]] Bytes32 resource_digest(std::string_view json);
+// Leaves out what was derived from an original, which changes with each release. Failure: as content_digest().
+[[nodiscard]] Result<Bytes32> document_digest(const fhir::Emr& record);
+// Names a resource that cannot have its own id.
+[[nodiscard]] std::string derived_name(const fhir::Resource& sent, const Subject* subject, const Bytes32& from);
+
+// Serves one call.
+class Versions {
+ public:
+  Versions(NodeRows& rows, Filing& filing) : rows_(rows), filing_(filing) {}
+
+  // Gives a resource's version its digests, and a name unless the sender's is trusted.
+  void identify(const SentEntry& entry, Version& version);
+  [[nodiscard]] IntakeOutcome take(Version version);
+  // REQUIRES: the documents and subjects outlive the filing.
+  [[nodiscard]] std::vector<IntakeOutcome> take(std::span<const IntakeDocument> documents, std::span<const Bytes32> digests,
+                                                std::span<const Subject> subjects);
+  // Refuses references to a known Patient until it is written again.
+  void dispute(const std::string& name, const Stamp& stamp);
+
+ private:
+  [[nodiscard]] bool is_outdated(const Known& row, const Stamp& stamp) const;
+  [[nodiscard]] bool may_have(const std::string& name, const Version& version);
+  [[nodiscard]] std::string chosen_name(const SentEntry& entry, const Version& version);
+  [[nodiscard]] IntakeOutcome disown(const Version& version);
+  [[nodiscard]] Version against_earlier(const IntakeDocument& document, Version version);
+
+  NodeRows& rows_;
+  Filing& filing_;
+  std::map<std::string, Bytes32> claimed_;
+};
+
+}  // namespace caduceus::intake

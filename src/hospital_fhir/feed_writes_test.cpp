@@ -1,0 +1,166 @@
+#include "client/intake/node_rows.h"
+#include "client/intake/sent_documents.h"
+#include "hospital_fhir/feed_call.h"
+#include "test/fed_hospital.h"
+
+namespace caduceus {
+namespace {
+
+using testing::ElementsAre;
+
+// JSON is written with single quotes here.
+struct FeedWritesTest : testing::Test, roles::FedHospital {
+  const std::string to_nora = "{'reference':'Patient?identifier=urn:mrn|7'}";
+  const std::string restricted = ",'meta':{'security':[{'system':'http://terminology.hl7.org/CodeSystem/v3-Confidentiality','code':'R'}]}";
+  HttpRequest http;
+
+  // Returns the status, with the outcome and the warning if there are any.
+  std::string send(const std::string& method, const std::string& path, std::string json = {}) {
+    std::ranges::replace(json, '\'', '"');
+    http.method = method;
+    FhirRequest request = read_request(http, path, "http://h1.example/fhir/R4", Language::english);
+    request.token.terms.name = {"ehr"};
+    const auto done = answer_write({http, request, json, node});
+    const HttpResponse response = done ? *done : fhir_response(done.error());
+    std::string said = std::to_string(response.status);
+    for (const auto& [header, value] : response.headers) said += header == "X-Outcome" || header == "X-Warning" ? " " + value : "";
+    return said;
+  }
+  std::string transact(const clinical::Texts& entries, const std::string& more = {}) {
+    std::string list;
+    for (const std::string& one : entries) list.append(",{'resource':").append(one).append("}");
+    return send("POST", "", "{'resourceType':'Bundle','type':'transaction'" + more + ",'entry':[" + list.substr(1) + "]}");
+  }
+  static std::string person(const std::string& number, const std::string& more = {}, const std::string& called = "Nora Vik") {
+    return "{'resourceType':'Patient','identifier':[{'system':'urn:mrn','value':'" + number + "'}],'name':[{'text':'" + called +
+           "'}],'birthDate':'1961-05-14'" + more + "}";
+  }
+  static std::string to_id(const std::string& id) { return "{'reference':'Patient/" + id + "'}"; }
+  static std::string link(const std::string& type, const std::string& other) {
+    return ",'link':[{'type':'" + type + "','other':" + other + "}]";
+  }
+  static std::string latex(const std::string& whose) {
+    return "{'resourceType':'AllergyIntolerance','code':{'text':'Latex'},'patient':" + whose + "}";
+  }
+  std::string put_latex(const std::string& id) { return send("PUT", "AllergyIntolerance/a", latex(to_id(id))); }
+  [[nodiscard]] std::string document(const std::string& attachment, const std::string& more = {}) const {
+    return "{'resourceType':'DocumentReference','status':'current','subject':" + to_nora + ",'content':[{'attachment':{" + attachment +
+           "}}]" + more + "}";
+  }
+  static std::string binary(const std::string& data, const std::string& more = {}) {
+    return "{'resourceType':'Binary','contentType':'application/octet-stream','data':'" + data + "'" + more + "}";
+  }
+  std::string put_inline(const std::string& cda) { return send("PUT", "DocumentReference/d", document("'data':'" + cda + "'")); }
+  std::string provide(const std::string& cda) { return transact({document("'url':'Binary/b'"), binary(cda, ",'id':'b'")}); }
+};
+
+TEST_F(FeedWritesTest, AnUnknownIdIsToldApartFromSomebodyWhoHasNotJoined) {
+  EXPECT_EQ(put_latex("siv"), "202 unresolved unresolved_id");
+  EXPECT_EQ(send("PUT", "Patient/siv", person("9", {}, "Siv Dahl")), "202 not_member");
+  EXPECT_EQ(put_latex("siv"), "202 not_member");
+  join({Role::patient, {"0b"}, 1}, {{"Siv Dahl"}, {"1961-05-14"}}, "9");
+  EXPECT_EQ(put_latex("siv"), "202 unresolved unresolved_id");
+  EXPECT_THAT(counts_of("ehr"), ElementsAre(0, 0, 2, 2, 0));
+  EXPECT_EQ(journal_of("ehr"), clinical::Texts(2, "unresolved_id AllergyIntolerance/a"));
+}
+
+TEST_F(FeedWritesTest, ASenderThatRetriesLosesNothing) {
+  http.headers["prefer"] = "return=minimal, unresolved=retry";
+  EXPECT_EQ(put_latex("e7"), "503 unresolved unresolved_id");
+  EXPECT_EQ(transact({latex(to_nora), latex(to_id("e7"))}), "503 unresolved unresolved_id");
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(send("PUT", "Patient/e7", person("7")), "201 written");
+  EXPECT_EQ(put_latex("e7"), "201 written");
+  EXPECT_EQ(put_latex("later"), "503 unresolved unresolved_id");
+  EXPECT_EQ(charted(), "Latex");
+  EXPECT_THAT(counts_of("ehr"), ElementsAre(2, 0, 0, 3, 0));
+}
+
+TEST_F(FeedWritesTest, AMergeIsFollowedFromEitherSide) {
+  EXPECT_EQ(send("PUT", "Patient/a", person("7")), "201 written");
+  EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaces", to_id("a")))), "201 written");
+  EXPECT_EQ(put_latex("b"), "201 written");
+  EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaced-by", to_id("c")))), "200 written");
+  EXPECT_EQ(put_latex("c"), "202 unresolved unresolved_id");
+  EXPECT_EQ(charted(), "Latex");
+  EXPECT_EQ(send("PUT", "Patient/c", person("98")), "201 written");
+  EXPECT_EQ(put_latex("c"), "200 repeat");
+  EXPECT_EQ(send("PUT", "Patient/c", person("99'},{'use':'old','system':'urn:mrn','value':'98")), "200 written");
+  EXPECT_EQ(roles::NumberTable(view).held_by(nora).former.items.size(), 3U);
+}
+
+TEST_F(FeedWritesTest, AMergeOfDifferentPeopleIsRefusedAndListed) {
+  EXPECT_EQ(send("PUT", "Patient/twin", person("97", link("replaces", to_nora), "Ida Vik")), "422 refused");
+  EXPECT_EQ(send("PUT", "Patient/a", person("7", link("replaces", "{'identifier':{'system':'urn:mrn','value':'8'}}"))),
+            "201 written merge_refused");
+  EXPECT_EQ(send("PUT", "Patient/b", person("96", link("seealso", to_nora))), "202 unresolved unresolved_number");
+  EXPECT_EQ(NumbersClient(node).ask(roles::ListRefusedMerges{})->items.size(), 2U);
+  EXPECT_EQ(roles::NumberTable(view).held_by(nora).all().items.size(), 1U);
+}
+
+TEST_F(FeedWritesTest, APreconditionThatIsNotHonouredIsRefused) {
+  const std::string entry = latex(to_nora) + ",'request':{'method':'PUT','url':'AllergyIntolerance/a',";
+  for (const char* asked : {"'ifMatch':'1'}", "'ifNoneMatch':'*'}", "'ifModifiedSince':'2024'}", "'ifNoneExist':'identifier=a|1'}"})
+    EXPECT_EQ(transact({entry + asked}), "412") << asked;
+  for (const char* header : {"if-match", "if-none-match", "if-unmodified-since", "if-none-exist"}) {
+    http.headers = {{header, "1"}};
+    for (const char* method : {"PUT", "DELETE"}) EXPECT_EQ(send(method, "AllergyIntolerance/a", latex(to_nora)), "412") << header;
+  }
+  EXPECT_THAT(current(), ElementsAre());
+}
+
+TEST_F(FeedWritesTest, EveryKindOfRecordInheritsItsLabel) {
+  EXPECT_EQ(transact({latex(to_nora), "{'resourceType':'Practitioner','id':'dr'}"}, restricted), "200");
+  for (const std::string& data : {noras_cda(), to_base64(as_bytes("%PDF-1.4"))})
+    EXPECT_THAT(send("POST", "Binary", binary(data, restricted + ",'securityContext':" + to_nora)), testing::StartsWith("201"));
+  EXPECT_EQ(transact({latex(to_nora + ",'recorder':{'reference':'Practitioner/dr'}")}), "200");
+  const auto labelled = testing::Truly(clinical::has_security_label);
+  EXPECT_THAT(current(), ElementsAre(labelled, labelled, labelled, testing::Not(labelled)));
+}
+
+TEST_F(FeedWritesTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
+  for (const std::string& cda : others_cdas()) {
+    EXPECT_EQ(put_inline(cda), "422 refused");
+    EXPECT_EQ(provide(cda), "422");
+  }
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(put_inline(noras_cda()), "201 written");
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_EQ(send("DELETE", "DocumentReference/d"), "200 written");
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(provide(noras_cda()), "200");
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_THAT(journal_of("ehr"), testing::Each(testing::StartsWith("patient_other")));
+}
+
+TEST_F(FeedWritesTest, ADocumentThatIsOnlyALinkGivesAWarning) {
+  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'https://ehr.example/Binary/77'")), "201 written link_only");
+  EXPECT_EQ(send("PUT", "Binary/77", binary("JVBERi0x", ",'securityContext':" + to_nora)), "201 written");
+  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'")), "201 written");
+  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'", restricted)), "201 written label_not_inherited");
+}
+
+TEST_F(FeedWritesTest, ADocumentThatAnEarlierReleaseStoredIsARepeat) {
+  auto documents = documents_of(formats::read_any(formats::NamedBytes{from_base64(noras_cda()).value()}).value());
+  documents.at(0).digest = intake::content_digest(documents.at(0).record).value();
+  EXPECT_EQ(Intake(node).take({"ehr"}, documents).at(0).status, IntakeOutcome::Status::written);
+  EXPECT_EQ(send("POST", "Binary", binary(noras_cda())), "200 repeat patient_spelling");
+}
+
+TEST_F(FeedWritesTest, TenTimesTheStrangersTakeNoMoreRoundTrips) {
+  const auto trips_for = [&](int people) {
+    clinical::Texts entries;
+    for (int i = 100; i < 100 + people; ++i) {
+      const std::string id = std::to_string(i);
+      entries.push_back(person(id, {}, "Siv Dahl").append(",'request':{'method':'PUT','url':'Patient/p").append(id).append("'}"));
+      entries.push_back(latex(to_id(id)));
+    }
+    round_trips = 0;
+    EXPECT_EQ(transact(entries), "200");
+    return round_trips;
+  };
+  EXPECT_EQ(trips_for(5), trips_for(50));
+}
+
+}  // namespace
+}  // namespace caduceus

@@ -1,0 +1,103 @@
+#include "mllp/receiver.h"
+
+#include "client/intake/sent_documents.h"
+#include "test/fed_hospital.h"
+
+namespace caduceus::mllp {
+namespace {
+
+using testing::ElementsAre;
+
+struct MllpReceiverTest : testing::Test, roles::FedHospital {
+  std::string from = "EHR", pid = "7^^^H1^MR||Vik^Nora||19610514";
+  int control_id = 10;
+
+  std::string message(const std::string& type, const std::string& segments) {
+    const std::string id = std::to_string(++control_id);
+    return "MSH|^~\\&|" + from + "|H1|||202403050815" + id + "+0100||" + type + "|" + id + "|P|2.5.1\rPID|1||" + pid + "\r" + segments +
+           "\r";
+  }
+  // Returns MSA-1 and the code in MSA-3.
+  std::string send(const std::string& type, const std::string& segments = {}) {
+    const std::string answer = receive(node, {message(type, segments)}).value();
+    const std::string msa = answer.substr(answer.find("MSA|") + 4);
+    return msa.substr(0, 2) + " " + msa.substr(6, msa.find_first_of(":\r") - 6);
+  }
+  IntakeOutcome::Status import_file(const std::string& text) {
+    return Intake(node)
+        .take({hl7v2_source, true}, documents_of(formats::read_any(formats::NamedBytes{as_bytes(text)}).value()))
+        .at(0)
+        .status;
+  }
+  static std::string letter(const std::string& number, const std::string& obx) { return "TXA|1|DS||||||||||" + number + "\rOBX|1|" + obx; }
+};
+
+TEST_F(MllpReceiverTest, TakesAnOrderAndCountsEachSendersRefusals) {
+  EXPECT_EQ(send("ORM^O01", "ORC|NW|901^EHR\rRXO|11289^Warfarin^RXNORM|5||mg"), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::medicines), "Warfarin");
+  from = "LAB";
+  EXPECT_EQ(send("DFT^P03"), "AR unsupported_type");
+  EXPECT_EQ(send("ORU^R01", "broken"), "AE invalid");
+  pid = "7^^^H1^MR||Vik^Nora||19990101";
+  EXPECT_EQ(send("ADT^A08", "AL1|1||Latex"), "AE patient_other");
+  EXPECT_TRUE(receive(node, {"hello"}));
+  EXPECT_THAT(counts_of("hl7v2:EHR@H1"), ElementsAre(1, 0, 0, 0, 0));
+  EXPECT_THAT(counts_of("hl7v2:LAB@H1"), ElementsAre(0, 0, 0, 0, 3));
+  EXPECT_THAT(counts_of("hl7v2"), ElementsAre(0, 0, 0, 0, 1));
+  EXPECT_THAT(journal_of("hl7v2:LAB@H1"), ElementsAre("invalid ORU^R01 13", "patient_other ADT^A08 14", "unsupported_type DFT^P03 12"));
+}
+
+TEST_F(MllpReceiverTest, AdmissionsDischargesAndCancellationsAreRecords) {
+  const std::string stay = "PV1|1|I|W3||||||||||||||||V";
+  EXPECT_EQ(send("ADT^A01", stay + "1"), "AA stored");
+  EXPECT_EQ(send("ADT^A03", stay + "1"), "AA stored");
+  EXPECT_EQ(send("ADT^A01", stay + "2\rDG1|1||I21.9^Infarction^I10|||A"), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::problems), "Infarction");
+  EXPECT_EQ(send("ADT^A11", stay + "2"), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::problems), "");
+  EXPECT_EQ(current().size(), 4U);
+}
+
+TEST_F(MllpReceiverTest, AMemberUnderAnotherNumberIsUnresolved) {
+  for (const char* likely : {"007^^^H1^MR", "99^^^H1^MR||VIK^NORA||19610514"}) {
+    pid = likely;
+    EXPECT_EQ(send("ADT^A08", "AL1|1||Latex"), "AA unresolved");
+  }
+  pid = "99^^^H1^MR||Vik^Ida||19610514";
+  EXPECT_EQ(send("ADT^A08", "AL1|1||Latex"), "AA not_member");
+  EXPECT_THAT(counts_of("hl7v2:EHR@H1"), ElementsAre(0, 0, 1, 2, 0));
+  EXPECT_THAT(current(), ElementsAre());
+}
+
+TEST_F(MllpReceiverTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
+  const std::string wrapper = letter("D1", "ED|||^text^XML^Base64^");
+  for (const std::string& cda : others_cdas()) EXPECT_EQ(send("MDM^T02", wrapper + cda), "AE patient_other");
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(send("MDM^T02", wrapper + noras_cda()), "AA stored");
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1"), "AA stored");
+  EXPECT_EQ(charted(), "");
+}
+
+TEST_F(MllpReceiverTest, AChangedResultCorrectsTheRecordThatHadIt) {
+  const std::string potassium = "OBR|1||5|K^Potassium|||202403050800\rOBX|1|NM|K^Potassium||";
+  EXPECT_EQ(send("ORU^R01", potassium + "6.8|mmol/L|||||P"), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium + "4.6|mmol/L|||||C"), "AA stored");
+  const auto has_new_value = testing::HasSubstr(R"("value":4.6)");
+  EXPECT_THAT(current(), ElementsAre(has_new_value, has_new_value));
+}
+
+TEST_F(MllpReceiverTest, AnImportedDocumentReplacesOnlyAnOlderImportedOne) {
+  using enum IntakeOutcome::Status;
+  const std::string first = message("MDM^T02", letter("D1", "TX|||Left")), second = message("MDM^T08", letter("D1", "TX|||Right"));
+  EXPECT_EQ(import_file(first), written);
+  EXPECT_EQ(import_file(second), written);
+  EXPECT_EQ(import_file(first), outdated);
+  EXPECT_EQ(import_file(second), repeat);
+  EXPECT_EQ(send("MDM^T08", letter("D1", "TX|||Both")), "AA stored");
+  EXPECT_EQ(import_file(second), outdated);
+  EXPECT_EQ(current().size(), 1U);
+}
+
+}  // namespace
+}  // namespace caduceus::mllp
