@@ -151,6 +151,8 @@ void label_record(const std::string& labels, fhir::Emr& record) {
 
 FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::Reading> reading, const std::string& whose,
                                          std::string_view declared_type) {
+  if (!reading && formats::is_about_another(reading.error()))
+    return tl::unexpected(in_fhir_terms(call, intake::enclosing_another(call.request.language).verdict));
   if (!reading) return call.refuse(422, "invalid", reading.error());
   if (reading->format == formats::Format::fhir)
     return call.refuse(400, "invalid", Failure("this file is FHIR: send it to the base URL as application/fhir+json"));

@@ -5,4 +5,4 @@ caduceus_library(mllp
   USES formats hospital_client http intake
   PRIVATE_USES Boost::headers OpenSSL::SSL)
 
-caduceus_test(mllp SOURCES acknowledgement_test.cpp framer_test.cpp receiver_test.cpp USES mllp)
+caduceus_test(mllp SOURCES acknowledgement_test.cpp framer_test.cpp receiver_test.cpp USES mllp attacks)

@@ -6,6 +6,7 @@
 #include "client/hospital/patient_numbers.h"
 #include "client/intake/sent_documents.h"
 #include "core/base/shown_text.h"
+#include "host/formats/unwrapping.h"
 #include "host/runtime/system.h"
 #include "mllp/acknowledgement.h"
 
@@ -101,7 +102,7 @@ class Reception {
       if (followed.kind != Verdict::Kind::accepted) return counted(std::move(followed));
     }
     auto read = document_of(message, part);
-    if (!read) return counted(refusal_with(clinical::first_of({read.error().reason, "too_large"}), read.error().message));
+    if (!read) return counted(refusal_with(formats::is_about_another(read.error()) ? "patient_other" : "too_large", read.error().message));
     if (!*read) {
       TRY(const auto matches, numbers_.match({&patient, 1}));
       return counted(verdict_on(matches.front(), patient, is_merge ? "merged" : "nothing_clinical"));

@@ -92,9 +92,18 @@ async function tokensAndBadInput() {
   for (const status of [201, 200]) await put(status, own, lab);
   await put(202, allergy(stranger, 'Soy', '2'), lab);
   await send(400, 'PUT', 'Observation/2', own, lab);
-  const { last, ...counts } = (await hospital('feeds')).feeds.find((one) => one.source === 'lab');
-  assert.ok(last > 0);
-  assert.deepEqual(counts, { source: 'lab', written: 1, repeated: 1, not_member: 1, refused: 1 });
+  await put(412, own, { ...lab, 'if-match': 'W/"1"' });
+  await send(405, 'PATCH', 'Observation/1', own, lab);
+  await put(503, allergy('Patient/unsent', 'Soy', '3'), { ...lab, prefer: 'unresolved=retry' });
+  await hospital('watch-feed', '--source', 'lab', '--minutes', '90');
+  const watched = () => hospital('feeds', '--source', 'lab', '--journal');
+  await until('the PATCH is counted', async () => (await watched()).feeds[0].refused === 3);
+  const { feeds, journal } = await watched();
+  const { last, silence_minutes: limit, ...counts } = feeds[0];
+  assert.ok(last > 0 && limit === 90);
+  assert.deepEqual(counts, { source: 'lab', written: 1, repeated: 1, not_member: 1, refused: 3, unresolved: 1, silent: false });
+  assert.deepEqual(journal.map((one) => one.code).sort(), ['http_405', 'invalid', 'precondition_unsupported', 'unresolved_id']);
+  assert.doesNotMatch(JSON.stringify(journal), /Ferritin|Soy/);
   await hospital('token', 'revoke', (await hospital('token', 'list')).tokens[1].id);
   await put(401, own, lab);
 
@@ -459,6 +468,14 @@ async function atTheConsole() {
     const row = await kim.page.locator('tr', { hasText: 'ehr' }).innerText();
     assert.deepEqual(row.match(/\d+/g).slice(0, 4).map(Number), [ehr.written, ehr.repeated, ehr.not_member, ehr.refused]);
     await kim.look();
+    await kim.page.locator('tr', { hasText: 'ehr' }).getByRole('button').click();
+    const dialog = kim.page.getByRole('dialog');
+    await dialog.getByRole('table').waitFor();
+    await kim.look();
+    await dialog.getByLabel('minutes of silence').fill('45');
+    await dialog.getByRole('button', { name: 'Save the limit' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    assert.equal((await hospital('feeds', '--source', 'ehr')).feeds[0].silence_minutes, 45);
     assert.deepEqual(wrong, []);
   } finally {
     await browser.close();

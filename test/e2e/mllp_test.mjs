@@ -129,7 +129,7 @@ async function wrongPatients() {
     [oru([nora, ...test('Lithium', 2)]), 'AA stored'],
     [oru([stranger, ...test('Lithium', 2)]), 'AA not_member moved'],
     [oru([nora, ...test('Glucose', 5)]), 'AA stored'],
-    [oru([pid(7999), ...test('Glucose', 5)]), 'AA not_member number_reused'],
+    [oru([pid(7999), ...test('Glucose', 5)]), 'AA unresolved'],
     [oru([stranger, ...test('Glucose', 5)]).replace('202506110800', '202506110700'), 'AA not_member number_reused'],
     [oru([ola, ...test('Glucose', 6)]).replace('202506110800', '202506100800'), 'AA stored'],
     [oru([nora, ...test('Zinc', 1), ...test('Iron', 2)]), 'AA stored'],
@@ -149,7 +149,7 @@ async function wrongPatients() {
 }
 
 async function twinsAndCounts() {
-  const refused = async () => (await hospital('feeds')).feeds[0].refused;
+  const refused = async () => (await hospital('feeds', '--source', 'hl7v2:LAB@H2')).feeds[0].refused;
   const before = await refused();
   await expectAnswers(
     [oru([`${pid(7007, 'Vik^Ida')}|F`, result('Urea', 9)]), 'AE patient_other'],

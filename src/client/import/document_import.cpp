@@ -3,6 +3,7 @@
 #include "client/import/input_file.h"
 #include "client/intake/sent_documents.h"
 #include "core/crypto/hash.h"
+#include "host/formats/unwrapping.h"
 
 namespace caduceus::importing {
 namespace {
@@ -28,7 +29,7 @@ Result<formats::Reading> read_files(const formats::FileGroup& files, const forma
 Result<bool> DocumentImport::add(const std::string& name) {
   const auto reading = read_files({run_.root / name});
   if (!reading) {
-    run_.tally.skip(reading.error().reason == "patient_other" ? Skip::conflict : Skip::unreadable, name, reading.error());
+    run_.tally.skip(formats::is_about_another(reading.error()) ? Skip::conflict : Skip::unreadable, name, reading.error());
     return true;
   }
   if (reading->format == formats::Format::fhir) return false;

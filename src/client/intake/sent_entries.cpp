@@ -133,9 +133,7 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
 
 std::string refusal_code(Action action, const Failure& why) {
   if (action == Action::unsupported_precondition) return fhir::precondition_reason;
-  return action == Action::unsupported                                    ? "write_only"
-         : clinical::is_among(why.reason, {"patient_other", "too_large"}) ? why.reason
-                                                                          : "invalid";
+  return action == Action::unsupported ? "write_only" : formats::is_about_another(why) ? "patient_other" : "invalid";
 }
 
 IntakeEntry entry_in_bundle(std::string_view json, const std::string& labels) {
