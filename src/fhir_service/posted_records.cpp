@@ -11,10 +11,9 @@
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
-#include "host/fhir/labels.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
-#include "host/formats/unwrapping.h"
+#include "host/formats/payloads.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -138,16 +137,14 @@ void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<
   }
 }
 
-// Passes the bundle's labels on to its entries, and warns of attachments that did not come.
-void open_wrappers(std::string_view bundle, const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan, Language language) {
-  const std::string labels = fhir::wrapper_labels(bundle);
+void warn_of_links(const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan, Language language) {
+  formats::Expansion expansion;
   std::set<std::string> names;
   for (const BundleEntry& entry : entries) names.insert({entry.full_url, entry.type + "/" + entry.id});
   for (const BundleEntry& entry : entries) {
     PlannedEntry& one = plan[entry.position];
     if (one.resource.empty() || entry.is_too_large()) continue;
-    one.resource = fhir::with_labels_of(labels, one.resource);
-    const auto enclosed = formats::enclosed_in(one.resource);
+    const auto enclosed = formats::enclosed_in(one.resource, expansion);
     if (enclosed && !std::ranges::all_of(enclosed->links, [&](const std::string& link) { return names.contains(link); }))
       one.warnings.push_back({200, "incomplete", in_words(language, formats::link_only_warning()), "link_only", {}});
   }
@@ -238,7 +235,7 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = plan[i].answer.value_or(PostedResource());
   if (is_all_or_nothing && std::ranges::any_of(all, [](const PostedResource& one) { return one.status >= 400; })) return all;
   add_update_tags(chart, whose, entries, plan);
-  open_wrappers(bundle, entries, plan, request.language);
+  warn_of_links(entries, plan, request.language);
   TRY(const std::vector<std::size_t> kept, rewrite_body(request.body, bundle, entries, plan));
   if (kept.empty()) return all;
   TRY(const PostedSources written, write_posted(session, request.body, whose, is_all_or_nothing));

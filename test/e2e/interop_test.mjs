@@ -265,6 +265,22 @@ async function conditions() {
   const writer = await agent.token('laboratory', 'write');
   assert.equal((await post(200, 'Observation', B.result('Iron'), { token: writer, 'if-none-exist': 'identifier=U1' })).text, '');
   await post(403, 'Observation', B.result('Iron'), { token: writer, 'if-none-exist': 'code:text=urate' });
+  await post(412, 'Observation', B.result('Iron'), { 'if-match': 'W/"1"' });
+  const stale = { resource: B.result('Iron'), request: { method: 'PUT', url: 'Observation/1', ifMatch: 'W/"1"' } };
+  await send('transaction', [create(B.result('Zinc')), stale], 412);
+}
+
+async function wrappers() {
+  const { subject } = B.result('Iron');
+  const letter = (attachment) => ({ resourceType: 'DocumentReference', status: 'current', subject, content: [{ attachment }] });
+  const linked = await post(201, 'DocumentReference', letter({ url: 'https://ehr.example/Binary/77' }));
+  assert.equal(linked.headers.get('x-warning'), 'link_only');
+  const anothers = await post(422, 'DocumentReference', letter({ data: readFileSync(input('cda.xml'), 'base64') }));
+  assert.match(anothers.text, /patient_other/);
+  const meta = { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] };
+  const file = { resourceType: 'Binary', meta, contentType: 'application/pdf', securityContext: subject, data: btoa('%PDF-1.4') };
+  const { entry } = await get(`Bundle/${(await post(201, 'Binary', file)).body.id}`);
+  assert.deepEqual(entry[0].resource.meta.security, meta.security);
   assert.doesNotMatch(await B.chart(), /Iron|Zinc|Sodium/);
 }
 
@@ -367,7 +383,7 @@ await runAndReset(net, async () => {
     C = await Patient.meet('pat-c', '王丽华');
     await B.post('link-b');
     await C.post('link-c');
-    for (const [name, test] of Object.entries({ ...table, searches, conditions, savedVariants, staffPortal })) {
+    for (const [name, test] of Object.entries({ ...table, searches, conditions, wrappers, savedVariants, staffPortal })) {
       try {
         await test();
         console.log(`ok      ${name}`);

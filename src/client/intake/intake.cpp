@@ -86,6 +86,10 @@ Result<Outcomes> write_documents(NodeRows& rows, const IntakeSource& source, std
     wrappers.push_back({&subjects[i], documents[i].enclosed});
   }
   TRY(const auto wrong, wrappers_of_others(rows.node(), wrappers));
+  for (std::size_t i = 0; i < documents.size(); ++i) {
+    if (documents[i].has_links && subjects[i].member)
+      subjects[i].verdict = explained(Status::written, "link_only", formats::link_only_warning(), source.language);
+  }
   for (const std::size_t i : wrong) subjects[i] = enclosing_another(source.language);
   Outcomes outcomes = Versions(rows, filing).take(documents, digests, subjects);
   filing.finish();

@@ -55,6 +55,7 @@ struct IntakeDocument {
   std::string message{};            // a message with this id is a repeat whatever came since; may be empty
   intake::SentOrders orders{};  // by which it is recognised in another patient's chart
   std::vector<clinical::Person> enclosed{};  // whom the documents in its attachments are about
+  bool has_links = false;  // in place of attachments
   std::string item = "Binary";  // names it in the sender's journal
 };
 

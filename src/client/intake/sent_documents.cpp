@@ -14,6 +14,7 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     IntakeDocument& one = all[i];
     one.record = std::move(reading.imported.records[i]);
+    one.has_links = reading.links > 0 && all.size() == 1;
     if (i >= reading.headings.size()) continue;
     one.patient = reading.headings[i].patient;
     one.enclosed = reading.headings[i].enclosed;

@@ -9,6 +9,7 @@
 #include "host/fhir/labels.h"
 #include "host/fhir/preconditions.h"
 #include "host/fhir/validate.h"
+#include "host/formats/payloads.h"
 
 namespace caduceus {
 namespace intake {
@@ -81,7 +82,6 @@ Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
   entry.sent.resource.text = as_text(std::get<Bytes>(entry.whole->content));
   for (clinical::Person& one : subjects_of(clinical::Resources(entry.resource().text))) entry.people.push_back({std::move(one)});
   entry.has_subject = true;
-  TRY(entry.enclosed, formats::unwrap(*entry.whole));
   return {};
 }
 
@@ -104,7 +104,7 @@ void read_people(const nlohmann::json& json, SentEntry& entry) {
   }
 }
 
-Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::VersionGuess& version) {
+Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::VersionGuess& version, formats::Expansion& expansion) {
   if (given.action == Action::unsupported) {
     return failure("this address only takes POST, PUT and DELETE. Reading needs the patient's consent: use a doctor's FHIR API");
   }
@@ -125,8 +125,8 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
     resource = fhir::read_resource(examined.resource, given.resource);
     resource.id = id;
     read_people(examined.resource, entry);
-    TRY(entry.enclosed, formats::enclosed_in(resource.text));
   }
+  TRY(entry.enclosed, entry.whole ? formats::unwrap(*entry.whole, expansion) : formats::enclosed_in(resource.text, expansion));
   read_labels(given.resource, entry);
   return {};
 }
@@ -191,11 +191,12 @@ std::string relative(const std::string& reference, const SentEntry& from, const 
 
 SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language) : all(entries.size()) {
   fhir::VersionGuess version;
+  formats::Expansion expansion;
   for (std::size_t i = 0; i < all.size(); ++i) {
     SentEntry& entry = all[i];
     entry.action = entries[i].action;
     entry.sent.full_url = entries[i].full_url;
-    if (const auto read = read_entry(entries[i], entry, version); !read) {
+    if (const auto read = read_entry(entries[i], entry, version, expansion); !read) {
       entry.refusal = explained(Status::refused, refusal_code(entry.action, read.error()), read.error(), language);
     } else if (entry.is_written() && entry.resource().type == "Patient" && !entry.resource().id.empty()) {
       entry.people.front().person.id = entry.resource().id;

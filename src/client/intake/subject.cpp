@@ -8,6 +8,7 @@
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
+#include "host/formats/payloads.h"
 #include "host/net/certificate.h"
 
 namespace caduceus::intake {
@@ -164,7 +165,7 @@ Result<std::vector<Subject>> match_subjects(NodeRows& rows, std::span<const Stat
   return all;
 }
 
-// A document needs no number of this hospital's, but nothing in it may contradict the register.
+// A document needs no number of this hospital's, but nothing in it may contradict the register or its record's Patient.
 Result<std::vector<std::size_t>> wrappers_of_others(const OwnNode& node, std::span<const Wrapper> wrappers) {
   std::vector<clinical::Person> people;
   std::vector<std::size_t> owners, wrong;
@@ -179,7 +180,8 @@ Result<std::vector<std::size_t>> wrappers_of_others(const OwnNode& node, std::sp
   }
   TRY(const auto matches, NumbersClient(node).match(people));
   for (std::size_t i = 0; i < matches.size(); ++i) {
-    if (!matches[i].member) wrong.push_back(owners[i]);
+    const auto heading = clinical::person_of(clinical::Value::parse(wrappers[owners[i]].subject->patient_json));
+    if (!matches[i].member || formats::are_different_people(heading, people[i])) wrong.push_back(owners[i]);
   }
   return wrong;
 }

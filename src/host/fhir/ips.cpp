@@ -172,7 +172,7 @@ class Document {
     for (const clinical::Line& line : lines) {
       const clinical::Entry& entry = input_.chart.entries[line.entry];
       const IpsRecord from = input_.record(entry.source);
-      const std::string when = clinical::first_of({clinical::shown_time(presenter_.date_of(entry)), from.written.substr(0, 10)});
+      const std::string when = presenter_.when_of(entry);
       said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, from.name}, ", ") + ")");
       if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
       if (!refer_to(entry, references)) in_words_.push_back(&entry);
