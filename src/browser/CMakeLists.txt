@@ -73,7 +73,7 @@ wallet_unit(core clinical
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges reports scopes stops summary
-    person presentation record_heading record_view
+    original person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics value versions)
 
 add_executable(linked)
@@ -99,7 +99,7 @@ wallet_unit(linked client
   browser/ connection folder module shut_out system words
   host/fhir/ ips json_text references
   client/patient/ patient_summary_document
-  browser/ fhir_definitions)
+  browser/ current_reading fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
   # Function names would be most of the file that wasm-opt reads.

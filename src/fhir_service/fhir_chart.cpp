@@ -68,6 +68,10 @@ ServedEntries served_entries(const DoctorChart& made, const std::string& patient
       all.emplace(place, std::move(one));
     }
   }
+  for (const clinical::Entry& entry : made.chart.entries) {
+    const auto found = entry.locator.empty() ? all.end() : all.find({entry.source, entry.position});
+    if (found != all.end()) found->second.stored_as = made.chart.sources[entry.source].id + "/" + entry.locator;
+  }
   return all;
 }
 

@@ -13,6 +13,7 @@
 #include "host/fhir/references.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -37,7 +38,9 @@ class RecordBundle {
       // Without an address of its own, an id says something within its bundle alone.
       const std::string scope = entry.full_url.empty() ? origin.record : entry.full_url;
       const bool is_she = entry.type == "Patient";
-      ids_.push_back(is_she ? origin.patient : id_prefix(origin.patient) + origin_of(scope, entry.resource).substr(0, 24));
+      const std::string stored = text_member(entry.text, "id");
+      ids_.push_back(is_she ? origin.patient
+                            : id_prefix(origin.patient) + (stored.empty() ? origin_of(scope, entry.resource) : stored).substr(0, 24));
     }
   }
 
@@ -109,10 +112,7 @@ ServedResource served(FhirJson resource, const std::string& patient, Time since)
   return made;
 }
 
-std::string origin_of(std::string_view full_url, std::string_view text) {
-  const std::string bare = fhir::without_white_space(text);
-  return to_hex(hash({as_bytes("FHIR origin"), as_bytes(full_url), as_bytes(bare)}));
-}
+std::string origin_of(std::string_view full_url, std::string_view text) { return formats::entry_origin(full_url, text); }
 
 bool BundleEntry::is_too_large() const { return fhir::count_values(resource) > fhir::most_resource_values; }
 

@@ -17,9 +17,9 @@ set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};$
 
 caduceus_library(fhir
   HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
-          fhir/validate.h fhir/visits.h fhir/json_edit.h
+          fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
-          fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp
+          fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp fhir/labels.cpp
   USES base clinical nlohmann_json::nlohmann_json)
 
 caduceus_test(fhir
@@ -28,23 +28,30 @@ caduceus_test(fhir
   USES fhir)
 
 find_package(pugixml REQUIRED)
+# libzip's own CMake files require its command-line tools.
+find_library(LIBZIP zip REQUIRED)
 
 caduceus_test(hl7v2 SOURCES formats/hl7v2_test.cpp USES formats)
 
 caduceus_library(formats
   HEADERS formats/any_file.h formats/bulk_export.h formats/cda.h formats/derived.h formats/dicom.h formats/dicom_study.h formats/hl7v2.h
           formats/hl7v2_message.h formats/hl7v2_patients.h formats/hl7v2_translation.h formats/hl7v2_types.h formats/json_syntax.h
-          formats/text_decoding.h
+          formats/text_decoding.h formats/current_reading.h formats/unwrapping.h formats/zip_archive.h
   SOURCES formats/any_file.cpp formats/bulk_export.cpp formats/ccda_findings.cpp formats/ccda_medicines.cpp formats/ccda_results.cpp
           formats/ccda_section.cpp formats/ccda_section.h formats/cda.cpp formats/cda_document.cpp formats/cda_document.h
           formats/cda_narrative.cpp formats/cda_narrative.h formats/derived.cpp formats/dicom.cpp formats/dicom_study.cpp
           formats/hl7v2.cpp formats/hl7v2_documents.cpp formats/hl7v2_findings.cpp formats/hl7v2_medicines.cpp formats/hl7v2_message.cpp
           formats/hl7v2_patients.cpp formats/hl7v2_results.cpp formats/hl7v2_translation.cpp formats/hl7v2_types.cpp
           formats/json_syntax.cpp formats/text_decoding.cpp formats/wst500.cpp formats/wst500.h
+          formats/archive_reading.cpp formats/ccda_procedures.cpp formats/cda_products.cpp formats/cda_products.h formats/current_reading.cpp
+          formats/first_derivation.cpp formats/first_derivation.h formats/hl7v2_visits.cpp formats/mime_parts.cpp formats/mime_parts.h
+          formats/payloads.cpp formats/payloads.h formats/record_bundle.cpp formats/record_bundle.h formats/unwrapping.cpp formats/zip_archive.cpp
   USES fhir
-  PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB)
+  PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB ${LIBZIP})
 
-caduceus_test(formats SOURCES formats/any_file_test.cpp formats/cda_test.cpp USES formats)
+caduceus_test(formats
+  SOURCES formats/any_file_test.cpp formats/cda_test.cpp formats/current_reading_test.cpp formats/interop_test.cpp formats/unwrapping_test.cpp
+  USES formats)
 
 find_package(PNG 1.6 REQUIRED)
 find_package(TIFF 4.5 REQUIRED)

@@ -1,6 +1,6 @@
 // Writes the seeds of document_targets.cpp.
+#include "test/documents/wrappings.h"
 #include "test/fuzz/corpus.h"
-#include "test/sample_documents.h"
 
 namespace caduceus::fuzz {
 
@@ -16,6 +16,11 @@ void add_documents(const Corpus& corpus) {
                    cda_section("30954-2", cda_result("<effectiveTime value='202601020304+0800'/><value value='0.040e-1' unit='g'/>")));
   corpus.add("cda", "valid_ccda", as_bytes(ccda));
   corpus.add("cda", "cut", as_bytes(ccda).first(ccda.size() / 2));
+  for (std::size_t i = 0; i < wrappings.size(); ++i)
+    corpus.add("unwrapping", "valid_" + std::to_string(i), as_bytes(wrappings.at(i)(ccda)));
+  corpus.add("unwrapping", "valid_nested", as_bytes(in_mdm(in_zip(in_mhd(ccda)))));
+  corpus.add("unwrapping", "stranger", as_bytes(in_mdm(DicomSample().file())));
+  corpus.add("unwrapping", "bomb", as_bytes(zipped({{"a", "x", 300'000'000}})));
   std::string elements = cda_warfarin("active");
   for (const char* const code : {"DE02.10.022.00", "DE05.01.025.00", "DE04.30.019.00", "DE04.30.015.00"})
     elements += wst_element(code, "名称", "<value value='1'/>");

@@ -1,11 +1,15 @@
-// Fuzzes the readers of CDA and DICOM.
+// Fuzzes the readers of CDA and DICOM, the unwrapping, and the reading of stored records.
 #include <algorithm>
 
 #include "core/base/check.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/original.h"
+#include "host/formats/any_file.h"
 #include "host/formats/cda.h"
+#include "host/formats/current_reading.h"
 #include "host/formats/dicom.h"
+#include "host/formats/unwrapping.h"
+#include "test/documents/wrappings.h"
 #include "test/fuzz/target.h"
 
 namespace caduceus::fuzz {
@@ -21,6 +25,30 @@ FUZZ_TARGET(cda) {
   const auto original = clinical::original_in(as_text(std::get<Bytes>(record->content)));
   CHECK(original && std::ranges::equal(original->bytes, input));
   CHECK(std::ranges::all_of(record->keywords, [](const std::string& word) { return word.size() <= 64; }));
+}
+
+// Unwrapping a record again changes nothing, and deriving it again keeps its original.
+bool reads_and_unwraps(ByteView file) {
+  auto reading = formats::read_any(formats::NamedBytes{file});
+  if (!reading) return false;
+  for (fhir::Emr& record : reading->imported.records) {
+    std::string text(as_text(std::get<Bytes>(record.content)));
+    CHECK(formats::unwrap(record) && as_text(std::get<Bytes>(record.content)) == text);
+    const auto original = record.media_type == "application/fhir+json" ? clinical::original_in(text) : std::nullopt;
+    if (!original) continue;
+    text.replace(text.find("version"), 7, "display");
+    const auto kept = clinical::original_in(formats::current_reading(text));
+    CHECK(kept && kept->bytes == original->bytes);
+  }
+  return true;
+}
+
+FUZZ_TARGET(unwrapping) {
+  const std::string text(as_text(input));
+  accepted = reads_and_unwraps(input);
+  // Mutations seldom survive base64 and checksums, so the input is also a payload.
+  reads_and_unwraps(as_bytes(samples::wrappings.at(text.size() % samples::wrappings.size())(text)));
+  CHECK(formats::current_reading(text).empty() == text.empty());
 }
 
 FUZZ_TARGET(dicom) {

@@ -9,7 +9,7 @@ declare -A evidence=(
   [libssl-dev]='<openssl/ssl.h>' [libboost-dev]='<boost/beast.hpp>' [libargon2-dev]='<argon2.h>' [libcrypto++-dev]='<cryptopp/keccak.h>'
   [libfec-dev]='<fec.h>' [librocksdb-dev]='<rocksdb/db.h>' [libexpected-dev]='<tl/expected.hpp>' [libcli11-dev]='<CLI/CLI.hpp>'
   [nlohmann-json3-dev]='<nlohmann/json.hpp>' [libvalijson-dev]='<valijson/schema.hpp>' [libcurl4-openssl-dev]='<curl/curl.h>'
-  [libpugixml-dev]='<pugixml.hpp>' [libsodium-dev]='<sodium.h>' [libpng-dev]='<png.h>' [libtiff-dev]='<tiffio.h>'
+  [libpugixml-dev]='<pugixml.hpp>' [libzip-dev]='<zip.h>' [libsodium-dev]='<sodium.h>' [libpng-dev]='<png.h>' [libtiff-dev]='<tiffio.h>'
   [libturbojpeg0-dev]='<turbojpeg.h>' [zlib1g-dev]='<zlib.h>' [libgtest-dev]='<gtest/gtest.h>' [libgmock-dev]='<gmock/gmock.h>'
   [librapidcheck-dev]='<rapidcheck.h>' [libfprint-2-dev]='<libfprint-2/fprint.h>' [libglib2.0-dev]='<glib-2.0/glib.h>'
   [python3-aiosmtpd]='import aiosmtpd' [python3-hl7]='import hl7' [googletest]=/usr/src/googletest [wasi-libc]=/usr/lib/wasm32-wasi/libc.a

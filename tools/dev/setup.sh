@@ -10,7 +10,7 @@ boost_package=libboost-dev
 base_packages=(
   g++ cmake ninja-build make ccache mold git ca-certificates dpkg-dev file iproute2 procps
   libssl-dev "$boost_package" libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
-  libvalijson-dev libcurl4-openssl-dev libpugixml-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev
+  libvalijson-dev libcurl4-openssl-dev libpugixml-dev libzip-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev
   libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
   clang-19 lld-19 llvm-19 libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc binaryen googletest
   libfprint-2-dev libglib2.0-dev pkgconf python3-aiosmtpd python3-hl7 openssl curl

@@ -5,7 +5,9 @@
 
 #include "app/commands.h"
 #include "app/terminal.h"
+#include "client/doctor/emr_chart.h"
 #include "client/doctor/emr_import.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -76,12 +78,32 @@ Result<void> import(const EmrImportOptions& options) {
   return {};
 }
 
+struct EmrChartOptions : LanguageOption {
+  std::vector<std::filesystem::path> files;
+  bool as_json = false;
+
+  void declare(const Command& command) {
+    command.add_option("files", files, "One patient's FHIR, CDA, HL7 v2 or ZIP files, or directories of them, oldest first").required();
+    declare_language(command);
+    command.add_flag("--json", as_json, "Print the chart as one JSON object");
+  }
+};
+
+Result<void> print_chart_of_files(const EmrChartOptions& options) {
+  const ImportSession session(language_of(options.language));
+  TRY(const Report report, chart_of_files(session, options.files, wall_clock()));
+  session.tell("");  // erases the progress
+  return show_report(options.as_json, report);
+}
+
 }  // namespace
 
 void add_emr(const Command& app) {
   const Command emr = app.add_group("emr", "Import medical records from other systems");
   add_command<EmrImportOptions>(emr, "import", "Convert FHIR R4 bundles (JSON), documents and images into medical records",
                                 "emr import patient.json scan.dcm --out records", import);
+  add_command<EmrChartOptions>(emr, "chart", "Print the chart that files would give, without storing or sending them",
+                               "emr chart admission.hl7 summary.xml", print_chart_of_files);
 }
 
 }  // namespace caduceus

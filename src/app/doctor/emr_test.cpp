@@ -33,6 +33,17 @@ class EmrImport : public testing::Test {
   }
 };
 
+TEST(emr_chart, prints_the_chart_of_files_and_names_a_refused_one) {
+  const std::string files = checkout_path("test/documents/"), command = program_path() + " emr chart " + files + "cda-in-mdm.hl7 ";
+  const Outcome done = run(command + "--json");
+  ASSERT_EQ(done.status, 0) << done.output;
+  EXPECT_EQ(json::parse(done.output).at("summary").at("allergies").at(0).at("name"), "Penicillin G");
+  const Outcome partly = run(command + files + "another-patients-cda.hl7 --lang zh");
+  EXPECT_EQ(partly.status, 1);
+  EXPECT_NE(partly.output.find("另一位患者"), std::string::npos) << partly.output;
+  EXPECT_EQ(partly.output.find("Codeine"), std::string::npos);
+}
+
 TEST_F(EmrImport, two_patients_and_a_document) {
   const std::string letter = file("letter.pdf", "%PDF-1.7\nletter");
   const Outcome done = import(johnnie + " " + luna + " " + letter + " --out " + out.string() + " --json");

@@ -20,6 +20,7 @@
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -179,7 +180,7 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
   if (found.empty()) return session.fail(Phrase::chart_no_record, {one_line(input.record)});
   const auto bytes = read_unchanged(found.front());
   if (!bytes) return session.refused(found.front().file.string(), bytes.error());
-  const clinical::Resources record(as_text(bytes->expose()));
+  const clinical::Resources record(formats::current_reading(std::string(as_text(bytes->expose()))));
   if (!record.is_fhir()) return session.fail(Phrase::chart_no_fhir, {found.front().name()});
   auto report = record_report(record, source_of(found.front()), chart_of(session, patient)->chart);
   report.troubles = troubles;
@@ -204,7 +205,7 @@ std::vector<clinical::Coverage> consent_coverage(std::span<const ReadableRecord>
 
 std::string DoctorChart::json_of(std::size_t source) const {
   const auto bytes = read_unchanged(records[source]);
-  return bytes ? std::string(as_text(bytes->expose())) : std::string();
+  return bytes ? formats::current_reading(std::string(as_text(bytes->expose()))) : std::string();
 }
 
 DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now, std::vector<clinical::Coverage> coverage,

@@ -5,6 +5,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -83,7 +84,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
   const auto bytes = is_fhir || type.starts_with("text/") ? read_unchanged(record) : reject(Reject::record_unknown);
   if (!bytes) return search.skip();
   if (!is_fhir) return search.add_file(type, as_text(bytes->expose()));
-  const clinical::Resources resources(as_text(bytes->expose()));
+  const clinical::Resources resources(formats::current_reading(std::string(as_text(bytes->expose()))));
   if (!resources.is_fhir()) search.skip();
   for (const clinical::Entry& entry : entries_of(resources, format, chart.chart.now)) search.add_entry(format, entry);
 }

@@ -76,17 +76,6 @@ constexpr std::size_t most_title = 160, most_keyword = 64, most_keywords = 64;
 
 std::string in_english(Phrase phrase, std::initializer_list<std::string> with = {}) { return say(Language::english, phrase, with); }
 
-Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
-                                   const fhir::Recognise& recognise) {
-  constexpr std::size_t every = 500;
-  const auto progress = [&](std::size_t done, std::size_t all) {
-    if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
-  };
-  auto reading = unit.is_export ? formats::read_export(unit.files) : formats::read_any(unit.files, {folder.path(), progress, recognise});
-  if (!reading) return failure(in_english(Phrase::import_cannot, {unit.path().string(), reading.error().message}));
-  return reading;
-}
-
 std::string line_of(const Session& session, Phrase what, const fhir::RefusedResource& resource) {
   const std::string why = import_in_words(session.language(), resource.outcome.issues.front().diagnostics);
   return "  " + session.say(what, {std::to_string(resource.entry), resource.resource, why});
@@ -112,7 +101,7 @@ void describe(fhir::Emr& emr, const EmrWords& words) {
 Result<Imported> import_documents(const Session& session, const std::filesystem::path& file, formats::Reading reading,
                                   const EmrWords& words, EmrFolder& folder) {
   std::vector<fhir::Emr>& records = reading.imported.records;
-  constexpr std::array<const char*, 5> names{"", "FHIR", "CDA", "HL7 v2", "DICOM"};
+  constexpr std::array<const char*, 6> names{"", "FHIR", "CDA", "HL7 v2", "DICOM", "ZIP"};
   const std::string kind = clinical::first_of({names.at(static_cast<std::size_t>(reading.format)), records.front().media_type});
   Imported imported{
       0, {shown_text(file.string(), 200) + ": " + session.say(Phrase::imported_file, {kind, counted_records(session, records.size())})}};
@@ -125,13 +114,12 @@ Result<Imported> import_documents(const Session& session, const std::filesystem:
     describe(emr, words);
     TRY_VOID(folder.add(emr, file));
     if (reading.format != formats::Format::other) imported.lines.push_back("  " + clinical::joined({emr.title, emr.patient}, " · "));
-    warn(emr.media_type == "application/json" ? in_english(Phrase::import_no_fhir) : emr.advice);
+    warn(emr.media_type == "application/json" && emr.advice.empty() ? in_english(Phrase::import_no_fhir) : emr.advice);
   }
   for (const auto* const notes : {&reading.imported.refused, &reading.imported.warnings}) {
     for (const fhir::RefusedResource& one : *notes) warn(one.outcome.issues.front().diagnostics);
   }
-  if (reading.unread > 0)
-    warn(Failure("parts that could not be interpreted, which the chart shows as unread: {0}", {std::to_string(reading.unread)}).message);
+  std::ranges::for_each(unread_warnings(reading), warn);
   return imported;
 }
 
@@ -182,7 +170,8 @@ Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& s
              {"encounter", emr.encounter},   {"patient", emr.patient}, {"source", source.string()}};
   if (!folder_.empty()) {
     const auto* bytes = std::get_if<Bytes>(&emr.content);
-    const std::filesystem::path file = bytes != nullptr ? "record.json" : std::get<std::filesystem::path>(emr.content);
+    const char* const own_name = emr.media_type.ends_with("json") ? "record.json" : "record.bin";  // the latter was in an archive
+    const std::filesystem::path file = bytes != nullptr ? own_name : std::get<std::filesystem::path>(emr.content);
     const std::string name = numbered(records_.size() + 1) + file.extension().string();
     if (bytes != nullptr) {
       TRY_VOID(write_unsynced(folder_ / name, *bytes));
@@ -290,6 +279,28 @@ std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files) {
   return units;
 }
 
+Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
+                                   const fhir::Recognise& recognise) {
+  constexpr std::size_t every = 500;
+  const auto progress = [&](std::size_t done, std::size_t all) {
+    if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
+  };
+  auto reading = unit.is_export ? formats::read_export(unit.files) : formats::read_any(unit.files, {folder.path(), progress, recognise});
+  if (!reading) return failure(in_english(Phrase::import_cannot, {unit.path().string(), reading.error().message}));
+  return reading;
+}
+
+std::vector<std::string> unread_warnings(const formats::Reading& reading) {
+  std::vector<std::string> all;
+  if (reading.unread > 0)
+    all.push_back(
+        Failure("parts that could not be interpreted, which the chart shows as unread: {0}", {std::to_string(reading.unread)}).message);
+  if (reading.links > 0)
+    all.push_back(
+        Failure("attachments that are only links, so that doctors cannot open them: {0}", {std::to_string(reading.links)}).message);
+  return all;
+}
+
 Result<Imported> import_file(const Session& session, const ImportUnit& unit, const EmrWords& words, EmrFolder& folder,
                              const fhir::Recognise& recognise) {
   const std::filesystem::path file = unit.path();
@@ -312,6 +323,10 @@ Result<Imported> import_file(const Session& session, const ImportUnit& unit, con
   for (const fhir::RefusedResource& warned : bundle->warnings) {
     for (const fhir::Issue& issue : warned.outcome.issues) folder.warn(file, warned.resource, issue.diagnostics);
     imported.lines.push_back(line_of(session, Phrase::warned_entry, warned));
+  }
+  for (const std::string& warning : unread_warnings(reading)) {
+    folder.warn(file, "", warning);
+    imported.lines.push_back("  " + import_in_words(session.language(), warning));
   }
   for (const fhir::Emr& record : bundle->records) TRY_VOID(folder.add(record, file));
   return imported;

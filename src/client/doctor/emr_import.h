@@ -87,6 +87,15 @@ struct ImportUnit {
 // for itself is left out. Errors: a folder cannot be read, or is empty.
 [[nodiscard]] Result<std::vector<std::filesystem::path>> files_in(const Session& session, const std::vector<std::filesystem::path>& paths);
 
+namespace formats {
+struct Reading;
+}
+// Reads a unit without storing anything but a study's archive. Errors: in English, as for import_file().
+[[nodiscard]] Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
+                                                 const fhir::Recognise& recognise = {});
+// Says in English what a reading leaves to people: unread parts, and attachments that did not come.
+[[nodiscard]] std::vector<std::string> unread_warnings(const formats::Reading& reading);
+
 // What came of a file.
 struct Imported {
   std::size_t resources = 0;  // of FHIR

@@ -16,6 +16,7 @@
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/record_origin.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -137,9 +138,9 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
   LongRecords own;
   if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
-  auto report =
-      record_report(clinical::Resources(as_text(content.bytes)), source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
-                    summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
+  auto report = record_report(clinical::Resources(formats::current_reading(std::string(as_text(content.bytes)))),
+                              source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
+                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
   report.troubles = freshness.troubles;
   return report;
 }
@@ -163,9 +164,9 @@ std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t sou
 }
 
 std::string held_text(const roles::WriteSet& step, const LongRecords& long_records, const TransactionHash& htxm) {
-  if (const auto found = long_records.find(htxm); found != long_records.end()) return found->second;
+  if (const auto found = long_records.find(htxm); found != long_records.end()) return formats::current_reading(found->second);
   const auto bytes = step.get(pat::record_bytes, htxm);
-  return bytes ? std::string(as_text(bytes->value)) : std::string();
+  return bytes ? formats::current_reading(std::string(as_text(bytes->value))) : std::string();
 }
 
 PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,

@@ -10,6 +10,7 @@
 #include "core/clinical/links.h"
 #include "core/clinical/merging.h"
 #include "core/clinical/missed_entries.h"
+#include "core/clinical/original.h"
 #include "core/clinical/reports.h"
 #include "core/clinical/scopes.h"
 #include "core/clinical/stops.h"
@@ -98,6 +99,7 @@ void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vec
   for (Entry& entry : record.entries) {
     entry.source = source;
     for (std::size_t& member : entry.members) member += first;
+    if (entry.within) *entry.within += first;
     for (Link& link : entry.links) {
       if (link.entry) *link.entry += first;
     }
@@ -124,6 +126,10 @@ RecordEntries record_entries(std::string_view json, Language language, Seconds n
     read.entries[i].person = person_of(resource);
     read.entries[i].until = death_of(resource);
     for (std::string& warning : warnings_about(format, resource)) read.patient_warnings.push_back(std::move(warning));
+  }
+  if (has_older_derivation(json)) {
+    read.patient_warnings.push_back(format.say(
+        "Some older documents are only partly read here. Entries may be missing, or shown as current although they have ended. Check the records themselves."_t));
   }
   return read;
 }

@@ -112,6 +112,7 @@ void follow_references(const Resources& record, std::size_t from, std::vector<En
 Entry EntryReader::read() && {
   entry_.type = resource_["resourceType"].text();
   entry_.position = from_.position;
+  entry_.within = from_.within;
   entry_.is_whole_resource = from_.value == from_.container;
   for (const Value& note : resource_["note"].list()) entry_.notes.push_back(first_of({note["text"].raw(), note.raw()}));
   std::erase(entry_.notes, "");
@@ -180,6 +181,7 @@ void EntryReader::read_lineage() {
     if (tag["system"].raw() == update_tag) lineage.updates = tag["code"].text();
     if (tag["system"].raw() == ending_tag) lineage.ends.push_back(tag["code"].text());
     if (tag["system"].raw() == identity_tag) lineage.ends_identities.push_back(tag["code"].text());
+    if (tag["system"].raw() == entry_tag && tag["code"].raw().starts_with('d')) entry_.locator = tag["code"].text();
     if (tag["system"].raw() == derived_tag) entry_.is_derived = true;
   }
   if (!lineage.version) lineage.version = number_of(meta["versionId"]);
@@ -265,7 +267,10 @@ std::vector<Entry> entries_of(const Resources& record, const Formatter& format, 
     follow_references(record, i, entries);
     const std::size_t first = entries.size();
     if (entries[i].type == "Composition") add_text_sections(record, record.all()[i], format, entries);
-    for (std::size_t section = first; section < entries.size(); ++section) entries[i].members.push_back(section);
+    for (std::size_t section = first; section < entries.size(); ++section) {
+      entries[i].members.push_back(section);
+      if (entries[i].within) entries[section].within = i;
+    }
   }
   void_members(entries, format);
   return entries;

@@ -176,6 +176,8 @@ struct Entry {
   std::optional<std::size_t> changed_by;  // the stop, stay, list or order that ended or marked it
   bool is_quoted = false;  // its report's value has its text
   bool is_allergen = false;  // a medicine with the code or name of an allergy in the chart
+  std::string locator;  // stands for the position of an entry that the stored record lacks
+  std::optional<std::size_t> within;  // the earlier entry of the attachment or document that it was unwrapped from
   bool ends_earlier_version = false;  // a chart has an older version that was in force
   bool is_ended_by_tag = false;  // a chart has an ending that names it
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one

@@ -1,9 +1,21 @@
 #include "core/clinical/original.h"
 
+#include <charconv>
+#include <memory>
+
 #include "core/clinical/base64.h"
 #include "core/clinical/value.h"
 
 namespace caduceus::clinical {
+
+bool has_older_derivation(std::string_view record) {
+  constexpr std::string_view key = R"("version":")";
+  if (!record.starts_with(derived_beginning)) return false;
+  record.remove_prefix(derived_beginning.size());
+  int version = 1;
+  if (record.starts_with(key)) std::from_chars(std::to_address(record.begin() + key.size()), std::to_address(record.end()), version);
+  return version < derivation_version;
+}
 
 std::optional<Original> original_in(std::string_view record) {
   if (!record.starts_with(derived_beginning)) return std::nullopt;

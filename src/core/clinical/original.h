@@ -17,6 +17,15 @@ inline constexpr std::string_view derived_tag = "caduceus:derived";
 inline constexpr std::string_view unread_extension = "caduceus:unread";
 // The bytes with which such a record begins. No bundle that was imported as FHIR does.
 inline constexpr std::string_view derived_beginning = R"({"resourceType":"Bundle","meta":{"tag":[{"system":"caduceus:derived",)";
+// The version of today's readers. Raise it whenever they would give a chart something else for the same original.
+inline constexpr int derivation_version = 2;
+// The extension of a bundle's entry that was read from an attachment. Its value is the position of what holds it.
+inline constexpr std::string_view within_extension = "caduceus:within";
+// The system of a meta.tag whose code names an entry in place of its position, since the stored record lacks the entry.
+inline constexpr std::string_view entry_tag = "caduceus:entry";
+
+// Says whether older readers derived the record.
+[[nodiscard]] bool has_older_derivation(std::string_view record);
 
 inline constexpr std::array<std::string_view, 2> original_endings{".xml", ".hl7"};
 [[nodiscard]] constexpr std::string_view original_ending(std::string_view media_type) {

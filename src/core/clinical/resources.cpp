@@ -1,5 +1,9 @@
 #include "core/clinical/resources.h"
 
+#include <algorithm>
+
+#include "core/clinical/original.h"
+
 namespace caduceus::clinical {
 namespace {
 
@@ -28,7 +32,14 @@ Resources::Resources(std::string_view json) : root_(Value::parse(json)) {
   }
   std::size_t position = 0;
   for (const Value& entry : root_["entry"].list()) {
+    const std::size_t first = all_.size();
     if (!entry["resource"].is_null()) add(entry["resource"], entry["fullUrl"].text(), position);
+    if (const auto holder = number_of(extension_of(entry, within_extension)["valueInteger"])) {
+      const auto found =
+          std::ranges::partition_point(all_, [&](const Resource& one) { return static_cast<double>(one.position) < *holder; });
+      const auto index = static_cast<std::size_t>(found - all_.begin());
+      for (std::size_t i = first; i < all_.size() && index < first; ++i) all_[i].within = index;
+    }
     ++position;
   }
 }

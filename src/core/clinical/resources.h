@@ -14,6 +14,7 @@ struct Resource {
   const Value* container = nullptr;  // the resource itself, unless it is contained in another
   std::string full_url;
   std::size_t position = 0;  // of its entry in the bundle
+  std::optional<std::size_t> within{};  // the index of the earlier resource that it was unwrapped from
 };
 
 class Resources {

@@ -152,7 +152,7 @@ class Stops {
 
 std::string handle_of(const Chart& chart, const Entry& entry) {
   const std::string& id = chart.sources[entry.source].id;
-  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + std::to_string(entry.position);
+  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + first_of({entry.locator, std::to_string(entry.position)});
 }
 
 bool is_endable(const Chart& chart, const Line& line) {

@@ -172,8 +172,14 @@ Updates named_replacements(const Chart& chart) {
     const auto order = [&](std::size_t one) {
       return std::tuple(!chart.entries[one].lineage.replaces.empty(), chart.time_of(chart.entries[one]), one);
     };
-    if (named.size() != 1 || order(named.front()) >= order(i)) continue;
-    all.emplace_back(i, named.front());
+    // One document may have come in several wrappings.
+    constexpr std::size_t most_copies = 16;
+    const auto is_copy = [&](std::size_t one) {
+      return chart.entries[one].lineage.address == chart.entries[named.front()].lineage.address &&
+             (one == named.front() || !chart.entries[one].lineage.address.empty());
+    };
+    if (named.empty() || named.size() > most_copies || !std::ranges::all_of(named, is_copy) || order(named.back()) >= order(i)) continue;
+    for (const std::size_t copy : named) all.emplace_back(i, copy);
   }
   return all;
 }
@@ -195,32 +201,50 @@ void add_set_versions(const Chart& chart, Updates& replacements) {
   }
 }
 
+// Supersedes the marked entries, and all that was unwrapped from them.
+void supersede_with_contents(Chart& chart, std::vector<bool> is_gone) {
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    Entry& entry = chart.entries[i];
+    if (entry.within && is_gone[*entry.within]) is_gone[i] = true;
+    if (!is_gone[i] || (entry.kind == Kind::context && !entry.issuer)) continue;
+    chart.fates[i] = Fate::superseded;
+    entry.lineage = {};
+  }
+}
+
+// Lets stops follow their entries from one entry's record into another's.
+void count_as_correction(Chart& chart, std::size_t later, std::size_t earlier) {
+  const std::size_t to = chart.entries[later].source, from = chart.entries[earlier].source;
+  if (to != from) chart.sources[to].earlier_ids.push_back(chart.sources[from].id);
+}
+
 // Supersedes all that was derived from a replaced document. Its record counts as an earlier version of the one that remains.
 // Returns each replacing document with the replaced one.
 Updates supersede_replaced(Chart& chart) {
   Updates replacements = named_replacements(chart), all;
   add_set_versions(chart, replacements);
-  std::vector<std::size_t> successors(chart.sources.size());
+  if (replacements.empty()) return all;
+  std::vector<std::size_t> successors(chart.entries.size());
   std::iota(successors.begin(), successors.end(), 0);
-  const auto last_of = [&](std::size_t source) {
-    while (successors[source] != source) source = successors[source] = successors[successors[source]];
-    return source;
+  const auto last_of = [&](std::size_t i) {
+    while (successors[i] != i) i = successors[i] = successors[successors[i]];
+    return i;
   };
+  std::vector<bool> is_replaced(chart.sources.size()), is_gone(chart.entries.size());
   for (const auto& [later, earlier] : replacements) {
-    const std::size_t last = last_of(chart.entries[later].source), replaced = chart.entries[earlier].source;
-    if (last == replaced || successors[replaced] != replaced) continue;
-    successors[replaced] = last;
+    const Entry& replaced = chart.entries[earlier];
+    const std::size_t last = last_of(later);
+    if (last == earlier || successors[earlier] != earlier || (!replaced.within && chart.entries[last].source == replaced.source)) continue;
+    successors[earlier] = last;
+    // A wrapped document is only a part of its record.
+    if (!replaced.within) is_replaced[replaced.source] = true;
     all.emplace_back(shown_document(chart, later), shown_document(chart, earlier));
   }
-  for (std::size_t source = 0; source < successors.size(); ++source) {
-    if (last_of(source) != source) chart.sources[last_of(source)].earlier_ids.push_back(chart.sources[source].id);
+  for (std::size_t i = 0; i < successors.size(); ++i) {
+    count_as_correction(chart, last_of(i), i);
+    is_gone[i] = successors[i] != i || is_replaced[chart.entries[i].source];
   }
-  for (std::size_t i = 0; i < chart.entries.size() && !all.empty(); ++i) {
-    const Entry& entry = chart.entries[i];
-    if (successors[entry.source] == entry.source || (entry.kind == Kind::context && !entry.issuer)) continue;
-    chart.fates[i] = Fate::superseded;
-    chart.entries[i].lineage = {};
-  }
+  supersede_with_contents(chart, std::move(is_gone));
   return all;
 }
 
@@ -530,9 +554,44 @@ class Versions {
   std::vector<std::size_t> parents_;  // a forest whose trees are the resources
 };
 
+// Supersedes what was unwrapped from an attachment that its hospital has withdrawn or replaced. The wrappers are reconciled
+// first and by themselves, so that a withdrawn entry cannot supersede its version in another document.
+void supersede_unwrapped(Chart& chart) {
+  std::set<std::size_t> holders;
+  for (const Entry& entry : chart.entries) {
+    if (entry.within) holders.insert(*entry.within);
+  }
+  if (holders.empty()) return;
+  Chart wrappers;
+  wrappers.sources = chart.sources;
+  std::vector<std::size_t> indexes;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (!is_among(chart.entries[i].type, {"DocumentReference", "DiagnosticReport", "Media", "Binary"})) continue;
+    indexes.push_back(i);
+    wrappers.entries.emplace_back(chart.entries[i]).members.clear();
+    wrappers.entries.back().links.clear();
+  }
+  wrappers.fates.assign(indexes.size(), Fate::shown);
+  const std::vector<std::size_t> newest = Versions(wrappers).reconcile();
+  std::set<std::size_t> ended;
+  for (std::size_t k = 0; k < indexes.size(); ++k) {
+    const Entry& last = wrappers.entries[newest[k]];
+    if (!holders.contains(indexes[k]) || chart.sources[last.source].hospital != chart.sources[wrappers.entries[k].source].hospital)
+      continue;
+    // A version that has only new metadata, or only a PDF, leaves the entries.
+    const bool is_renewed = newest[k] != k && holders.contains(indexes[newest[k]]);
+    if (is_renewed) count_as_correction(chart, indexes[newest[k]], indexes[k]);
+    if (is_renewed || last.status >= Status::past || wrappers.fates[newest[k]] == Fate::superseded) ended.insert(indexes[k]);
+  }
+  std::vector<bool> is_gone(chart.entries.size());
+  for (std::size_t i = 0; i < is_gone.size(); ++i) is_gone[i] = chart.entries[i].within && ended.contains(*chart.entries[i].within);
+  supersede_with_contents(chart, std::move(is_gone));
+}
+
 }  // namespace
 
 std::vector<std::size_t> reconcile_versions(Chart& chart) {
+  supersede_unwrapped(chart);
   const Updates replaced = supersede_replaced(chart);
   std::vector<std::size_t> newest = Versions(chart).reconcile();
   for (const auto& [later, earlier] : replaced) newest[earlier] = later;

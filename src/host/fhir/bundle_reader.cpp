@@ -8,8 +8,9 @@
 
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
-#include "core/clinical/proposal.h"
+#include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/labels.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
 
@@ -94,6 +95,14 @@ std::string members_of_document(std::string_view bundle) {
   return parse_resource(R"({"resourceType":"Bundle",)" + kept + R"("type":"document"})") ? kept : "";
 }
 
+void inherit_labels(Part& part, std::string_view wrapper) {
+  const std::string labels = with_labels_of(wrapper, part.labels);
+  if (labels == part.labels) return;
+  part.labels = labels;
+  const std::string bundle = with_labels_of(labels, "{" + part.members + R"("resourceType":"Bundle"})");
+  part.members = (members_without(bundle, {"resourceType"}) + ",").substr(1);
+}
+
 }  // namespace
 
 bool is_type_elsewhere(std::string_view name) {
@@ -151,16 +160,16 @@ Checked<void> BundleReader::take_bundle(std::string_view text, std::size_t part,
 
   const std::string type = string_in(find_member(members, "type").value_or("")).value_or("");
   if (type == "document") {
+    const std::string outer = parts_[part].labels;
     part = parts_.size();
     parts_.emplace_back();
     parts_.back().is_document = true;
     parts_.back().members = members_of_document(text);
     parts_.back().timestamp = string_in(find_member(members, "timestamp").value_or("")).value_or("");
+    inherit_labels(parts_.back(), outer);
   }
   // Its records stay sensitive when a bundle is split by visit.
-  const std::string_view meta = find_member(members, "meta").value_or("{}");
-  if (parts_[part].members.empty() && clinical::has_security_label(meta))
-    parts_[part].members = R"("meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},)";
+  inherit_labels(parts_[part], R"({"meta":)" + std::string(find_member(members, "meta").value_or("{}")) + "}");
   look_for_more_pages(find_member(members, "link").value_or(""), type == "searchset" ? find_member(members, "total").value_or("") : "",
                       entries->size());
   for (std::size_t i = 0; i < entries->size(); ++i) {

@@ -37,6 +37,7 @@ struct Part {
   bool is_document = false;
   std::string members;    // of its records' bundles: a document's own, or a security label
   std::string timestamp;
+  std::string labels = R"({"resourceType":"Bundle"})";  // of its bundles and those around them, as wrapper_labels() has them
 };
 
 struct ReadBundle {

@@ -13,4 +13,7 @@ namespace caduceus::fhir {
 // Returns a small object that has only a wrapper's labels.
 [[nodiscard]] std::string wrapper_labels(std::string_view wrapper);
 
+// Returns a resource whose list meta.NAME also has this element.
+[[nodiscard]] std::string with_meta_element(std::string_view resource, const std::string& name, std::string_view element);
+
 }  // namespace caduceus::fhir

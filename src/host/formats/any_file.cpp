@@ -11,6 +11,7 @@
 #include "host/formats/dicom_study.h"
 #include "host/formats/hl7v2.h"
 #include "host/formats/json_syntax.h"
+#include "host/formats/payloads.h"
 
 namespace caduceus::formats {
 namespace {
@@ -33,6 +34,7 @@ bool has_ascii_word(std::string_view bytes, std::string_view word) {
 
 // FHIR behind a comment or in a Markdown fence is meant to be FHIR. A letter that quotes some is not.
 Format sniffed_format(std::string_view beginning, const std::string& media_type, const std::filesystem::path& name) {
+  if (media_type == "application/zip") return Format::zip;
   if (is_cda(beginning)) return Format::cda;
   if (is_hl7v2(beginning)) return Format::hl7v2;
   if (media_type == dicom_media_type) return Format::dicom;
@@ -55,16 +57,20 @@ Result<std::optional<Reading>> fhir_reading(std::string_view bytes, const ReadOp
   return Reading{Format::fhir, *std::move(bundle)};
 }
 
-Result<std::optional<Reading>> text_reading(Format format, std::string_view bytes, const ReadOptions& options) {
-  if (format == Format::fhir) return fhir_reading(bytes, options);
-  if (format == Format::hl7v2) return read_hl7v2_file(as_bytes(bytes));
-  TRY(const Derived derived, read_cda(bytes));
-  TRY(fhir::Emr record, derived_record(derived, as_bytes(bytes), cda_media_type));
-  Reading reading = single_record(format, std::move(record));
+Result<Reading> translated_reading(const Derived& derived, ByteView original, std::string_view media_type) {
+  TRY(fhir::Emr record, derived_record(derived, original, media_type));
+  Reading reading = single_record(media_type == cda_media_type ? Format::cda : Format::hl7v2, std::move(record));
   reading.imported.resources = derived.resources.size();
   reading.headings = {derived.heading};
   reading.unread = derived.unread.size();
   return reading;
+}
+
+Result<std::optional<Reading>> text_reading(Format format, std::string_view bytes, const ReadOptions& options) {
+  if (format == Format::fhir) return fhir_reading(bytes, options);
+  if (format == Format::hl7v2) return read_hl7v2_file(as_bytes(bytes));
+  TRY(const Derived derived, read_cda(bytes));
+  return translated_reading(derived, as_bytes(bytes), cda_media_type);
 }
 
 // Takes a record whose content is the input itself. Only DICOM has a heading then.
@@ -86,10 +92,10 @@ Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, 
 }
 
 bool is_read_whole(Format format, std::uint64_t size) {
-  return format != Format::other && format != Format::dicom && size <= fhir::most_bundle_size;
+  return format != Format::other && format < Format::dicom && size <= fhir::most_bundle_size;
 }
 
-Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& options) {
+Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& options, Expansion& expansion) {
   const std::string_view bytes = as_text(input.bytes), beginning = bytes.substr(0, sniffed_size);
   if (bytes.empty()) return failure("it is empty");
   fhir::Emr kept;
@@ -103,10 +109,11 @@ Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& option
     return failure("it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)");
   kept.title = shown_text(input.name, fhir::most_title);
   kept.content = Bytes(input.bytes.begin(), input.bytes.end());
+  if (format == Format::zip) return read_archive(std::move(kept), options, expansion);
   return kept_reading(std::move(kept), format, beginning, format == Format::dicom ? read_dicom(bytes) : std::nullopt);
 }
 
-Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options) {
+Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options, Expansion& expansion) {
   if (files.empty()) return failure("it is empty");
   const std::filesystem::path& file = files.front();
   auto kept = fhir::import_file(file);
@@ -121,6 +128,7 @@ Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options
     TRY(auto reading, text_reading(format, bytes, options));
     if (reading) return *std::move(reading);
   }
+  if (format == Format::zip) return read_archive(*std::move(kept), options, expansion);
   if (files.size() > 1) {
     kept->media_type = study_media_type;
     TRY(kept->content, options.scratch.empty() ? std::filesystem::path() : pack_study(files, options.scratch));
@@ -128,7 +136,37 @@ Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options
   return kept_reading(*std::move(kept), format, beginning, format == Format::dicom ? dicom_heading(file) : std::nullopt);
 }
 
+Result<Reading> unwrapped_within(Reading reading, Expansion& expansion) {
+  for (std::size_t i = 0; i < reading.imported.records.size(); ++i) {
+    TRY(Enclosed found, unwrap(reading.imported.records[i], expansion));
+    if (i < reading.headings.size()) std::ranges::move(found.people, std::back_inserter(reading.headings[i].enclosed));
+    reading.unread += found.unread;
+    reading.links += found.links.size();
+  }
+  return reading;
+}
+
 }  // namespace
+
+Format format_of(std::string_view beginning, const std::string& name) {
+  const Format format =
+      sniffed_format(beginning.substr(0, sniffed_size), fhir::media_type_of(as_bytes(beginning.substr(0, typed_size)), name), name);
+  return format == Format::fhir && !has_ascii_word(beginning, "resourceType") && !has_ascii_word(beginning, "\"entry\"") ? Format::other
+                                                                                                                         : format;
+}
+
+Result<Reading> read_payload(const NamedBytes& input, const ReadOptions& options, Expansion& expansion) {
+  return input_reading(input, options, expansion);
+}
+
+Result<Reading> unwrapped(Reading reading) {
+  Expansion expansion;
+  return unwrapped_within(std::move(reading), expansion);
+}
+
+Result<Reading> derived_reading(const Derived& derived, ByteView original, std::string_view media_type) {
+  return translated_reading(derived, original, media_type).and_then(unwrapped);
+}
 
 Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most) {
   std::error_code error;
@@ -142,12 +180,16 @@ Result<std::string> file_part(const std::filesystem::path& file, std::size_t off
 }
 
 Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options) {
-  return std::visit([&](const auto& one) { return input_reading(one, options); }, input);
+  Expansion expansion;
+  const auto read = [&](const auto& one) { return input_reading(one, options, expansion); };
+  TRY(Reading reading, std::visit(read, input));
+  return unwrapped_within(std::move(reading), expansion);
 }
 
 std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type) {
   if (media_type == dicom_media_type) return dicom_heading(file);
   if (media_type == study_media_type) return dicom_heading(file, tar_block);
+  if (media_type == "application/zip") return archived_study(file);
   if (media_type != cda_media_type) return std::nullopt;
   const auto derived = file_part(file, 0, fhir::most_bundle_size).and_then(read_cda);
   return derived ? std::optional(derived->heading) : std::nullopt;

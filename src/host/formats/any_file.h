@@ -1,4 +1,5 @@
-// Turns any file or bytes into records: FHIR JSON, CDA, HL7 v2 and DICOM are read, and the rest is kept as it is.
+// Turns any file or bytes into records: FHIR JSON, CDA, HL7 v2 and DICOM are read, also inside attachments and ZIP archives,
+// and the rest is kept as it is.
 #pragma once
 
 #include <filesystem>
@@ -30,21 +31,28 @@ struct ReadOptions {
   fhir::Recognise recognise{};
 };
 
-enum class Format : std::uint8_t { other, fhir, cda, hl7v2, dicom };
+enum class Format : std::uint8_t { other, fhir, cda, hl7v2, dicom, zip };
 
 struct Reading {
   Format format = Format::other;
   // Has at least one record. CDA and each HL7 v2 message give a derived_record(). The content of a DICOM or other record
   // is the input itself: a path for files, and bytes for bytes.
   fhir::ImportedBundle imported{};
-  // One for each record of CDA, HL7 v2 and DICOM, and else empty. Messages of one file may be about different patients.
+  // One for each record of CDA, HL7 v2, DICOM and ZIP, and else empty. Messages of one file may be about different patients.
   std::vector<Heading> headings{};
   std::size_t unread = 0;  // counts Derived::unread
+  std::size_t links = 0;  // counts attachments of which only an address came
 };
 
 // Failure: the input is empty, unreadable, or a broken file of a format that is read. The message gives the cause, with
 // the line where there is one, and follows "cannot import FILE: ".
 [[nodiscard]] Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options = {});
+
+// Returns what read_any() gives for a message that the caller has translated already.
+[[nodiscard]] Result<Reading> derived_reading(const Derived& derived, ByteView original, std::string_view media_type);
+
+// Applies unwrap() of unwrapping.h to each record.
+[[nodiscard]] Result<Reading> unwrapped(Reading reading);
 
 // Reads the header of a record that is not FHIR: a DICOM file or study, or a CDA document that was imported as it was.
 [[nodiscard]] std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type);

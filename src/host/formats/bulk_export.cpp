@@ -66,7 +66,7 @@ class ExportReader {
     }
     imported_.resources = std::max(all_.size(), imported_.refused.size());
     if (imported_.records.empty()) return failure("there is no resource in it");
-    return Reading{Format::fhir, std::move(imported_)};
+    return unwrapped({Format::fhir, std::move(imported_)});
   }
 
  private:

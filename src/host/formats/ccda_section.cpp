@@ -2,81 +2,196 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
+#include "core/base/shown_text.h"
 #include "core/clinical/terminology.h"
+#include "host/formats/cda_products.h"
 
 namespace caduceus::formats::cda {
 namespace {
 
-// Says whether an act only qualifies another: a status, a severity, a priority, a comment or its visit.
-bool is_qualifier(Node act) { return is_named(act, "encounter") || is_among(code_in(act), {"33999-4", "SEV", "225773000", "48767-8"}); }
+// Says whether an act only qualifies another: a status, a severity, a criticality, a certainty, a priority or its visit.
+bool is_qualifier(Node act) {
+  return is_named(act, "encounter") || is_among(code_in(act), {"33999-4", "SEV", "82606-5", "66455-7", "225773000"});
+}
+
+bool is_comment(Node act) {
+  return is_named(act, "act") && acts_below(act).empty() && (code_in(act) == "48767-8" || has_template(act, {"4.64", "4.20", "4.202"}));
+}
+
+bool is_measurement(Node observation) {
+  const Node value = observation.child("value");
+  return !value.attribute("unit").empty() || !observation.child("referenceRange").empty() ||
+         attribute_of(value, "xsi:type").ends_with("PQ");
+}
+
+// Says what an observation states of itself that it is.
+Listing own_kind(Node observation) {
+  const bool has_allergen = !observation.find_child_by_attribute("participant", "typeCode", "CSM").empty() && !is_measurement(observation);
+  if (has_template(observation, {"4.7", "CCD 18", "IHE 5.3.1.4.6"})) return Listing::allergies;
+  if (has_template(observation, {"4.27", "IHE 5.3.1.4.13.2"})) return Listing::vital_signs;
+  if (has_template(observation, {"4.2", "CCD 31", "IHE 3.1.6"})) return Listing::results;
+  if (has_template(observation, {"IHE 9.1.3.3"})) return Listing::medicines;
+  if (has_template(observation, {"4.13"})) return Listing::procedures;
+  if (has_allergen) return Listing::allergies;
+  return has_template(observation, {"4.4", "CCD 28", "IHE 5.3.1.4.5"}) ? Listing::problems : Listing::none;
+}
+
+Listing coded_listing(Node section) {
+  const std::string code = code_in(section);
+  const auto is = [&](std::initializer_list<std::string_view> codes, std::initializer_list<std::string_view> templates = {}) {
+    return is_among(code, codes) || has_template(section, templates);
+  };
+  if (is({"48765-2", "10155-0", "8658-7"}, {"2.6", "2.6.1"})) return Listing::allergies;
+  if (is({"29549-3", "18610-6"})) return Listing::given_medicines;
+  if (is({"42346-7"})) return Listing::earlier_medicines;
+  if (is({"10160-0", "10183-2", "75311-1", "19009-0", "57828-6", "77604-7"}, {"2.1", "2.1.1"})) return Listing::medicines;
+  if (is({"11348-0", "46241-6", "42347-5"})) return Listing::earlier_problems;
+  if (is({"11450-4", "11535-2", "78375-3", "29548-5"}, {"2.5", "2.5.1"})) return Listing::problems;
+  if (is({"30954-2"}, {"2.3", "2.3.1", "IHE 3.3.2.1", "IHE 3.3.2.2"})) return Listing::results;
+  if (is({"8716-3"})) return Listing::vital_signs;
+  if (is({"11369-6"})) return Listing::vaccinations;
+  if (is({"47519-4", "29554-3", "59774-0", "55111-9", "73569-6"})) return Listing::procedures;
+  if (is({"46264-8"}, {"2.23"})) return Listing::devices;
+  return is({"18776-5"}) ? Listing::plans : Listing::none;
+}
+
+// Collects the words that a resource shows.
+void collect_words(const Json& value, Texts& all) {
+  if (!value.is_structured()) return;
+  for (auto member = value.begin(); member != value.end(); ++member) {
+    if (value.is_object() && member->is_string() && is_among(member.key(), {"text", "display", "unit", "type"}))
+      all.push_back(member->get<std::string>());
+    collect_words(*member, all);
+  }
+}
 
 }  // namespace
 
 Listing listing_of(Node section, Listing parent) {
   const std::string code = code_in(section), title = lower_case(flat_text(section.child("title")));
-  if (is_among(code, {"48765-2", "10155-0", "8658-7"}) || has_template(section, {"2.6", "2.6.1"})) return Listing::allergies;
-  if (is_among(code, {"29549-3", "18610-6"})) return Listing::given_medicines;
-  if (code == "42346-7") return Listing::earlier_medicines;
-  if (is_among(code, {"10160-0", "10183-2", "75311-1", "19009-0"}) || has_template(section, {"2.1", "2.1.1"})) return Listing::medicines;
-  if (is_among(code, {"11348-0", "46241-6", "42347-5"})) return Listing::earlier_problems;
-  if (is_among(code, {"11450-4", "11535-2", "78375-3", "29548-5"}) || has_template(section, {"2.5", "2.5.1"})) return Listing::problems;
-  if (code == "30954-2" || has_template(section, {"2.3", "2.3.1"})) return Listing::results;
-  if (code == "8716-3") return Listing::vital_signs;
+  if (const Listing coded = coded_listing(section); coded != Listing::none) return coded;
+  if (is_among(title, {"implants", "medical equipment"})) return Listing::devices;
   if (title.find("allergies") != std::string::npos || is_among(title, {"allergy", "allergien", "alergias", "过敏史"}))
     return Listing::allergies;
   if (is_among(title, {"medications", "current medications"})) return code.empty() ? Listing::medicines : Listing::none;
-  return code.empty() ? parent : Listing::none;
+  return code.empty() || parent == Listing::results ? parent : Listing::none;
 }
 
 Unread::Topic topic_of(Listing listing) {
-  if (listing == Listing::none) return Unread::Topic::other;
+  if (listing == Listing::devices) return Unread::Topic::implants;
+  if (listing == Listing::none || listing > Listing::vital_signs) return Unread::Topic::other;
   if (listing == Listing::allergies) return Unread::Topic::allergies;
   if (listing <= Listing::given_medicines) return Unread::Topic::medicines;
   return listing <= Listing::earlier_problems ? Unread::Topic::problems : Unread::Topic::results;
 }
 
-void SectionReader::read(Node section) {
-  const std::size_t before = derived_.resources.size() + derived_.unread.size();
-  const auto has_nothing = [&] { return derived_.resources.size() + derived_.unread.size() == before; };
-  for (const Node act : acts_below(section)) read_act(act, {}, {});
+void SectionReader::read(Node section, const Setting& setting) {
+  const std::size_t before = derived_.unread.size();
+  const auto has_nothing = [&] { return !has_read_ && derived_.unread.size() == before; };
+  for (const Node act : acts_below(section)) read_act(act, setting);
+  const bool is_leaf = section.child("component").child("section").empty();
   // The other sections are about the past. Their text is shown with the document, which the chart counts as unread.
-  const bool is_in_force = listing_ == Listing::allergies || listing_ == Listing::medicines || listing_ == Listing::problems;
-  if (is_in_force || (listing_ == Listing::results && has_nothing())) report_uncovered();
-  if (listing_ == Listing::allergies && has_nothing() && section.child("component").child("section").empty())
-    derived_.unread.push_back({Unread::Topic::allergies, text_.text()});
+  const bool is_in_force =
+      listing_ == Listing::allergies || listing_ == Listing::medicines || listing_ == Listing::problems || listing_ == Listing::devices;
+  if (is_in_force || ((listing_ == Listing::results || listing_ == Listing::vaccinations) && has_nothing())) report_uncovered();
+  if (listing_ == Listing::allergies && has_nothing() && is_leaf) derived_.unread.push_back({Unread::Topic::allergies, text_.text()});
 }
 
-void SectionReader::read_act(Node act, const std::string& concern, const std::string& time) {
+Listing SectionReader::kind_of(Node act) const {
+  if (is_named(act, "substanceAdministration"))
+    return listing_ == Listing::vaccinations || is_vaccination(act) ? Listing::vaccinations : Listing::medicines;
+  if (is_named(act, "supply")) return listing_ == Listing::devices || material_of(act).empty() ? Listing::devices : Listing::medicines;
+  if (is_named(act, "procedure") || has_template(act, {"4.12"})) return Listing::procedures;
+  if (!is_named(act, "observation")) return Listing::none;
+  const Listing own = own_kind(act);
+  // Older guides build allergies on the template of problems, and vital signs on that of results.
+  if (listing_ == Listing::allergies && own != Listing::results) return listing_;
+  if (listing_ == Listing::vital_signs && own != Listing::allergies && own != Listing::problems) return listing_;
+  if (own != Listing::none) return own;
+  if (topic_of(listing_) == Unread::Topic::problems && act.child("value").attribute("value").empty()) return Listing::problems;
+  return listing_ == Listing::results || is_measurement(act) || !act.child("interpretationCode").empty() ? Listing::results : Listing::none;
+}
+
+void SectionReader::read_act(Node act, Setting setting) {
   if (derived_.resources.size() + derived_.unread.size() > fhir::most_entries) return;  // read_cda() refuses the document
-  const Unread::Topic topic = topic_of(listing_);
-  const bool is_group = is_among(act.name(), {"act", "organizer"});
+  const Listing kind = kind_of(act);
+  const bool is_group = kind == Listing::none && is_among(act.name(), {"act", "organizer", "encounter"});
   // An entry with a subject is about somebody else, such as a relative.
   if (!act.child("subject").empty() || is_negated(act.parent()) || (is_group && is_negated(act))) return leave_unread(act);
-  const std::string own = lower_case(code_in(act, "statusCode"));
-  const bool is_void = concern == "nullified" || is_among(own, {"nullified", "obsolete"});
-  if (is_group) {
-    std::vector<Node> members = acts_below(act);
-    std::erase_if(members, is_qualifier);
-    if (members.empty()) leave_unread(act);
-    const std::string status = is_void ? "nullified" : own.substr(0, 16), when = time_of(act.child("effectiveTime"));
-    for (const Node member : members) read_act(member, status, when);
-    return;
+  if (is_among(lower_case(code_in(act, "statusCode")), {"nullified", "obsolete"})) setting.concern = "nullified";
+  if (is_group) return read_group(act, std::move(setting));
+  if (kind == Listing::results) note_specimen(act, setting);
+  read_statement(act, setting);
+  setting.is_of_procedure = kind == Listing::procedures;
+  if (kind == Listing::results) {
+    setting.time = first_of({time_of(act.child("effectiveTime")), setting.time});
+    setting.organism = first_of({setting.organism, shown_text(attribute_of(act.child("value"), "displayName"), 200)});
   }
-  const std::string status = is_void ? "nullified" : concern;
-  if (topic == Unread::Topic::medicines) return is_named(act, "substanceAdministration") ? read_medicine(act, status) : leave_unread(act);
-  if (topic == Unread::Topic::results && is_named(act, "procedure")) return;  // how the specimen was taken
-  if (!is_named(act, "observation") || !is_among(attribute_of(act, "moodCode"), {"", "EVN"})) return leave_unread(act);
-  if (topic == Unread::Topic::allergies) return read_allergy(act, status);
-  return topic == Unread::Topic::problems ? read_problem(act, status) : read_result(act, status, time);
+  for (const Node one : acts_below(act)) {
+    if (stands_alone(one, kind)) read_act(one, setting);
+  }
+}
+
+void SectionReader::read_statement(Node act, const Setting& setting) {
+  const Listing kind = kind_of(act);
+  if (kind == Listing::vaccinations) return read_vaccination(act, setting);
+  if (kind == Listing::procedures) return read_procedure(act, setting);
+  if (kind == Listing::medicines && is_named(act, "observation")) return read_advice(act, setting);
+  if (kind == Listing::medicines)
+    return is_named(act, "supply") && has_happened(act) ? read_dispense(act, setting) : read_medicine(act, setting);
+  if (kind == Listing::devices && (is_negated(act) || read_devices(act, setting, {}))) return;
+  if (!is_named(act, "observation") || !has_happened(act)) return leave_unread(act);
+  if (kind == Listing::allergies) return read_allergy(act, setting.concern);
+  return kind == Listing::problems ? read_problem(act, setting) : read_result(act, setting);
+}
+
+void SectionReader::read_group(Node group, Setting setting) {
+  std::vector<Node> members = acts_below(group);
+  Texts remarks;
+  remarks.reserve(members.size());
+  for (const Node one : members) remarks.push_back(is_comment(one) ? document_.words_of(one.child("text")) : "");
+  std::erase_if(members, [](Node one) { return is_qualifier(one) || is_comment(one); });
+  if (is_named(group, "encounter")) {
+    setting.visit = setting.concern == "nullified" ? Json() : add_encounter(document_, group, derived_);
+  } else if (members.empty()) {
+    return leave_unread(group);
+  } else if (setting.concern != "nullified") {
+    setting.concern = lower_case(code_in(group, "statusCode")).substr(0, 16);
+  }
+  setting.time = first_of({time_of(group.child("effectiveTime")), setting.time});
+  note_specimen(group, setting);
+  std::vector<Json> outer = std::exchange(results_, {});
+  Setting inner = setting;
+  inner.is_in_group = true;
+  for (const Node member : members) read_act(member, inner);
+  add_report(group, setting, std::exchange(results_, std::move(outer)), joined(remarks, "; "));
+}
+
+bool SectionReader::stands_alone(Node act, Listing parent) const {
+  if (is_qualifier(act) || is_comment(act) || parent == Listing::allergies) return false;
+  const bool is_of_product = parent == Listing::medicines || parent == Listing::vaccinations;
+  const std::string relation = attribute_of(act.parent(), "typeCode");
+  if (!is_named(act, "observation")) return !is_of_product && relation != "RSON" && (!is_named(act, "act") || !acts_below(act).empty());
+  const Listing own = own_kind(act);
+  if (own == Listing::allergies || own == Listing::results || own == Listing::vital_signs) return true;
+  if (is_of_product || parent == Listing::devices) return false;
+  return (relation == "COMP" && parent != Listing::problems) || (relation != "SUBJ" && is_measurement(act));
 }
 
 void SectionReader::leave_unread(Node act) {
+  const Listing own = has_happened(act) || !is_named(act, "observation") ? kind_of(act) : Listing::none;
+  const Listing kind = own == Listing::none ? listing_ : own;
+  // Goals, instructions and the like are shown with the document's narrative.
+  if (own == Listing::none && topic_of(kind) == Unread::Topic::other) return;
   const Row* const row = text_.row_of(document_.target_of(act.child("text")), {});
   text_.cover(row, {});
+  std::string words = row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text);
+  if (words.empty() && own == Listing::results) words = document_.concept_of(act.child("code")).name();
   // What was given during a visit does not belong among the current medicines.
-  const Unread::Topic topic = listing_ == Listing::given_medicines ? Unread::Topic::other : topic_of(listing_);
-  derived_.unread.push_back({topic, row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text)});
+  const bool is_past = listing_ == Listing::given_medicines || listing_ == Listing::procedures || is_named(act, "observationMedia");
+  derived_.unread.push_back({is_past ? Unread::Topic::other : topic_of(kind), std::move(words)});
 }
 
 void SectionReader::report_uncovered() {
@@ -84,6 +199,9 @@ void SectionReader::report_uncovered() {
   Texts rest;
   for (const Row* const row : text_.uncovered()) {
     const std::string cells = joined(row->cells, " ");
+    if (listing_ != Listing::allergies && is_filler_text(row->text) &&
+        (listing_ >= Listing::results || !clinical::is_denial_phrase(row->text)))
+      continue;
     rest.push_back(clinical::is_denial_phrase(cells) ? cells : row->text);
   }
   if (rest.empty()) return;
@@ -94,7 +212,8 @@ void SectionReader::report_uncovered() {
 
 const Row* SectionReader::row_of(Node act, Node code, const Concept& what) const {
   const Node named = document_.target_of(code.child("originalText"));
-  return text_.row_of(named.empty() ? document_.target_of(act.child("text")) : named, what.names());
+  const Row* const row = text_.row_of(named, what.names());
+  return row != nullptr ? row : text_.row_of(document_.target_of(act.child("text")), {});
 }
 
 SectionReader::Stated SectionReader::stated_status(Node act, const Row* row) {
@@ -125,31 +244,43 @@ SectionReader::Stated SectionReader::stated_status(Node act, const Row* row) {
 bool SectionReader::is_over(const std::string& end) const { return !end.empty() && end.substr(0, 10) <= document_.date().substr(0, 10); }
 
 void SectionReader::add_comments(Node act, Json& resource) {
+  const Listing kind = kind_of(act);
   for (const Node one : acts_below(act)) {
-    if (!is_named(one, "act")) continue;
-    const std::string words = document_.words_of(one.child("text"));
-    add_note(resource, words);
-    // An instruction may have a row of its own.
-    const Row* const row = text_.row_of(document_.target_of(one.child("text")), {});
-    if (row != nullptr && telling_words(document_.quote(row->text)) == telling_words(words)) text_.cover(row, {});
+    const std::string relation = attribute_of(one.parent(), "typeCode");
+    const bool is_read = (kind == Listing::allergies && (relation == "MFST" || has_template(one, {"4.9"}))) ||
+                         (kind == Listing::medicines && relation == "RSON");
+    if (!is_read && !stands_alone(one, kind)) add_detail(one, resource);
   }
 }
 
-void SectionReader::add(Json resource, Node act, const Row* row, const Concept& what, bool quotes_row) {
-  const Texts own = telling_words(joined(what.names(), " "));
-  const std::set<std::string> known(own.begin(), own.end());
-  const auto is_known = [&](const std::string& word) { return known.contains(word); };
-  const auto is_its_name = [&](const std::string& text) {
-    const Texts words = telling_words(text);
-    return !words.empty() && std::ranges::all_of(words, is_known);
-  };
+void SectionReader::add_detail(Node act, Json& resource) {
+  if (is_qualifier(act) || !is_among(act.name(), {"act", "observation", "organizer"})) return;
+  const std::string words = is_named(act, "act") ? document_.words_of(act.child("text")) : document_.statement_of(act);
+  if (words != "-") add_note(resource, words);
+  // An instruction may have a row of its own, with or without a label.
+  const Row* const row = words.empty() ? nullptr : text_.row_of(document_.target_of(act.child("text")), {});
+  const bool is_labelled = row != nullptr && row->cells.size() == 2 && listing_ != Listing::allergies && words.ends_with(row->cells[1]) &&
+                           !row->cells[1].empty();
+  if (is_labelled || (row != nullptr && telling_words(document_.quote(row->text)) == telling_words(words))) text_.cover(row, {});
+  for (const Node one : acts_below(act)) add_detail(one, resource);
+}
+
+Json SectionReader::add(Json resource, Node act, const Row* row, const Concept& what, bool quotes_row) {
+  Texts shown;
+  collect_words(resource, shown);
+  const EntryWords words(what, joined(shown, " "));
+  if (const Row* const alike = row == nullptr && quotes_row ? text_.row_beginning_like(what) : nullptr;
+      alike != nullptr && stated_status({}, alike) <= Stated::active)
+    row = alike;
   const std::string text = row == nullptr ? std::string() : document_.quote(row->text);
-  const bool names_more = !text.empty() && !is_its_name(text) && std::ranges::none_of(row->cells, is_its_name);
+  const auto is_said = [&](const std::string& part) { return words.say_all_of(part); };
+  const bool names_more = !text.empty() && !is_said(text) && std::ranges::none_of(row->cells, is_said);
   if ((quotes_row || names_more) && !clinical::is_denial_phrase(text) && text != what.name()) add_note(resource, text);
   add_comments(act, resource);
   // A note is not enough for what may be a further allergen: its row is also reported as unread.
-  text_.cover(names_more && listing_ == Listing::allergies ? nullptr : row, what);
-  derived_.add(std::move(resource));
+  text_.cover(names_more && listing_ == Listing::allergies ? nullptr : row, what, joined(shown, " "));
+  has_read_ = true;
+  return derived_.add(std::move(resource), place_of(act));
 }
 
 }  // namespace caduceus::formats::cda

@@ -5,6 +5,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
 #include "host/fhir/resource.h"
+#include "host/formats/payloads.h"
 #include "host/formats/text_decoding.h"
 #include "host/formats/wst500.h"
 
@@ -60,7 +61,7 @@ Result<Heading> header_of(const Document& document) {
   for (const Node target : root.children("recordTarget")) {
     const clinical::Person person = patient_of(target.child("patientRole"));
     if (person != heading.patient && compare(heading.patient, person, {}) >= clinical::Match::unknown)
-      return failure("it is about several patients: export one document for each");
+      return tl::unexpected(several_patients());
   }
   for (const Node author : root.children("author")) {
     if (heading.author.empty()) heading.author = spellings_of(author.child("assignedAuthor").child("assignedPerson").child("name")).front();
@@ -69,26 +70,33 @@ Result<Heading> header_of(const Document& document) {
     heading.author = shown_text(flat_text(root.first_element_by_path("author/assignedAuthor/representedOrganization/name")), 256);
   heading.identity = identifier_of(root.child("id"));
   heading.replaces = identifier_of(root.find_child_by_attribute("relatedDocument", "typeCode", "RPLC").child("parentDocument").child("id"));
+  if (root.find_child_by_attribute("relatedDocument", "typeCode", "APND").empty()) {
+    heading.set = identifier_of(root.child("setId"));
+    heading.version = attribute_of(root.child("versionNumber"), "value");
+  }
+  const Node patient = root.first_element_by_path("recordTarget/patientRole/patient");
+  const std::string died = time_of(patient.child("deceasedTime")), is_dead = attribute_of(patient.child("deceasedInd"), "value");
+  if (is_dead == "true" || (is_dead.empty() && !died.empty())) heading.death = died;
   return heading;
 }
 
-// Says whether a section is about implants or advance directives. Any other has the topic `other`.
-Unread::Topic urgent_topic(Node section) {
-  const std::string code = code_in(section), title = lower_case(flat_text(section.child("title")));
-  if (code == "46264-8" || has_template(section, {"2.23"}) || is_among(title, {"implants", "medical equipment"}))
-    return Unread::Topic::implants;
-  const bool is_directive = code == "42348-3" || has_template(section, {"2.21", "2.21.1"}) || title == "advance directives";
-  return is_directive ? Unread::Topic::directives : Unread::Topic::other;
+bool is_about_directives(Node section) {
+  return code_in(section) == "42348-3" || has_template(section, {"2.21", "2.21.1"}) ||
+         lower_case(flat_text(section.child("title"))) == "advance directives";
 }
 
-// Says whether a text only fills an empty section, as "No data available" does. "No CPR" says more.
-bool is_filler_text(const std::string& text) {
-  const auto is_filler = [](const std::string& word) {
-    return is_among(word,
-                    {"none", "not", "information", "data",    "available", "recorded", "documented", "provided", "found",   "file",
-                     "for",  "thi", "section",     "advance", "directive", "medical",  "equipment",  "device",   "implant", "implantable"});
-  };
-  return text.empty() || (lower_case(text).starts_with("no") && std::ranges::all_of(telling_words(text), is_filler));
+// Returns a Reference to whoever keeps the document's lists.
+Json list_keeper(Node root) {
+  for (const char* const path :
+       {"custodian/assignedCustodian/representedCustodianOrganization", "author/assignedAuthor/representedOrganization"}) {
+    const Node keeper = root.first_element_by_path(path);
+    const std::string name = flat_text(keeper.child("name"));
+    // A root alone may be that of a whole register.
+    const bool is_numbered = name.empty() || !keeper.child("id").attribute("extension").empty();
+    const Json id = is_numbered ? derived_identifier(identifier_of(keeper.child("id"))) : Json();
+    if (!id.is_null() || !name.empty()) return {{"identifier", id}, {"display", name}};
+  }
+  return {{"display", attribute_of(root.child("id"), "root")}};
 }
 
 class BodyReader {
@@ -96,22 +104,40 @@ class BodyReader {
   BodyReader(Document& document, Derived& derived) : document_(document), derived_(derived) {}
 
   // Looks at any depth, since systems leave out or misplace the elements around a section.
-  void read_sections(Node parent, Listing outer, bool is_of_another) {
+  void read_sections(Node parent, Listing outer, bool is_of_another, bool is_in_list = false) {
     for (const Node node : parent.children()) {
       if (is_named(node, "nonXMLBody")) read_attachment(node.child("text"));
       if (!is_named(node, "section")) {
-        read_sections(node, outer, is_of_another);
+        read_sections(node, outer, is_of_another, is_in_list);
         continue;
       }
-      // These two are the family history, and the newborn in a record of delivery.
-      const bool is_foreign = is_of_another || !node.child("subject").empty() || is_among(code_in(node), {"10157-6", "57075-4"});
+      const bool is_foreign = is_of_another || !node.child("subject").empty() || is_about_relatives(node);
       const Listing listing = listing_of(node, outer);
-      read_section(node, listing, is_foreign);
-      read_sections(node, listing, is_foreign);
+      const bool is_list = is_in_list || code_in(node) == "10160-0";
+      read_section(node, listing, is_foreign, is_list);
+      read_sections(node, listing, is_foreign, is_list);
     }
   }
 
+  // A list that was not read whole cannot say that a medicine is missing from it.
+  void add_list() {
+    if (listed_.empty() || std::ranges::count(derived_.unread, Unread::Topic::medicines, &Unread::topic) > 0) return;
+    Json list{{"resourceType", "List"},   {"status", "current"},
+              {"mode", "snapshot"},       {"code", Concept{{{"http://loinc.org", "10160-0", "Medication list"}}}.json()},
+              {"date", document_.date()}, {"source", list_keeper(document_.root())}};
+    for (const Json& one : listed_) list["entry"].push_back(Json{{"item", one}});
+    derived_.add(std::move(list), 0);
+  }
+
  private:
+  // These two are the family history, and the newborn in a record of delivery. A child's record has its own birth there.
+  [[nodiscard]] bool is_about_relatives(Node section) const {
+    constexpr clinical::Seconds eight_years = 2922 * clinical::one_day;
+    const auto born = clinical::seconds_of(derived_.heading.patient.birth_date), written = clinical::seconds_of(document_.date());
+    const bool is_child = born && written && *written - *born < eight_years;
+    return code_in(section) == "10157-6" || (code_in(section) == "57075-4" && (!is_child || is_wst500_));
+  }
+
   // A document may wrap a text, a PDF or a scan.
   void read_attachment(Node text) {
     std::string content;
@@ -122,41 +148,41 @@ class BodyReader {
     Json file{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", derived_.heading.title}};
     file["content"][0]["attachment"] = {
         {"contentType", type}, {"title", type == "application/pdf" ? "document.pdf" : ""}, {"data", to_base64(*bytes)}};
-    derived_.add(std::move(file));
+    derived_.add(std::move(file), place_of(text));
   }
 
-  // Collects the names of the devices that entries state. Returns whether they state any device, value or document.
-  bool find_statements(Node node, Texts& devices) {
-    if (is_negated(node) || code_in(node, "statusCode") == "nullified" || is_named(node, "section")) return false;
-    bool is_found = is_named(node, "externalDocument") || (is_among(node.name(), {"value", "code", "playingDevice"}) &&
-                                                           node.attribute("nullFlavor").empty() && node.child("code").empty());
-    if (is_named(node, "playingDevice")) devices.push_back(document_.concept_of(node.child("code")).name());
-    for (const Node child : node.children()) is_found = find_statements(child, devices) || is_found;
-    return is_found;
+  // Codes do not tell reliably whether a treatment is wanted or refused, so directives are quoted.
+  void quote_directives(Node section, const std::string& words) {
+    const auto is_statement = [](Node node) {
+      return is_named(node, "externalDocument") ||
+             (is_among(node.name(), {"value", "code"}) && node.attribute("nullFlavor").empty() && !is_negated(node.parent()));
+    };
+    const auto is_stated = [&](Node act) {
+      return !is_negated(act) && code_in(act, "statusCode") != "nullified" && !act.find_node(is_statement).empty();
+    };
+    if (!is_filler_text(words) || std::ranges::any_of(acts_below(section), is_stated))
+      derived_.unread.push_back({Unread::Topic::directives, words});
   }
 
-  // Codes do not tell reliably whether a device was removed, or a treatment is wanted or refused, so these sections are quoted.
-  void quote_section(Node section, Unread::Topic topic, const std::string& words) {
-    Texts parts;
-    bool has_entries = false;
-    for (const Node entry : section.children("entry")) has_entries = find_statements(entry, parts) || has_entries;
-    if (!has_entries && is_filler_text(words)) return;
-    constexpr std::size_t most_compared = 2000;
-    const std::string said = lower_case(words.substr(0, most_compared));
-    std::erase_if(parts, [&](const std::string& name) { return said.find(lower_case(name)) != std::string::npos; });
-    parts.push_back(words);
-    derived_.unread.push_back({topic, joined(parts, "\n")});
+  void read_entries(Node section, SectionText& text, Listing listing, bool is_list) {
+    const bool is_history = is_among(code_in(section), {"", "11450-4", "11348-0", "75310-3"}) || has_template(section, {"2.5", "2.5.1"});
+    const bool is_of_stay = !is_history && topic_of(listing) == Unread::Topic::problems;
+    SectionReader reader(document_, text, listing, derived_);
+    reader.read(section, {is_of_stay ? stay_ : Json(), shown_text(derived_.narrative.back().title, fhir::most_title)});
+    if (is_list) listed_.insert(listed_.end(), reader.medicines().begin(), reader.medicines().end());
   }
 
-  void read_section(Node section, Listing listing, bool is_foreign) {
+  void read_section(Node section, Listing listing, bool is_foreign, bool is_list) {
     SectionText text(section.child("text"));
     const std::string words = text.text();
     derived_.narrative.push_back({first_of({flat_text(section.child("title")), attribute_of(section.child("code"), "displayName")}),
                                   is_wst500_ ? joined({words, data_elements_text(section)}, "\n") : words});
     if (is_foreign) {
       if (listing == Listing::allergies) derived_.unread.push_back({Unread::Topic::allergies, {}});
-    } else if (!is_wst500_ && urgent_topic(section) != Unread::Topic::other) {
-      quote_section(section, urgent_topic(section), words);
+      if (code_in(section) == "57075-4" && !is_wst500_ && section.child("subject").empty())
+        derived_.unread.push_back({Unread::Topic::other, derived_.narrative.back().title});
+    } else if (!is_wst500_ && is_about_directives(section)) {
+      quote_directives(section, words);
     } else if (is_wst500_ && type_ == "C0022" && topic_of(listing) == Unread::Topic::medicines) {
       derived_.unread.push_back({Unread::Topic::other, derived_.narrative.back().text});  // consumables, such as a stent
     } else if (is_wst500_) {
@@ -164,14 +190,17 @@ class BodyReader {
                          derived_);
       const bool is_in_force = listing == Listing::allergies || listing == Listing::medicines || listing == Listing::problems;
       if (is_in_force && !words.empty()) derived_.unread.push_back({topic_of(listing), words});
-    } else if (listing != Listing::none) {
-      SectionReader(document_, text, listing, derived_).read(section);
+    } else {
+      read_entries(section, text, listing, is_list);
     }
   }
 
   Document& document_;
   Derived& derived_;
   bool is_wst500_ = is_wst500(document_.root());
+  Json stay_ =
+      is_wst500_ ? Json() : add_encounter(document_, document_.root().child("componentOf").child("encompassingEncounter"), derived_);
+  std::vector<Json> listed_;
   std::string type_ = code_in(document_.root());
   // The records of an operation and of its anaesthesia list what was given during it.
   bool is_prescription_ = !is_among(type_, {"C0009", "C0011"});
@@ -202,11 +231,14 @@ Result<Derived> read_cda(std::string_view bytes) {
   Derived derived;
   TRY(derived.heading, cda::header_of(document));
   derived.is_restricted = !document.root().find_node(cda::is_restricting_label).empty();
-  cda::BodyReader(document, derived).read_sections(document.root(), cda::Listing::none, false);
+  cda::BodyReader body(document, derived);
+  const std::size_t of_header = derived.resources.size();
+  body.read_sections(document.root(), cda::Listing::none, false);
+  body.add_list();
   if (document.quotes_too_much() || derived.resources.size() + derived.unread.size() > fhir::most_entries)
     return failure("it has more entries or text than one record can hold: export it in several parts");
   const bool has_text = std::ranges::any_of(derived.narrative, [](const Narrative& one) { return !one.text.empty(); });
-  if (!has_text && derived.resources.empty() && derived.unread.empty()) derived.unread.emplace_back();
+  if (!has_text && derived.resources.size() == of_header && derived.unread.empty()) derived.unread.emplace_back();
   return derived;
 }
 

@@ -1,4 +1,4 @@
-// Reads documents of HL7 CDA R2: C-CDA, China's WS/T 500, and the header and narrative of any other (docs/documents.md).
+// Reads documents of HL7 CDA R2: C-CDA, IHE's and Europe's guides, and China's WS/T 500 (docs/documents.md).
 #pragma once
 
 #include <string_view>

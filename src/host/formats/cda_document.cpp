@@ -26,6 +26,16 @@ std::string system_of(const std::string& root) {
   return root.size() == uuid_size && root[8] == '-' ? "urn:uuid:" + lower_case(root) : "urn:oid:" + root;
 }
 
+// European prescriptions write SNOMED CT's units of presentation in place of UCUM's.
+std::string unit_name(const std::string& unit) {
+  static const std::map<std::string, std::string> names{{"732936001", "tablet"},     {"732937005", "capsule"}, {"732994000", "drop"},
+                                                        {"732981002", "actuation"},  {"733005001", "patch"},   {"733013000", "sachet"},
+                                                        {"733019001", "suppository"}};
+  if (unit.size() < 6 || unit.find_first_not_of("0123456789") != std::string::npos) return unit;
+  const auto known = names.find(unit);
+  return known == names.end() ? "[code " + unit + "]" : known->second;
+}
+
 }  // namespace
 
 Texts Concept::names() const {
@@ -132,16 +142,28 @@ Concept Document::concept_of(Node code) {
   return made;
 }
 
+std::string Document::statement_of(Node observation) {
+  const Node value = observation.child("value");
+  const std::string said =
+      first_of({joined({attribute_of(value, "value"), attribute_of(value, "unit")}, " "), concept_of(value).name(), words_of(value)});
+  if (said.empty()) return {};
+  return joined(
+      {concept_of(observation.child("code")).name(), said, is_negated(observation) || is_negated(observation.parent()) ? "false" : ""},
+      ": ");
+}
+
 std::string attribute_of(Node node, const char* name) { return one_line(node.attribute(name).value()); }
 
 bool is_negated(Node act) { return is_among(lower_case(attribute_of(act, "negationInd")), {"true", "1"}); }
 
 bool has_template(Node node, std::initializer_list<std::string_view> endings) {
-  constexpr std::string_view ccda = "2.16.840.1.113883.10.20.22.";
   const auto all = node.children("templateId");
   return std::any_of(all.begin(), all.end(), [&](Node one) {
     const std::string_view root = one.attribute("root").value();
-    return root.starts_with(ccda) && is_among(root.substr(ccda.size()), endings);
+    const auto is_of = [&](std::string_view family, std::string name) {
+      return root.starts_with(family) && is_among(name.append(root.substr(family.size())), endings);
+    };
+    return is_of("2.16.840.1.113883.10.20.22.", "") || is_of("2.16.840.1.113883.10.20.1.", "CCD ") || is_of("1.3.6.1.4.1.19376.1.", "IHE ");
   });
 }
 
@@ -177,6 +199,11 @@ clinical::Identifier identifier_of(Node id) {
   return value.empty() ? clinical::Identifier{"urn:ietf:rfc:3986", system, {}} : clinical::Identifier{system, value, {}};
 }
 
+Json identifiers_of(Node act) {
+  const clinical::Identifier id = identifier_of(act.child("id"));
+  return id.system.empty() ? Json::array() : Json::array({derived_identifier(id)});
+}
+
 Json quantity_of(Node quantity) {
   // A unit that UCUM lacks is in a translation.
   const Node other = quantity.child("translation");
@@ -185,7 +212,7 @@ Json quantity_of(Node quantity) {
   if (number.is_null()) return {};
   const std::string unit = is_translated ? first_of({flat_text(other), attribute_of(other, "displayName"), attribute_of(other, "code")})
                                          : attribute_of(quantity, "unit");
-  return {{"value", std::move(number)}, {"unit", unit}};
+  return {{"value", std::move(number)}, {"unit", unit_name(unit)}};
 }
 
 Json coded(std::string_view system, std::string_view code) {

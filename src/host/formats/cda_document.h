@@ -46,6 +46,8 @@ class Document {
   // Returns an element's own words, or else those that it refers to, on one line.
   [[nodiscard]] std::string words_of(Node element);
   [[nodiscard]] Concept concept_of(Node code);
+  // Returns an observation as "name: value". Empty if it has no value.
+  [[nodiscard]] std::string statement_of(Node observation);
   // Counts text that is copied, and returns none of it above a limit: a small file could quote one passage without end.
   [[nodiscard]] std::string quote(const std::string& text);
   [[nodiscard]] bool quotes_too_much() const { return quoted_ > most_quoted_; }
@@ -65,7 +67,11 @@ class Document {
 [[nodiscard]] std::string attribute_of(Node node, const char* name);
 [[nodiscard]] inline std::string code_in(Node node, const char* child = "code") { return attribute_of(node.child(child), "code"); }
 [[nodiscard]] bool is_negated(Node act);
-// Says whether a node has a template of C-CDA, given by the end of its OID: "4.7".
+// Returns where an element is in the document.
+[[nodiscard]] inline std::ptrdiff_t place_of(Node node) { return node.offset_debug(); }
+// Says whether an act has happened, and is not only planned or asked for.
+[[nodiscard]] inline bool has_happened(Node act) { return is_among(attribute_of(act, "moodCode"), {"", "EVN"}); }
+// Says whether a node has a template, given by the end of its OID: "4.7" of C-CDA, "CCD 18" or "IHE 3.1.6".
 [[nodiscard]] bool has_template(Node node, std::initializer_list<std::string_view> endings);
 // Returns the act in an entry, a component or an entryRelationship.
 [[nodiscard]] Node act_in(Node link);
@@ -75,6 +81,8 @@ class Document {
 // Returns a point in time, or the start of an interval. `zone` stands in for a missing one.
 [[nodiscard]] std::string time_of(Node time, std::string_view zone = {});
 [[nodiscard]] clinical::Identifier identifier_of(Node id);
+// Returns an act's ids as FHIR's, without those that name no issuer.
+[[nodiscard]] Json identifiers_of(Node act);
 [[nodiscard]] Json quantity_of(Node quantity);
 [[nodiscard]] Json coded(std::string_view system, std::string_view code);
 void add_note(Json& resource, const std::string& text);

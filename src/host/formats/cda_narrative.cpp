@@ -36,10 +36,11 @@ bool speaks_of_end(const std::string& text) {
 }
 
 // A table's row is about what its first cell with words names.
-Texts subject_words(const Row& row) {
+const std::string& subject_of(const Row& row) {
   const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
-  return telling_words(subject == row.cells.end() ? row.text : *subject);
+  return subject == row.cells.end() ? row.text : *subject;
 }
+Texts subject_words(const Row& row) { return telling_words(subject_of(row)); }
 
 }  // namespace
 
@@ -69,15 +70,37 @@ Texts telling_words(const std::string& text) {
   return all;
 }
 
+bool is_filler_text(const std::string& text) {
+  const auto is_filler = [](const std::string& word) {
+    return is_among(word,
+                    {"none", "not", "information", "data",    "available", "recorded", "documented", "provided", "found",   "file",
+                     "for",  "thi", "section",     "advance", "directive", "medical",  "equipment",  "device",   "implant", "implantable"});
+  };
+  return text.empty() || (lower_case(text).starts_with("no") && std::ranges::all_of(telling_words(text), is_filler));
+}
+
+void EntryWords::add(const Concept& what, const std::string& details) {
+  for (const std::string& word : telling_words(joined(what.names(), " "))) all_.insert(*names_.insert(clinical::folded_text(word)).first);
+  for (const std::string& word : telling_words(details)) all_.insert(clinical::folded_text(word));
+}
+
+bool EntryWords::say_all_of(const std::string& text) const {
+  const Texts words = telling_words(text);
+  return std::ranges::all_of(words, [&](const std::string& word) { return all_.contains(clinical::folded_text(word)); }) &&
+         std::ranges::any_of(words, [&](const std::string& word) { return names_.contains(clinical::folded_text(word)); });
+}
+
 SectionText::SectionText(Node text) {
   read(text);
   end_line();
   index_endings();
   for (std::size_t i = 0; i < rows_.size(); ++i) {
-    for (const std::string& cell : rows_[i].cells) {
-      std::size_t& known = by_cell_.emplace(lower_case(cell), i).first->second;
-      if (known != i) known = SIZE_MAX;
-    }
+    const auto note = [i](std::map<std::string, std::size_t>& index, const std::string& key) {
+      if (std::size_t& known = index.emplace(key, i).first->second; known != i) known = SIZE_MAX;
+    };
+    for (const std::string& cell : rows_[i].cells) note(by_cell_, lower_case(cell));
+    if (rows_[i].is_heading || rows_[i].cells.size() < 2) continue;
+    if (const Texts words = subject_words(rows_[i]); !words.empty()) note(by_first_word_, words.front());
   }
 }
 
@@ -182,15 +205,23 @@ const Row* SectionText::row_of(Node target, const Texts& names) const {
   return found != by_node_.end() && found->second < rows_.size() ? &rows_[found->second] : nullptr;
 }
 
-void SectionText::cover(const Row* row, const Concept& what) {
+const Row* SectionText::row_beginning_like(const Concept& what) const {
+  for (const std::string& name : what.names()) {
+    const Texts words = telling_words(name);
+    const auto found = words.empty() ? by_first_word_.end() : by_first_word_.find(words.front());
+    if (found != by_first_word_.end() && found->second < rows_.size() && !covered_.contains(&rows_[found->second]))
+      return &rows_[found->second];
+  }
+  return nullptr;
+}
+
+void SectionText::cover(const Row* row, const Concept& what, const std::string& details) {
   covered_.insert(row);
   for (const Concept::Coding& one : what.codings) {
     // A short number could be a dose or a year.
     if (one.code.size() > 4 || (one.code.size() > 2 && decimal(one.code).is_null())) covered_codes_.insert(one.code);
   }
-  for (const std::string& name : what.names()) {
-    for (std::string& word : telling_words(name)) covered_words_.insert(std::move(word));
-  }
+  covered_words_.add(what, details);
 }
 
 std::vector<const Row*> SectionText::uncovered() const {
@@ -198,10 +229,15 @@ std::vector<const Row*> SectionText::uncovered() const {
   for (const Row& row : rows_) {
     if (row.is_heading || covered_.contains(&row)) continue;
     if (std::ranges::any_of(row.cells, [&](const std::string& cell) { return covered_codes_.contains(cell); })) continue;
-    const Texts words = subject_words(row);
-    if (words.empty() || !std::ranges::all_of(words, [&](const std::string& word) { return covered_words_.contains(word); }))
-      all.push_back(&row);
+    if (!covered_words_.say_all_of(subject_of(row))) all.push_back(&row);
   }
+  // A line that ends with a colon only introduces the next.
+  const std::set<const Row*> left(all.begin(), all.end());
+  std::erase_if(all, [&](const Row* row) {
+    if (!row->cells.empty() || !row->text.ends_with(':') || speaks_of_end(row->text)) return false;
+    const auto next = std::find_if(rows_.begin() + (row - rows_.data()) + 1, rows_.end(), [](const Row& one) { return !one.is_heading; });
+    return next != rows_.end() && !left.contains(&*next) && !next->cells.empty();
+  });
   return all;
 }
 

@@ -10,6 +10,7 @@
 #include "core/clinical/original.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/resource.h"
+#include "host/formats/record_bundle.h"
 
 namespace caduceus::formats {
 namespace {
@@ -32,12 +33,7 @@ class DerivedBundle {
   [[nodiscard]] std::string text() const { return text_.substr(0, text_.size() - 1) + "]}"; }
 
  private:
-  // Returns a UUID of version 8 (RFC 9562).
-  [[nodiscard]] std::string address_of(const std::string& name) const {
-    const std::string hex = to_hex(sha256(as_bytes(seed_ + name)));
-    return "urn:uuid:" + hex.substr(0, 8) + "-" + hex.substr(8, 4) + "-8" + hex.substr(12, 3) + "-8" + hex.substr(15, 3) + "-" +
-           hex.substr(18, 12);
-  }
+  [[nodiscard]] std::string address_of(const std::string& name) const { return derived_address(seed_ + name); }
 
   // Returns false if the value is empty. The caller then takes back what was written.
   bool write(const Json& value, bool is_reference = false) {
@@ -67,7 +63,7 @@ class DerivedBundle {
   }
 
   std::string seed_;
-  std::string text_ = std::string(clinical::derived_beginning) + R"("code":"derived"}]},"type":"collection","entry":[)";
+  std::string text_ = current_derived_beginning();
 };
 
 Json xhtml_narrative(std::string_view text) {
@@ -85,18 +81,12 @@ Json xhtml_narrative(std::string_view text) {
   return {{"status", "additional"}, {"div", markup + "</div>"}};
 }
 
-Json derived_identifier(const clinical::Identifier& identifier) {
-  if (identifier.value.empty()) return {};
-  Json made{{"system", identifier.system}, {"value", identifier.value}};
-  if (!identifier.type.empty())
-    made["type"]["coding"].push_back({{"system", "http://terminology.hl7.org/CodeSystem/v2-0203"}, {"code", identifier.type}});
-  return made;
-}
-
-Json derived_patient(const clinical::Person& person) {
+Json derived_patient(const Heading& heading) {
+  const clinical::Person& person = heading.patient;
   Json patient{{"resourceType", "Patient"}, {"birthDate", person.birth_date}, {"gender", person.sex}};
   for (const std::string& name : person.names) patient["name"].push_back(Json{{"text", name}});
   for (const clinical::Identifier& one : person.identifiers) patient["identifier"].push_back(derived_identifier(one));
+  if (heading.death) patient.update(heading.death->empty() ? Json{{"deceasedBoolean", true}} : Json{{"deceasedDateTime", *heading.death}});
   return patient;
 }
 
@@ -123,6 +113,11 @@ Json derived_composition(const Derived& derived) {
   if (heading.author.empty())
     author["extension"].push_back({{"url", "http://hl7.org/fhir/StructureDefinition/data-absent-reason"}, {"valueCode", "unknown"}});
   made["author"].push_back(std::move(author));
+  if (!heading.set.value.empty() && !heading.version.empty()) {
+    made["extension"].push_back({{"url", "caduceus:set-id"}, {"valueIdentifier", derived_identifier(heading.set)}});
+    made["extension"].push_back(
+        {{"url", "http://hl7.org/fhir/StructureDefinition/composition-clinicaldocument-versionNumber"}, {"valueString", heading.version}});
+  }
   if (derived.is_restricted) made["confidentiality"] = "R";
   if (!heading.replaces.value.empty())
     made["relatesTo"].push_back({{"code", "replaces"}, {"targetIdentifier", derived_identifier(heading.replaces)}});
@@ -153,9 +148,26 @@ std::string take_leading_digits(std::string_view& text) {
 
 }  // namespace
 
-Json Derived::add(Json resource) {
+Json Derived::add(Json resource, std::ptrdiff_t place) {
+  const std::string name = resource.value("resourceType", "") + "@" + std::to_string(place);
+  names.push_back(name + "/" + std::to_string(name_uses[name]++));
   resources.push_back(std::move(resource));
-  return placeholder_reference(std::to_string(resources.size() - 1));
+  return placeholder_reference(names.back());
+}
+
+Json derived_identifier(const clinical::Identifier& identifier) {
+  if (identifier.value.empty()) return {};
+  Json made{{"system", identifier.system}, {"value", identifier.value}};
+  if (!identifier.type.empty())
+    made["type"]["coding"].push_back({{"system", "http://terminology.hl7.org/CodeSystem/v2-0203"}, {"code", identifier.type}});
+  return made;
+}
+
+// The UUID is of version 8 (RFC 9562).
+std::string derived_address(const std::string& text) {
+  const std::string hex = to_hex(sha256(as_bytes(text)));
+  return "urn:uuid:" + hex.substr(0, 8) + "-" + hex.substr(8, 4) + "-8" + hex.substr(12, 3) + "-8" + hex.substr(15, 3) + "-" +
+         hex.substr(18, 12);
 }
 
 Json decimal(std::string_view digits) {
@@ -216,8 +228,8 @@ Result<fhir::Emr> derived_record(const Derived& derived, ByteView original, std:
   if (derived.resources.size() + derived.unread.size() + derived.narrative.size() > fhir::most_entries) return too_large();
   DerivedBundle bundle(original);
   bundle.add("document", derived_composition(derived));
-  bundle.add("patient", derived_patient(derived.heading.patient));
-  for (std::size_t i = 0; i < derived.resources.size(); ++i) bundle.add(std::to_string(i), about_patient(derived.resources[i]));
+  bundle.add("patient", derived_patient(derived.heading));
+  for (std::size_t i = 0; i < derived.resources.size(); ++i) bundle.add(derived.names.at(i), about_patient(derived.resources[i]));
   fhir::Emr emr = headed_record(derived.heading);
   // Keywords stay for good, so they are those of the document's own day.
   emr.keywords = clinical::keywords_of(entries_of(clinical::Resources(bundle.text()), clinical::Formatter(Language::english),

@@ -2,7 +2,9 @@
 // (docs/formats.md, "Derived records"). Readers only translate to FHIR: core/clinical interprets the result.
 #pragma once
 
+#include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +23,10 @@ struct Heading {
   std::string author{};
   clinical::Identifier identity{};  // of the document or the study
   clinical::Identifier replaces{};  // the identity of the document that this one replaces
+  clinical::Identifier set{};  // what all versions of a document share
+  std::string version{};
+  std::optional<std::string> death{};  // its time, or empty if only the fact is reported
+  std::vector<clinical::Person> enclosed{};  // whom the documents inside it are about
 };
 
 // A part of the original as plain text for people, with line breaks.
@@ -42,10 +48,13 @@ struct Derived {
   std::vector<Narrative> narrative{};
   std::vector<Unread> unread{};
   bool is_restricted = false;  // the original has a confidentiality label
+  clinical::Texts names{};  // of the resources; their addresses are made of these
+  std::map<std::string, std::size_t> name_uses{};
 
   // Appends a FHIR R4 resource, and returns a Reference to it for other resources. The resource needs no `id`, and no
   // `subject` or `patient`. Members that are null, "", [] or {} are left out of the record, at any depth.
-  Json add(Json resource);
+  // `place` says where the original states it. Stops rely on later versions of a reader giving it the same type and place.
+  Json add(Json resource, std::ptrdiff_t place);
 };
 
 // Returns a value that the record writes as a JSON number with these very digits: "0.040". Null if it is no number.
@@ -54,6 +63,12 @@ struct Derived {
 // Converts a time of HL7 or DICOM, YYYY[MM[DD[HH[MM[SS[.S]]]]]][+ZZZZ], to FHIR's dateTime. FHIR has no time of day
 // without a zone, so such a time gives its day. Empty if the text is no date.
 [[nodiscard]] std::string fhir_time(std::string_view time);
+
+// Returns FHIR's Identifier, or null without a value.
+[[nodiscard]] Json derived_identifier(const clinical::Identifier& identifier);
+
+// Returns a urn:uuid that depends only on the text.
+[[nodiscard]] std::string derived_address(const std::string& text);
 
 // Returns a name in the order of its language.
 [[nodiscard]] std::string full_name(const std::string& given, const std::string& family);

@@ -14,8 +14,9 @@ std::optional<std::string> narrowed(std::string_view bytes) {
 }
 
 // `whole_file` is empty unless the file has only this message.
-Result<void> add_message(Reading& reading, std::string_view bytes, ByteView whole_file) {
-  TRY(const v2::Message message, v2::parse_message(bytes));
+Result<void> add_message(Reading& reading, std::string_view bytes, ByteView whole_file, const v2::KnownZones& zones) {
+  TRY(v2::Message message, v2::parse_message(bytes));
+  message.zones = zones;
   TRY(const std::vector<v2::PatientPart> parts, v2::read_patients(message));
   for (const v2::PatientPart& part : parts) {
     const ByteView original = parts.size() == 1 && !whole_file.empty() ? whole_file : as_bytes(part.original);
@@ -35,14 +36,14 @@ bool is_hl7v2(std::string_view beginning) {
   return v2::begins_with_header(v2::without_padding(narrowed(beginning).value_or(std::string(beginning))));
 }
 
-Result<Reading> read_hl7v2_file(ByteView bytes) {
+Result<Reading> read_hl7v2_file(ByteView bytes, const v2::KnownZones& zones) {
   const std::optional<std::string> converted = narrowed(as_text(bytes));
   TRY(const std::vector<std::string_view> messages, v2::split_messages(converted ? *converted : as_text(bytes)));
   Reading reading{Format::hl7v2};
   const std::vector<fhir::Emr>& records = reading.imported.records;
   std::size_t size = 0, counted = 0;
   for (std::size_t i = 0; i < messages.size(); ++i) {
-    const Result<void> added = add_message(reading, messages[i], messages.size() == 1 ? bytes : ByteView());
+    const Result<void> added = add_message(reading, messages[i], messages.size() == 1 ? bytes : ByteView(), zones);
     if (!added) return failure("HL7 message {0}: {1}", {std::to_string(i + 1), added.error()});
     for (; counted < records.size(); ++counted) size += std::get<Bytes>(records[counted].content).size();
     if (size > fhir::most_records_size) return failure("its messages make more than 256 MiB of records: split the file");

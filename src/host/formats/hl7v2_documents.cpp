@@ -47,7 +47,8 @@ Json body_of(Translation& to, Segments document, const std::string& title) {
     if (obx[2].code() == "ED") {
       for (Json& file : attachments_in(to, document, title)) content.push_back(std::move(file));
     } else {
-      const std::string heading = obx[3].code(2);
+      // A heading would hide that the text is a CDA document.
+      const std::string heading = (text.empty() ? obx[5].raw() : std::string_view(text)).starts_with("<?xml") ? "" : obx[3].code(2);
       if (!obx[5].empty() && !heading.empty() && std::exchange(section, heading) != heading) text.append(heading).append(":\n");
       text.append(obx[5].text()).append("\n");
     }
@@ -105,7 +106,7 @@ void translate_document(Translation& to, Segments document) {
                  {"content", content.empty() ? list_of("attachment", {{"title", title}}) : std::move(content)}};
   if (!number.empty()) to.give_address(reference, number);
   if (replaces) reference["relatesTo"] = list_of({{"code", "replaces"}, {"target", {{"identifier", to.identifiers(parent).front()}}}});
-  to.derived.add(std::move(reference));
+  to.add(txa, std::move(reference));
   // Some senders count each patient's documents from 1, and one patient's must not replace another's.
   const std::string scope = to.sender + "/" + (heading.patient.identifiers.empty() ? "" : heading.patient.identifiers.front().value) + "/";
   if (!number.empty()) (status == "current" ? heading.identity : heading.replaces).value = scope + number;

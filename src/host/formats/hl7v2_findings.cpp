@@ -4,6 +4,9 @@
 namespace caduceus::formats::v2 {
 namespace {
 
+// Returns what names an entry that has no number. One code may stand for several things, so its words count, too.
+std::string wording_key(const Field& coded, const std::string& more = {}) { return coded.code() + "^" + coded.code(2) + "/" + more; }
+
 std::string severity_in(const Field& severity) {
   return translated(severity.code(), {{"SV severe 重度 严重", "severe"}, {"MO moderate 中度", "moderate"}, {"MI mild 轻度", "mild"}});
 }
@@ -26,7 +29,7 @@ void add_allergy(Translation& to, Segments from, const Field& allergen) {
   const bool has_ended = is_iam && (segment[6].code() == "D" || clinical::is_among(status, {"I", "E"}));
   Json allergy{
       {"resourceType", "AllergyIntolerance"},
-      {"identifier", to.identifiers(is_iam ? segment[7].code() : "")},
+      {"identifier", is_iam ? to.identifiers(segment[7], wording_key(allergen)) : Json()},
       {"clinicalStatus", standard_concept("allergyintolerance-clinical", has_ended ? "inactive" : "active")},
       {"verificationStatus", standard_concept("allergyintolerance-verification",
                                               translated(status, {{"C", "confirmed"}, {"U P S D", "unconfirmed"}, {"E", "refuted"}}))},
@@ -41,7 +44,7 @@ void add_allergy(Translation& to, Segments from, const Field& allergen) {
     if (!is_annex(next)) break;
     if (next.name() == "IAR") add_reaction(allergy, next[1], next[2]);
   }
-  to.derived.add(std::move(allergy));
+  to.add(segment, std::move(allergy));
 }
 
 void translate_allergy(Translation& to, Segments from) {
@@ -69,17 +72,19 @@ void translate_diagnosis(Translation& to, Segments from) {
   const Segment& dg1 = from.front();
   const bool is_deleted = dg1[21].code() == "D";
   if (described_concept(dg1).is_null() && !is_deleted) return;
-  // Without an identifier, only a refutation reaches the earlier entry.
+  // A deletion without a number may miss the earlier entry. As a refutation, it is then shown beside it.
   const std::string deletion = dg1[20].empty() ? "refuted" : "entered-in-error";
   const std::string certainty = is_deleted ? deletion : translated(dg1[6].code(), {{"A W", "provisional"}, {"F", "confirmed"}});
-  to.derived.add({{"resourceType", "Condition"},
-                  {"identifier", to.identifiers(dg1[20].code())},
-                  {"verificationStatus", standard_concept("condition-ver-status", certainty)},
-                  {"category", list_of(standard_concept("condition-category", "encounter-diagnosis"))},
-                  {"code", described_concept(dg1)},
-                  {"onsetDateTime", to.time(dg1[5])},
-                  {"recordedDate", to.sent},
-                  {"note", list_of("text", to.take_notes(from))}});
+  const std::string occasion = clinical::first_of({to.visit.number, dg1[5].code()});
+  to.add(dg1, {{"resourceType", "Condition"},
+               {"identifier", to.identifiers(dg1[20], occasion.empty() ? "" : wording_key(dg1[3], dg1[4].code() + "/" + occasion))},
+               {"encounter", to.visit.reference},
+               {"verificationStatus", standard_concept("condition-ver-status", certainty)},
+               {"category", list_of(standard_concept("condition-category", "encounter-diagnosis"))},
+               {"code", described_concept(dg1)},
+               {"onsetDateTime", to.time(dg1[5])},
+               {"recordedDate", to.sent},
+               {"note", list_of("text", to.take_notes(from))}});
 }
 
 void translate_problem(Translation& to, Segments from) {
@@ -88,15 +93,15 @@ void translate_problem(Translation& to, Segments from) {
   // The standard has no codes for these two fields. The chart warns of words that it does not know.
   const std::string status = clinical::first_of({clinical::lower_case(words_of(prb[14])), prb[9].empty() ? "active" : "resolved"});
   const std::string certainty = is_deleted ? "entered-in-error" : clinical::lower_case(words_of(prb[13]));
-  to.derived.add({{"resourceType", "Condition"},
-                  {"identifier", to.identifiers(prb[4].code())},
-                  {"clinicalStatus", standard_concept("condition-clinical", is_deleted ? "" : status)},
-                  {"verificationStatus", standard_concept("condition-ver-status", certainty)},
-                  {"code", concept_of(prb[3])},
-                  {"onsetDateTime", to.time(prb[16].otherwise(prb[7]))},
-                  {"abatementDateTime", to.time(prb[9])},
-                  {"recordedDate", clinical::first_of({to.time(prb[2]), to.sent})},
-                  {"note", list_of("text", to.take_notes(from))}});
+  to.add(prb, {{"resourceType", "Condition"},
+               {"identifier", to.identifiers(prb[4], wording_key(prb[3], prb[16].otherwise(prb[7]).code()))},
+               {"clinicalStatus", standard_concept("condition-clinical", is_deleted ? "" : status)},
+               {"verificationStatus", standard_concept("condition-ver-status", certainty)},
+               {"code", concept_of(prb[3])},
+               {"onsetDateTime", to.time(prb[16].otherwise(prb[7]))},
+               {"abatementDateTime", to.time(prb[9])},
+               {"recordedDate", clinical::first_of({to.time(prb[2]), to.sent})},
+               {"note", list_of("text", to.take_notes(from))}});
 }
 
 void translate_procedure(Translation& to, Segments from) {
@@ -105,12 +110,12 @@ void translate_procedure(Translation& to, Segments from) {
   const std::string time = to.time(pr1[5]);
   const bool is_ahead = clinical::is_among(to.event, {"A05", "A14"}) || (!to.sent.empty() && time.substr(0, 10) > to.sent.substr(0, 10));
   const std::string status = is_ahead ? "preparation" : "completed";
-  to.derived.add({{"resourceType", "Procedure"},
-                  {"identifier", to.identifiers(clinical::first_of({pr1[19].code(), pr1[3].code() + "/" + pr1[5].code()}))},
-                  {"status", pr1[20].code() == "D" ? "entered-in-error" : status},
-                  {"code", described_concept(pr1)},
-                  {"performedDateTime", time},
-                  {"note", list_of("text", to.take_notes(from))}});
+  to.add(pr1, {{"resourceType", "Procedure"},
+               {"identifier", to.identifiers(pr1[19], pr1[3].code() + "/" + pr1[5].code())},
+               {"status", pr1[20].code() == "D" ? "entered-in-error" : status},
+               {"code", described_concept(pr1)},
+               {"performedDateTime", time},
+               {"note", list_of("text", to.take_notes(from))}});
 }
 
 }  // namespace

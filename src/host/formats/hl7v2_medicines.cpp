@@ -139,21 +139,46 @@ void add_dosages(Translation& to, Json& request, Segments order, Segments from) 
   }
 }
 
-// The ordering system and the pharmacy both report on an order, so its numbers are not the sender's alone.
+// The ordering system and the pharmacy both report on an order, and quote each other's numbers with their namespaces.
+Json order_numbers(const Translation& to, const Segment& orc) {
+  Json all = Json::array();
+  for (const std::size_t field : {2U, 3U}) {
+    const Field number = orc[field];
+    if (number[1].empty()) continue;
+    const std::string value = (field == 2 ? "placer/" : "filler/") + number.code();
+    if (!issuer_of(number).empty()) all.push_back(issued_identifier(value, issuer_of(number)));
+    if (to.is_own(number)) all.push_back(issued_identifier(value, to.sender));
+  }
+  return all;
+}
+
+// Only an inpatient order ends with its stay, so any sign that the patient takes the medicine home rules that out.
+std::string order_category(const Translation& to, const Segment& orc, Segments from) {
+  if (!orc[29].empty()) return translated(orc[29].code(), {{"I", "inpatient"}, {"O", "outpatient"}});
+  const Segment& rx = from.front();
+  const std::size_t supply = rx.name() == "RXE" ? 10 : 11;
+  const auto has = [&](std::size_t field) { return rx.name() != "ORC" && !clinical::is_among(rx[field].code(), {"", "0"}); };
+  const bool is_intravenous = first_named(from, "RXR")[1].code().starts_with("IV");
+  const bool is_at_discharge = !to.visit.end.empty() && clinical::first_of({to.time(orc[9]), to.sent}) >= to.visit.end.substr(0, 10);
+  if (has(supply + 2) || (!is_intravenous && (has(supply) || is_at_discharge))) return {};
+  return to.visit.kind == "IMP" || (to.visit.kind == "EMER" && is_intravenous) ? "inpatient" : "";
+}
+
 void translate_prescription(Translation& to, Segments order, Segments from) {
   const Segment& orc = first_named(order, "ORC");
   Json request{{"resourceType", "MedicationRequest"},
                {"status", prescription_status(orc)},
                {"statusReason", concept_of(orc[16])},
                {"intent", "order"},
+               {"identifier", order_numbers(to, orc)},
+               {"category", list_of(standard_concept("medicationrequest-category", order_category(to, orc, from)))},
+               {"encounter", to.visit.reference},
                {"medicationCodeableConcept", product_of(from)},
                {"authoredOn", clinical::first_of({to.time(orc[9]), to.sent})},
                {"requester", {{"display", clinician_in(orc[12])}}},
                {"note", list_of("text", to.take_notes(from))}};
-  if (!orc[2][1].empty()) request["identifier"].push_back(Json{{"value", "placer/" + orc[2].code()}});
-  if (!orc[3][1].empty()) request["identifier"].push_back(Json{{"value", "filler/" + orc[3].code()}});
   if (from.front().name() != "ORC") add_dosages(to, request, order, from);
-  to.derived.add(std::move(request));
+  to.add(from.front(), std::move(request));
 }
 
 void translate_administration(Translation& to, Segments from) {
@@ -173,38 +198,42 @@ void translate_administration(Translation& to, Segments from) {
   const Json how{{"site", concept_of(rxr[2])}, {"route", concept_of(rxr[1])}, {is_vaccine ? "doseQuantity" : "dose", dose}};
   (is_vaccine ? given : given["dosage"]).update(how);
   if (is_vaccine) given["lotNumber"] = rxa[15].code();
-  to.derived.add(std::move(given));
+  to.add(rxa, std::move(given));
 }
 
-void translate_dispense(Translation& to, Segments from, bool is_cancelled) {
+void translate_dispense(Translation& to, Segments from, const Json& numbers, bool is_cancelled) {
   const Segment& rxd = from.front();
-  to.derived.add({{"resourceType", "MedicationDispense"},
-                  {"identifier", to.identifiers(rxd[7].code() + "/" + rxd[3].code())},
-                  {"status", is_cancelled ? "cancelled" : "completed"},
-                  {"medicationCodeableConcept", concept_of(rxd[2])},
-                  {"quantity", quantity_of(rxd[4].code(), unit_in(rxd[5]))},
-                  {"whenHandedOver", to.time(rxd[3])},
-                  {"note", list_of("text", clinical::joined({rxd[9].text(), to.take_notes(from)}, "\n"))}});
+  to.add(rxd, {{"resourceType", "MedicationDispense"},
+               {"authorizingPrescription", list_of("identifier", numbers.empty() ? Json() : numbers.front())},
+               {"identifier", to.identifiers(rxd[7].code() + "/" + rxd[3].code())},
+               {"status", is_cancelled ? "cancelled" : "completed"},
+               {"medicationCodeableConcept", concept_of(rxd[2])},
+               {"quantity", quantity_of(rxd[4].code(), unit_in(rxd[5]))},
+               {"whenHandedOver", to.time(rxd[3])},
+               {"note", list_of("text", clinical::joined({rxd[9].text(), to.take_notes(from)}, "\n"))}});
 }
 
 }  // namespace
 
 void translate_medicines(Translation& to, Segments order) {
   const std::string status = prescription_status(first_named(order, "ORC"));
+  const Json numbers = order_numbers(to, first_named(order, "ORC"));
+  // An ORM that ends an order need not say of what kind it was.
+  const auto is_detail = [](const Segment& one) { return clinical::is_among(one.name(), {"OBR", "RQD", "ODS", "ODT"}); };
+  const bool may_be_medicine = clinical::is_among(to.type, {"RDE", "OMP"}) || (to.type == "ORM" && std::ranges::none_of(order, is_detail));
   // What the pharmacy has encoded replaces what was requested.
   auto prescription = std::ranges::find(order, std::string_view("RXE"), &Segment::name);
   if (prescription == order.end()) prescription = std::ranges::find(order, std::string_view("RXO"), &Segment::name);
   if (prescription != order.end()) {
     translate_prescription(to, order, {prescription, order.end()});
-  } else if (order.front().name() == "ORC" && clinical::is_among(to.type, {"RDE", "OMP"}) &&
-             !clinical::is_among(status, {"active", "unknown"})) {
+  } else if (order.front().name() == "ORC" && may_be_medicine && !clinical::is_among(status, {"active", "unknown"})) {
     translate_prescription(to, order, order);
   } else if (order.front().name() == "ORC" && order.size() == 1 && to.type != "MDM") {
     to.leave_unread(Unread::Topic::other, order.front());
   }
   for (; !order.empty(); order = order.subspan(1)) {
     if (order.front().name() == "RXA") translate_administration(to, order);
-    if (order.front().name() == "RXD") translate_dispense(to, order, status == "cancelled");
+    if (order.front().name() == "RXD") translate_dispense(to, order, numbers, status == "cancelled");
   }
 }
 

@@ -1,6 +1,7 @@
 // Parses the syntax of HL7 v2 (ER7): batches, character sets, segments, delimiters and escapes.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -54,10 +55,14 @@ struct Segment {
   [[nodiscard]] Field operator[](std::size_t number) const;
 };
 
+// The zones that an earlier reading gave to times without one, by the time of day: "20250611080000" has "+0200".
+using KnownZones = std::map<std::string, std::string>;
+
 struct Message {
   std::unique_ptr<Syntax> syntax{};
   std::vector<Segment> segments{};  // MSH is the first
   std::string_view bytes{};
+  KnownZones zones{};
 
   [[nodiscard]] const Segment& header() const { return segments.front(); }
   [[nodiscard]] std::string type() const { return header()[9].code(); }

@@ -26,6 +26,8 @@ std::string title_by_type(const Translation& to) {
                                                                      {"A02", "Transfer/转科"},
                                                                      {"A03", "Discharge/出院"},
                                                                      {"A04", "Registration/挂号"},
+                                                                     {"A11", "Admission cancelled/取消入院"},
+                                                                     {"A13", "Discharge cancelled/取消出院"},
                                                                      {"A60", "Allergy update/过敏信息更新"}}),
                                                translated(to.type,
                                                           {{"ADT", "Patient update/患者信息更新"},
@@ -46,20 +48,6 @@ std::string title_by_type(const Translation& to) {
   return is_chinese ? both.substr(both.find('/') + 1) : both.substr(0, both.find('/'));
 }
 
-void translate_visit(Translation& to, const Segment& pv1, const Segment& pv2) {
-  const std::string kind = translated(pv1[2].code(), {{"I B", "IMP"}, {"O R", "AMB"}, {"E", "EMER"}, {"P", "PRENC"}});
-  if (kind.empty()) return;
-  const std::string words =
-      translated(kind, {{"IMP", "inpatient encounter"}, {"AMB", "ambulatory"}, {"EMER", "emergency"}}, "pre-admission");
-  to.derived.add({{"resourceType", "Encounter"},
-                  {"status", translated(to.event, {{"A03", "finished"}, {"A05 A14", "planned"}, {"A11 A27 A38", "cancelled"}},
-                                        pv1[45].empty() ? "arrived" : "finished")},
-                  {"class", {{"system", "http://terminology.hl7.org/CodeSystem/v3-ActCode"}, {"code", kind}, {"display", words}}},
-                  {"participant", list_of("individual", {{"display", clinician_in(pv1[7])}})},
-                  {"period", {{"start", to.time(pv1[44])}, {"end", to.time(pv1[45])}}},
-                  {"reasonCode", list_of(concept_of(pv2[3]))}});
-}
-
 // Returns how many segments belong to the order with which these begin.
 std::size_t order_size(Segments segments, bool is_by_specimen) {
   std::set<std::string_view> seen;
@@ -78,16 +66,15 @@ std::size_t order_size(Segments segments, bool is_by_specimen) {
 void translate_orders(Translation& to, Segments rest) {
   const bool is_by_specimen = to.type == "OUL" && to.event != "R21";
   const bool has_specimen_first = is_by_specimen && to.event != "R24";
-  std::string last_specimen;
+  const Segment* last_spm = &first_named({}, "SPM");
   while (!rest.empty()) {
     const Segments order = rest.first(order_size(rest, is_by_specimen));
     rest = rest.subspan(order.size());
     const Segment& spm = first_named(order, "SPM");
-    const std::string specimen = clinical::first_of({spm[4].code(2), spm[4].code()});
     if (order.front().name() == "TXA") translate_document(to, order);
     translate_medicines(to, order);
-    translate_results(to, order, has_specimen_first ? last_specimen : specimen);
-    if (!spm.text.empty()) last_specimen = specimen;
+    translate_results(to, order, has_specimen_first ? *last_spm : spm);
+    if (!spm.text.empty()) last_spm = &spm;
   }
 }
 
@@ -107,6 +94,7 @@ PatientPart read_part(const Message& message, Segments segments) {
   Translation to(message);
   PatientPart part;
   const Segment &pid = first_named(segments, "PID"), &evn = first_named(segments, "EVN");
+  to.pid = &pid;
   to.derived.heading.patient = person_in(pid);
   to.derived.is_restricted = is_confidential(message.header()) || std::ranges::any_of(segments, is_confidential);
   if (message.is_test()) {
@@ -117,13 +105,8 @@ PatientPart read_part(const Message& message, Segments segments) {
     part.derived = std::move(to.derived);
     return part;
   }
-  translate_visit(to, first_named(segments, "PV1"), first_named(segments, "PV2"));
-  if (pid[30].code() == "Y" || (pid[30].empty() && !to.time(pid[29]).empty())) {
-    to.derived.add({{"resourceType", "Observation"},
-                    {"status", "final"},
-                    {"code", {{"text", "Reported as deceased"}}},
-                    {"valueDateTime", to.time(pid[29])}});
-  }
+  translate_visit(to, segments);
+  if (pid[30].code() == "Y" || (pid[30].empty() && !to.time(pid[29]).empty())) to.derived.heading.death = to.time(pid[29]);
   translate_orders(to, segments);
   for (Segments rest = segments; !rest.empty(); rest = rest.subspan(1)) {
     translate_finding(to, rest);
@@ -134,7 +117,7 @@ PatientPart read_part(const Message& message, Segments segments) {
   to.derived.heading.title = clinical::joined(to.titles, ", ");
   // A record with an identity can be replaced as a whole, which must not take an allergy or a result with it.
   const auto is_statement = [](const Json& one) { return one["resourceType"] != "Encounter"; };
-  if (std::ranges::count_if(to.derived.resources, is_statement) > 1) to.derived.heading.identity = {};
+  if (std::ranges::count_if(to.derived.resources, is_statement) > 1 || to.derived.heading.death) to.derived.heading.identity = {};
   part.derived = std::move(to.derived);
   return part;
 }
@@ -169,15 +152,23 @@ Result<std::vector<PatientPart>> read_patients(const Message& message) {
 
 std::optional<Bytes32> clinical_digest(const Derived& derived) {
   std::set<std::string> statements;
+  std::string all;
+  bool is_event = false;
   for (Json resource : derived.resources) {
-    resource.erase("recordedDate");
-    resource.erase("issued");
-    if (resource["resourceType"] != "Encounter") statements.insert(resource.dump(-1, ' ', false, Json::error_handler_t::replace));
+    for (const char* const name : {"recordedDate", "issued", "meta", "encounter", "participant"}) resource.erase(name);
+    if (resource["resourceType"] != "Encounter") {
+      statements.insert(resource.dump(-1, ' ', false, Json::error_handler_t::replace));
+      continue;
+    }
+    // The updates that follow an admission repeat it.
+    is_event = resource["status"] != "unknown";
+    if (!is_event) resource["status"] = "in-progress";
+    all = resource.dump(-1, ' ', false, Json::error_handler_t::replace);
   }
+  if (derived.heading.death) statements.insert("died " + *derived.heading.death);
   for (const Narrative& one : derived.narrative) statements.insert(one.text);
   for (const Unread& one : derived.unread) statements.insert(one.text);
-  if (statements.empty()) return std::nullopt;
-  std::string all;
+  if (statements.empty() && !is_event) return std::nullopt;
   for (const std::string& one : statements) all.append(one).push_back('\0');
   return sha256(as_bytes(all));
 }

@@ -16,7 +16,8 @@ struct PatientPart {
 // a fragment.
 [[nodiscard]] Result<std::vector<PatientPart>> read_patients(const Message& message);
 
-// Returns a hash of the clinical statements, without the visit and the time of sending. Nothing if there are none.
+// Returns a hash of the clinical statements and the stay, without the time of sending. Nothing if there are no statements,
+// and the stay is only mentioned.
 [[nodiscard]] std::optional<Bytes32> clinical_digest(const Derived& derived);
 
 }  // namespace caduceus::formats::v2

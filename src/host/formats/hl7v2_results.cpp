@@ -2,6 +2,7 @@
 // corrects one leaves the others (docs/hl7v2.md, "Corrections").
 #include <algorithm>
 
+#include "core/base/shown_text.h"
 #include "host/formats/hl7v2_translation.h"
 
 namespace caduceus::formats::v2 {
@@ -50,24 +51,55 @@ struct Measured {
   std::vector<Field> flags{};
   bool is_text = false;
   Json files{};
-  std::string isolate{};
+
+  // Returns the group that OBX-4 puts it in: "2" for "2.1".
+  [[nodiscard]] std::string group() const { return (*obx)[4].code().substr(0, (*obx)[4].code().find('.')); }
+  [[nodiscard]] bool is_susceptibility() const {
+    const auto is_grade = [](const std::string& code) {
+      return !translated(code, {{"S I R SDD NS susceptible sensitive intermediate resistant", "yes"}}).empty();
+    };
+    return is_grade(text) || is_grade((*obx)[5].code()) ||
+           std::ranges::any_of(flags, [&](const Field& flag) { return is_grade(flag.code()); });
+  }
+  [[nodiscard]] bool is_finding() const {
+    return !text.empty() && (*obx)[2].code() != "ED" && quantity_of(text, {}).is_null() && !is_susceptibility();
+  }
 };
 
-// A culture's organisms and their susceptibilities are linked by OBX-4. Without the link, the chart would show one
-// organism as the earlier value of another, and a resistance without its organism.
-void name_isolates(std::vector<Measured>& all) {
-  const auto is_susceptibility = [](const Field& flag) { return clinical::is_among(flag.code(), {"S", "R", "I"}); };
-  std::map<std::string, std::string> coded;  // the first coded value under each OBX-4
-  for (Measured& one : all) {
-    const std::string group = (*one.obx)[4].code();
-    if (group.empty()) continue;
-    if (std::ranges::any_of(one.flags, is_susceptibility)) {
-      one.isolate = clinical::joined({"#" + group, coded[group]}, " ");
-    } else if (clinical::is_among((*one.obx)[2].code(), {"CE", "CWE", "CNE"})) {
-      coded.emplace(group, one.text);
-      if (group != "1") one.isolate = "#" + group;
+// The lines of a report that share an OBX-4 are about one thing, such as an organism, which the first of them name.
+class LineGroups {
+ public:
+  explicit LineGroups(const std::vector<Measured>& lines) {
+    constexpr std::size_t most_names = 3, longest_name = 200;
+    for (const Measured& line : lines) {
+      if (line.group().empty() || !line.is_finding()) continue;
+      clinical::Texts& names = names_[line.group()];
+      if (names.empty()) heads_.insert((*line.obx)[3].code());
+      if (names.size() < most_names) names.push_back(shown_text(line.text, longest_name));
     }
   }
+
+  // Many senders give all lines the same OBX-4, so a number belongs to a group only if one test heads several.
+  [[nodiscard]] std::string subject_of(const Measured& line) const {
+    const auto found = names_.find(line.group());
+    if (found == names_.end()) return line.is_susceptibility() && !line.group().empty() ? "#" + line.group() : "";
+    return line.is_susceptibility() || (!line.is_finding() && heads_.size() < names_.size()) ? clinical::joined(found->second, ", ") : "";
+  }
+
+ private:
+  std::map<std::string, clinical::Texts> names_;
+  std::set<std::string> heads_;
+};
+
+// Returns a Reference to the specimen. It is a resource only if the laboratory remarks on it.
+Json specimen_reference(Translation& to, const Segment& spm, const std::string& name) {
+  const auto words = [&](std::size_t field) { return clinical::first_of({spm[field].code(2), spm[field].code()}); };
+  const std::string remarks = clinical::joined({words(24), words(21), spm[14].code()}, "; ");
+  Json reference;
+  if (!remarks.empty())
+    reference = to.add(spm, {{"resourceType", "Specimen"}, {"type", {{"text", name}}}, {"condition", list_of("text", remarks)}});
+  reference["display"] = name;
+  return reference;
 }
 
 void add_value(Json& observation, const Measured& result) {
@@ -95,7 +127,7 @@ void add_value(Json& observation, const Measured& result) {
 
 class OrderTranslator {
  public:
-  OrderTranslator(Translation& to, Segments order, const std::string& specimen)
+  OrderTranslator(Translation& to, Segments order, const Segment& spm)
       : to_(to),
         order_(order),
         obr_(first_named(order, "OBR")),
@@ -104,10 +136,10 @@ class OrderTranslator {
         time_(to.time(obr_[7].otherwise(first_named(order, "SPM")[17][1]))),
         issued_(clinical::first_of({to.time(obr_[22]).size() > 10 ? to.time(obr_[22]) : "", to.sent.size() > 10 ? to.sent : ""})),
         status_(report_status(obr_[25].code())),
-        // The parent result of a susceptibility panel names the organism.
-        specimen_(clinical::joined({clinical::first_of({specimen, obr_[15][1].code(2), obr_[15][1].code()}), obr_[26].code(3)}, ", ")),
+        specimen_(clinical::first_of({spm[4].code(2), spm[4].code(), obr_[15][1].code(2), obr_[15][1].code()})),
         name_(clinical::first_of({obr_[4].code(2), obr_[4].code(5), obr_[4].code()})),
         is_questionnaire_(clinical::is_among(to.type, {"VXU", "ORM", "OML", "OMG"}) && status_ == "unknown") {
+    if (!first_named(order, "OBX").text.empty() || !obr_.text.empty()) sample_ = specimen_reference(to, spm, specimen_);
     const std::string filler = obr_[3].otherwise(orc_[3]).code(), placer = obr_[2].otherwise(orc_[2]).code();
     // A standing order keeps its placer number for every specimen.
     if (!filler.empty() || !placer.empty())
@@ -118,13 +150,17 @@ class OrderTranslator {
     const std::vector<Measured> all = results();
     std::map<std::string, std::size_t> uses;
     for (const Measured& one : all) ++uses[one.key];
+    const LineGroups groups(all);
+    const std::string parent = parent_result();
     Json members = Json::array();
     for (const Measured& one : all) {
       const bool is_file = (*one.obx)[2].code() == "ED";
       Json resource = is_file ? file_of(one) : observation_of(one);
       if (resource.is_null()) continue;
       identify(resource, one, uses[one.key] == 1);
-      Json reference = to_.derived.add(std::move(resource));
+      if (!is_file) resource["derivedFrom"] = list_of("display", clinical::first_of({parent, groups.subject_of(one)}));
+      if (one.is_finding()) to_.values_by_key[one.key] = shown_text(one.text, 200);
+      Json reference = to_.add(*one.obx, std::move(resource));
       if (!is_file) members.push_back(std::move(reference));
     }
     if (obr_.text.empty() || (to_.type == "MDM" && all.empty())) return;
@@ -153,10 +189,19 @@ class OrderTranslator {
       if (obx[2].code() == "ED") next.files = attachments_in(to_, rest, file_title(obx));
       if (all.empty() || !continue_text(all.back(), next)) all.push_back(std::move(next));
     }
-    if (obr_[26].empty()) name_isolates(all);
     return all;
   }
 
+  // Returns the result that OBR-26 says this order follows from, such as the organism of a susceptibility panel.
+  [[nodiscard]] std::string parent_result() const {
+    const Field parent = obr_[26];
+    if (parent.empty()) return {};
+    const auto found = to_.values_by_key.find(parent[1].code() + "/" + parent.code(2));
+    return clinical::first_of(
+        {parent.code(3), found == to_.values_by_key.end() ? "" : found->second, parent[2].empty() ? "" : "#" + parent.code(2)});
+  }
+
+  // Segments with the same OBX-3 and OBX-4 are one value, which a correction replaces whole.
   static bool continue_text(Measured& result, const Measured& line) {
     const bool is_void_alike = (result.status == "entered-in-error") == (line.status == "entered-in-error");
     if (!result.is_text || !line.is_text || result.key != line.key || result.time != line.time || !is_void_alike) return false;
@@ -172,7 +217,7 @@ class OrderTranslator {
     // A result that becomes final without being sent again (OBX-11 U) must not replace its value by nothing.
     if (result.text.empty() && clinical::is_among(result.status, {"final", "unknown"})) return;
     if (number_.empty() && result.time.size() <= 10) return;
-    std::string key = (number_.empty() ? result.time + specimen_ : number_) + "/" + result.key;
+    std::string key = (number_.empty() ? result.time + clinical::joined({specimen_, obr_[26].code(3)}, ", ") : number_) + "/" + result.key;
     if (const std::size_t earlier = to_.results_by_key[key + result.time]++; earlier > 0) key += "/" + std::to_string(earlier);
     resource["identifier"] = to_.identifiers(key);
     const bool is_first = to_.results_by_key["@" + key + collected_]++ == 0;
@@ -183,14 +228,15 @@ class OrderTranslator {
     const Field test = (*result.obx)[3];
     const std::string category =
         translated(test.code(), {{"8302-2 29463-7 3141-9 39156-5 8310-5 8867-4 9279-1 8480-6 8462-4 59408-5", "vital-signs"}},
-                   is_questionnaire_ ? "survey" : "");
+                   is_questionnaire_ ? "survey" : department_);
     Json observation{{"resourceType", "Observation"},
                      {"status", result.status},
                      {"category", list_of(standard_concept("observation-category", category))},
                      {"code", test.empty() ? Json{{"text", clinical::first_of({name_, "OBX"})}} : concept_of(test, to_.local_system())},
                      {"effectiveDateTime", result.time},
                      {"issued", issued_},
-                     {"specimen", {{"display", clinical::joined({specimen_, result.isolate}, ", ")}}},
+                     {"specimen", sample_},
+                     {"performer", list_of("display", clinical::first_of({(*result.obx)[23].code(), (*result.obx)[15].code(2)}))},
                      {"method", concept_of((*result.obx)[17])},
                      {"bodySite", concept_of((*result.obx)[20])},
                      {"note", list_of("text", result.notes)}};
@@ -224,26 +270,27 @@ class OrderTranslator {
     const Json code = obr_[4].empty() ? Json{{"text", "OBR"}} : concept_of(obr_[4], to_.local_system());
     if (!clinical::is_among(to_.type, {"ORU", "OUL"}) && status_ == "unknown") {
       const std::string status = translated(orc_[1].code(), {{"CA OC CR DC OD DR", "revoked"}, {"HD OH HR", "on-hold"}}, "active");
-      to_.derived.add({{"resourceType", "ServiceRequest"},
-                       {"identifier", to_.identifiers(number_)},
-                       {"status", translated(orc_[5].code(), {{"CM", "completed"}, {"CA DC", "revoked"}}, status)},
-                       {"intent", "order"},
-                       {"code", code},
-                       {"occurrenceDateTime", time_},
-                       {"note", list_of("text", notes)}});
+      to_.add(obr_, {{"resourceType", "ServiceRequest"},
+                     {"identifier", to_.identifiers(number_)},
+                     {"status", translated(orc_[5].code(), {{"CM", "completed"}, {"CA DC", "revoked"}}, status)},
+                     {"intent", "order"},
+                     {"code", code},
+                     {"occurrenceDateTime", time_},
+                     {"note", list_of("text", notes)}});
       return;
     }
     // A correction that does not repeat the report's comment leaves it in force.
     const bool is_partial = is_correction && notes.empty() && status_ != "entered-in-error";
     if (is_partial && members.empty()) return;
-    to_.derived.add({{"resourceType", "DiagnosticReport"},
-                     {"identifier", to_.identifiers(is_partial ? "" : number_)},
-                     {"status", status_},
-                     {"code", code},
-                     {"effectiveDateTime", time_},
-                     {"issued", issued_},
-                     {"result", std::move(members)},
-                     {"conclusion", notes}});
+    to_.add(obr_, {{"resourceType", "DiagnosticReport"},
+                   {"identifier", to_.identifiers(is_partial ? "" : number_)},
+                   {"status", status_},
+                   {"code", code},
+                   {"effectiveDateTime", time_},
+                   {"issued", issued_},
+                   {"specimen", list_of(sample_)},
+                   {"result", std::move(members)},
+                   {"conclusion", notes}});
   }
 
   Translation& to_;
@@ -253,10 +300,14 @@ class OrderTranslator {
   std::string time_, issued_, status_, specimen_, name_;
   bool is_questionnaire_;  // the OBX segments answer questions about an order or a vaccination
   std::string number_;
+  std::string department_ =
+      translated(obr_[24].code(), {{"LAB BG BLB CH HM IMM MB MCB MYC SR TX VR", "laboratory"}, {"RAD CT NMR NMS RUS RX", "imaging"}},
+                 specimen_.empty() ? "" : "laboratory");
+  Json sample_;
 };
 
 }  // namespace
 
-void translate_results(Translation& to, Segments order, const std::string& specimen) { OrderTranslator(to, order, specimen).translate(); }
+void translate_results(Translation& to, Segments order, const Segment& spm) { OrderTranslator(to, order, spm).translate(); }
 
 }  // namespace caduceus::formats::v2

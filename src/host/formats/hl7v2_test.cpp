@@ -2,6 +2,8 @@
 
 #include <gmock/gmock.h>
 
+#include <set>
+
 #include "core/clinical/base64.h"
 #include "core/clinical/original.h"
 #include "core/clinical/presentation.h"
@@ -128,7 +130,7 @@ TEST(hl7v2, a_culture_lists_each_organism_with_its_resistances) {
       panel(10,
             "OBX|1|CE|O^Organism|1|^Staph aureus||||||F\rOBX|2|ST|OX^Oxacillin|1|>4|||R|||F\r" "OBX|3|CE|O^Organism|2|^E coli||||||F"),
       Section::results);
-  for (const char* text : {": Staph aureus", ": E coli", "#1 Staph aureus"}) EXPECT_THAT(shown, HasSubstr(text));
+  for (const char* text : {": Staph aureus", ": E coli", "Oxacillin, Staph aureus"}) EXPECT_THAT(shown, HasSubstr(text));
 }
 
 TEST(hl7v2, keeps_each_patient_out_of_the_records_of_others) {
@@ -279,16 +281,19 @@ TEST(hl7v2, an_allergy_ends_only_when_a_message_ends_it) {
   expect_all(section_text(later, Section::allergies), {"Vancomycin", "Anaphylaxis", "Latex", "Egg", "Wheeze"});
   EXPECT_EQ(charted(later).lines(Section::allergies).size(), 4);
   EXPECT_EQ(reading_of(later).unread, 1);
-  const std::string ended = later + sent("ADT^A60", 13, "IAM|1||99^Latex|||D|5");
+  const std::string deletion = sent("ADT^A60", 13, "IAM|1||99^Latex|||D|5");
+  expect_all(section_text(later + deletion, Section::allergies), {"Latex"});
+  const std::string ended = sent("ADT^A60", 12, "IAM|1||99^Vancomycin|||A|4\rIAM|2||99^Latex|||A|5") + deletion;
   EXPECT_THAT(section_text(ended, Section::allergies), AllOf(HasSubstr("Vancomycin"), Not(HasSubstr("Latex"))));
   expect_all(section_text(ended + sent("ADT^A60", 14, "IAM|1||99^Latex|||A|5\rIAR|^Hives|MO"), Section::allergies), {"Latex", "Hives"});
 }
 
 TEST(hl7v2, follows_diagnoses_and_problems) {
-  const std::string first = sent("ADT^A01", 10, "DG1|1||J18.9|Pneumonia||W") + sent("PPR^PC1", 10, "PRB|AD||^Gout|1\rPRB|AD||^Asthma|2");
+  const std::string first =
+      sent("ADT^A01", 10, "DG1|1||J18.9|Pneumonia|20250610|W") + sent("PPR^PC1", 10, "PRB|AD||^Gout|1\rPRB|AD||^Asthma|2");
   expect_all(section_text(first, Section::problems), {"Pneumonia", "provisional", "Gout", "Asthma"});
   const std::string later = first + sent("PPR^PC2", 11, "PRB|UP||^Gout|1|||||20250611\rPRB|DE||^Asthma|2") +
-                            sent("ADT^A08", 11, "DG1|1||J18.9|Pneumonia" + std::string(17, '|') + "D");
+                            sent("ADT^A08", 11, "DG1|1||J18.9|Pneumonia|20250610" + std::string(16, '|') + "D");
   EXPECT_EQ(section_text(later, Section::problems), "");
   expect_all(section_text(later, Section::past_problems), {"Gout"});
 }
@@ -360,7 +365,11 @@ TEST(hl7v2, attaches_an_embedded_file_or_counts_it_as_unread) {
 TEST(hl7v2, the_digest_changes_only_with_clinical_news) {
   const auto digest = [](int hour, const std::string& body) { return clinical_digest(part_of(sent("ADT^A08", hour, body)).derived); };
   EXPECT_FALSE(digest(10, "PV1|1|I\rAL1|1\rIN1|1|Plan"));
-  EXPECT_EQ(digest(10, "PV1|1|E\rAL1|1||Latex\rAL1|2||Egg"), digest(11, "PV1|1|I\rAL1|1||Egg\rAL1|2||Latex"));
+  EXPECT_EQ(digest(10, "PV1|1|I|W3\rAL1|1||Latex\rAL1|2||Egg"), digest(11, "PV1|1|I\rAL1|1||Egg\rAL1|2||Latex"));
+  std::set<std::optional<Bytes32>> events{std::nullopt};
+  for (const std::string event : {"A01", "A03", "A11", "A13"})
+    events.insert(clinical_digest(part_of(sent("ADT^" + event, 10, "PV1|1|I")).derived));
+  EXPECT_EQ(events.size(), 5U);
   EXPECT_NE(digest(10, "AL1|1||Latex"), digest(10, "AL1|1||Latex|SV"));
 }
 

@@ -44,11 +44,25 @@ Translation::Translation(const Message& message)
       event(message.event()),
       sender(message.sender()),
       zone(zone_in(message.header()[7].code())),
+      zones(&message.zones),
       sent(time(message.header()[7])) {}
 
 std::string Translation::local_system() const { return sender.ends_with('@') ? "" : "caduceus:hl7v2:" + short_hash(sender); }
 
 Json Translation::identifiers(const std::string& key) const { return key.empty() ? Json() : list_of("value", sender + "/" + key); }
+
+std::string issuer_of(const Field& number) { return clinical::first_of({number.code(2), number.code(3)}); }
+
+Json issued_identifier(const std::string& value, const std::string& issuer) {
+  return {{"value", value}, {"assigner", {{"display", issuer}}}};
+}
+
+bool Translation::is_own(const Field& number) const { return issuer_of(number).empty() || sender.starts_with(issuer_of(number) + "@"); }
+
+Json Translation::identifiers(const Field& number, const std::string& otherwise) const {
+  if (number.code().empty()) return identifiers(otherwise);
+  return list_of(issued_identifier(sender + "/" + number.code(), is_own(number) ? "" : issuer_of(number)));
+}
 
 void Translation::give_address(Json& resource, const std::string& key) const {
   resource["id"] = short_hash(sender + "/" + key);

@@ -74,7 +74,7 @@ std::string translated(const std::string& code, CodeTable table, std::string_vie
   return std::string(row == table.end() ? otherwise : row->second);
 }
 
-std::string date_time(const Field& time, const std::string& zone) {
+std::string date_time(const Field& time, const std::string& zone, const KnownZones& known) {
   constexpr std::size_t day_digits = 8, second_digits = 14;
   std::string text = time.code();
   // Some systems write ISO 8601, and some write hundredths of a second without a point.
@@ -85,6 +85,10 @@ std::string date_time(const Field& time, const std::string& zone) {
   const std::string digits = text.substr(0, std::min(sign, second_digits)), stated = sign < text.size() ? text.substr(sign) : zone;
   if (digits.size() <= day_digits) return fhir_time(digits);
   if (!stated.empty()) return fhir_time(digits + stated);
+  if (!known.empty()) {
+    const auto next = known.lower_bound(digits);
+    return fhir_time(digits + (next == known.end() ? std::prev(next) : next)->second);
+  }
   const auto shown = clinical::seconds_of(fhir_time(digits + "+0000"));
   return shown ? fhir_time(digits + local_zone_at(*shown)) : "";
 }

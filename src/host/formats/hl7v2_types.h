@@ -14,8 +14,8 @@ using CodeTable = std::initializer_list<std::pair<std::string_view, std::string_
 // Returns the meaning of a code, in either case.
 [[nodiscard]] std::string translated(const std::string& code, CodeTable table, std::string_view otherwise = {});
 
-// Converts a TS or DTM. A time of day without a zone gets `zone`, such as "+0800", or else this computer's.
-[[nodiscard]] std::string date_time(const Field& time, const std::string& zone);
+// Converts a TS or DTM. A time of day without a zone gets `zone`, such as "+0800", or else a known one, or this computer's.
+[[nodiscard]] std::string date_time(const Field& time, const std::string& zone, const KnownZones& known = {});
 
 // Returns the words of a CE or CWE, or else its code.
 [[nodiscard]] std::string words_of(const Field& coded);

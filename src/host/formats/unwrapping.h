@@ -20,13 +20,16 @@ struct Enclosed {
 // Appends the entries of each CDA document, HL7 v2 message and FHIR text that a FHIR record has in a DocumentReference,
 // Binary, DiagnosticReport or Media, also inside ZIP archives and each other, and renews the keywords. The record's own
 // entries keep their bytes and positions. What an earlier call appended is replaced. Other records stay as they are.
-// Failure: a document is broken, a limit is exceeded, or (reason "patient_other") a document contradicts the record's Patient.
+// A broken document becomes an unread part. Failure: a limit is exceeded, or a document contradicts the record's patient.
 [[nodiscard]] Result<Enclosed> unwrap(fhir::Emr& record);
 
 // Makes the same checks of one resource or bundle, and keeps no entries.
 [[nodiscard]] Result<Enclosed> enclosed_in(std::string_view json);
 
-// Says whether unwrap() appended this resource.
-[[nodiscard]] bool is_enclosed(std::string_view resource);
+// Says whether unwrap() appended this entry of a bundle.
+[[nodiscard]] bool is_enclosed(std::string_view entry);
+
+// Says whether a failure of these functions or of read_any() is that of a document about somebody else.
+[[nodiscard]] bool is_about_another(const Failure& why);
 
 }  // namespace caduceus::formats

@@ -76,6 +76,7 @@ class ElementReader {
   ElementReader(Document& document, Listing listing, Derived& derived) : document_(document), listing_(listing), derived_(derived) {}
 
   void read(Node section) {
+    section_ = place_of(section);
     std::vector<DataElement> all = data_elements(section);
     const std::size_t before = derived_.resources.size() + derived_.unread.size();
     read_allergies(all);
@@ -100,7 +101,8 @@ class ElementReader {
     derived_.add({{"resourceType", "AllergyIntolerance"},
                   {"clinicalStatus", coded("allergyintolerance-clinical", "active")},
                   {"code", Concept{{}, words}.json()},
-                  {"recordedDate", document_.date()}});
+                  {"recordedDate", document_.date()}},
+                 section_);
   }
 
   // A flag says whether there is an allergy, and a text says which. Only texts that agree with the flag become entries.
@@ -153,7 +155,7 @@ class ElementReader {
     named_ = derived_.resources.size();
     named_node_ = one.node;
     name_ = what.codings.empty() ? what.text : "";
-    derived_.add(std::move(problem));
+    derived_.add(std::move(problem), place_of(one.node));
   }
 
   // The standard does not say whether a medicine is still taken. Those of an operation or a ward round were given there.
@@ -175,7 +177,7 @@ class ElementReader {
         directions.push_back(joined({shown_value(part.child("code")), value}, "："));
     }
     medicine["dosage"].push_back(Json{{"text", joined(directions, "，")}});
-    derived_.add(std::move(medicine));
+    derived_.add(std::move(medicine), place_of(one.node));
   }
 
   // A test is a run of elements: its name or code, and then its result, amount and unit.
@@ -232,7 +234,7 @@ class ElementReader {
     Json result{{"resourceType", "Observation"}, {"status", "final"}, {"code", Concept{{}, name}.json()}};
     result.update(members);
     if (listing_ == Listing::vital_signs) result["category"].push_back(coded("observation-category", "vital-signs"));
-    derived_.add(std::move(result));
+    derived_.add(std::move(result), section_);
   }
 
   struct Test {
@@ -244,6 +246,7 @@ class ElementReader {
   Document& document_;
   Listing listing_;
   Derived& derived_;
+  std::ptrdiff_t section_ = 0;
   Test test_;
   // The last diagnosis: its resource, its element, and its name while it has no code.
   std::size_t named_ = 0;

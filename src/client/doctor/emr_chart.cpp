@@ -1,0 +1,89 @@
+#include "client/doctor/emr_chart.h"
+
+#include "client/doctor/emr_import.h"
+#include "client/operation/chart_report.h"
+#include "core/base/shown_text.h"
+#include "host/formats/any_file.h"
+
+namespace caduceus {
+namespace {
+
+struct FileRemark {
+  std::string source, text;
+  CADUCEUS_KEYS(FileRemark, source, text);
+};
+
+struct ChartOfFiles {
+  ChartSummary summary;
+  std::vector<FileRemark> warnings, failed;
+  CADUCEUS_KEYS(ChartOfFiles, summary, warnings, failed);
+};
+
+class FileCharter {
+ public:
+  FileCharter(const Session& session, Time now) : session_(session), input_{{}, {}, {}, session.language(), seconds_at(now)} {}
+
+  void add(const ImportUnit& unit) {
+    const std::string path = one_line(unit.path().string());
+    const auto reading = read_unit(session_, unit, EmrFolder(std::filesystem::path()));
+    if (!reading) {
+      report_.output.failed.push_back({path, one_line(reading.error().message)});
+      input_.coverage.push_back({one_line(import_in_words(input_.language, unit.path(), reading.error().message)), true});
+      return;
+    }
+    for (const fhir::RefusedResource& one : reading->imported.refused) {
+      const std::string why = import_in_words(input_.language, one.outcome.issues.front().diagnostics);
+      input_.coverage.push_back(
+          {one_line(path + ": " + session_.say(Phrase::refused_entry, {std::to_string(one.entry), one.resource, why})), true});
+    }
+    for (const std::string& text : unread_warnings(*reading)) warn(path, text);
+    for (const fhir::Emr& record : reading->imported.records) {
+      if (!record.advice.empty()) warn(path, record.advice);
+      add_record(one_line(unit.path().filename().string()), record);
+    }
+  }
+
+  Result<Report> finish(std::size_t files) && {
+    input_.read = [&](std::size_t source) { return std::move(entries_[source]); };
+    const clinical::Chart chart = clinical::chart_of(std::move(input_));
+    const clinical::ChartPresenter presenter(chart);
+    report_.output.summary = chart_summary(presenter);
+    say_chart(presenter, report_);
+    if (const std::size_t failed = report_.output.failed.size(); failed > 0)
+      report_.missing = session_.say(Phrase::some_not_imported, {std::to_string(failed), std::to_string(files)});
+    return untyped(Result<Reported<ChartOfFiles>>(std::move(report_)));
+  }
+
+ private:
+  void warn(const std::string& path, const std::string& text) {
+    report_.output.warnings.push_back({path, text});
+    report_.troubles.push_back(path + ": " + import_in_words(input_.language, text));
+  }
+
+  void add_record(const std::string& file, const fhir::Emr& record) {
+    const std::size_t number = input_.sources.size() + 1;
+    input_.sources.push_back({file + ":" + std::to_string(number), "files", record.title, record.date.substr(0, 10), input_.now, number});
+    if (record.media_type == "application/fhir+json") {
+      entries_.push_back(clinical::record_entries(as_text(std::get<Bytes>(record.content)), input_.language, input_.now));
+    } else {
+      entries_.emplace_back();
+      input_.sources.back().content = clinical::Content::document;
+    }
+  }
+
+  const Session& session_;
+  clinical::ChartInput input_;
+  std::vector<clinical::RecordEntries> entries_;
+  Reported<ChartOfFiles> report_;
+};
+
+}  // namespace
+
+Result<Report> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths, Time now) {
+  TRY(const auto units, files_in(session, paths).map(import_units));
+  FileCharter charter(session, now);
+  for (const ImportUnit& unit : units) charter.add(unit);
+  return std::move(charter).finish(units.size());
+}
+
+}  // namespace caduceus

@@ -1,0 +1,181 @@
+// Checks the charts of messages and documents as hospitals send them.
+#include "test/documents/file_charts.h"
+#include "test/documents/wrappings.h"
+
+namespace caduceus::formats::interop_test {
+namespace {
+
+using namespace samples;
+using namespace testing;
+using clinical::Texts;
+
+Texts files_named(Texts names) {
+  std::ranges::transform(names, names.begin(), sample_file);
+  return names;
+}
+Texts lines(const Texts& names) { return lines_of_files(files_named(names)); }
+clinical::Chart chart(const Texts& names) { return chart_from(records_of_files(files_named(names))); }
+Texts section_lines(const std::string& code, const std::string& entries, const std::string& text = "") {
+  return lines_of_files({cda_document(cda_section(code, entries, text))});
+}
+
+TEST(interop, ward_orders_end_with_their_stay_in_any_order_of_arrival) {
+  Texts names{"ward-orders.1.hl7", "ward-orders.2.hl7", "ward-orders.3.hl7"};
+  EXPECT_THAT(lines({names[0]}), ElementsAre(line_like("medicines: Heparin")));
+  do {
+    EXPECT_THAT(lines(names),
+                UnorderedElementsAre(line_like("past_medicines: Heparin", "stay"), line_like("past_medicines: Succinylcholine", "stay")));
+  } while (std::ranges::next_permutation(names).found);
+}
+
+TEST(interop, an_order_outlasts_a_discharge_that_is_not_its_end) {
+  const std::string order = sample_file("ward-orders.1.hl7"), discharge = sample_file("ward-orders.3.hl7");
+  const std::string outpatient = with_text(order, "|||||||20210301100000", "|||||||20210301100000" + std::string(20, '|') + "O");
+  const std::string undone = with_text(discharge, "100000+0100||ADT^A03", "110000+0100||ADT^A13");
+  for (const Texts& files : std::vector<Texts>{{outpatient, discharge},
+                                               {with_text(order, "[iU]", "[iU]|||||30||2"), discharge},
+                                               {order, with_text(discharge, "V7100", "V7100^^^H2")},
+                                               {order, discharge, undone}})
+    EXPECT_THAT(lines_of_files(files), ElementsAre(line_like("medicines: Heparin")));
+}
+
+TEST(interop, an_order_number_counts_only_with_its_issuer) {
+  const std::string order = sample_file("same-order-number.1.hl7"), stop = sample_file("same-order-number.2.hl7");
+  EXPECT_THAT(lines_of_files({order, stop}), Contains(line_like("medicines: Warfarin")));
+  EXPECT_THAT(lines_of_files({with_text(order, "^PHARM", ""), with_text(stop, "^ONCO", "")}), Contains(line_like("medicines: Warfarin")));
+  EXPECT_THAT(lines_of_files({order, with_text(stop, "^ONCO", "^PHARM")}), ElementsAre(line_like("", "_medicines: Warfarin", "stopped")));
+}
+
+TEST(interop, an_orm_orders_and_stops_a_medicine) {
+  const std::string order = sample_file("orm.hl7");
+  EXPECT_THAT(lines_of_files({order}), ElementsAre(line_like("medicines: Warfarin", "5 mg")));
+  EXPECT_THAT(lines_of_files({order, order.substr(0, order.find("ORC")) + "ORC|DC|901"}),
+              ElementsAre(line_like("", "_medicines: Warfarin", "stopped")));
+}
+
+TEST(interop, a_later_list_marks_what_it_omits) {
+  EXPECT_THAT(lines({"later-list.1.xml", "later-list.2.xml"}),
+              UnorderedElementsAre(line_like("medicines: Warfarin", "not in the newest list"), line_like("medicines: Apixaban")));
+  const std::string first = sample_file("later-list.1.xml"), second = sample_file("later-list.2.xml");
+  for (const std::string& other : {with_text(second, "2.999.5", "2.999.9"), with_text(second, "10160-0", "57828-6"),
+                                   with_text(second, "<text>Apixaban", "<text>Apixaban<br/>Marevan")})
+    EXPECT_THAT(lines_of_files({first, other}), Not(Contains(line_like("", "newest list"))));
+}
+
+TEST(interop, the_highest_version_of_a_set_counts) {
+  EXPECT_THAT(lines({"set-version.1.xml", "set-version.2.xml"}), ElementsAre(line_like("medicines: Hydroxyzine")));
+  EXPECT_THAT(lines({"set-version.2.xml", "set-version.1.xml"}), ElementsAre(line_like("medicines: Hydroxyzine")));
+}
+
+TEST(interop, a_diagnosis_belongs_to_its_visit) {
+  EXPECT_THAT(lines({"visit-diagnosis.hl7"}), ElementsAre(line_like("past_problems: Sprain of ankle", "2015-06-10")));
+  EXPECT_THAT(lines({"cancelled-admission.1.hl7"}), ElementsAre(line_like("problems: Acute myocardial")));
+  EXPECT_THAT(lines({"cancelled-admission.1.hl7", "cancelled-admission.2.hl7"}),
+              ElementsAre(line_like("past_problems: Acute myocardial", "cancelled")));
+}
+
+TEST(interop, a_stay_is_listed_once_with_its_dates) {
+  const clinical::Chart made = chart({"stay.1.hl7", "stay.2.hl7"});
+  ASSERT_EQ(made.stays.size(), 1U);
+  const clinical::Entry& stay = made.entries[made.stays[0]];
+  EXPECT_EQ((Texts{stay.time.substr(0, 10), stay.until.substr(0, 10), stay.reason}), (Texts{"2024-03-05", "2024-03-12", "Chest pain"}));
+}
+
+TEST(interop, a_death_heads_the_chart) {
+  EXPECT_THAT(chart({"death.hl7"}).patient_warnings, ElementsAre(line_like("", "2024-03-05")));
+  EXPECT_THAT(lines({"death.hl7"}), IsEmpty());
+}
+
+TEST(interop, a_report_stays_whole) {
+  EXPECT_THAT(lines({"report-lines.hl7"}), ElementsAre(ContainsRegex("CT head.*without contrast.*haematoma.*Midline.*No fracture")));
+  EXPECT_THAT(lines({"two-reports.1.hl7", "two-reports.2.hl7"}),
+              UnorderedElementsAre(line_like("results", "CT head", "Mass"), line_like("results", "X-ray knee", "Normal study")));
+  EXPECT_THAT(lines({"two-organisms.hl7"}), AllOf(Contains(line_like("results", "Gentamicin, Staphylococcus aureus: R")),
+                                                  Contains(line_like("results", "Gentamicin, Escherichia coli: S"))));
+}
+
+TEST(interop, a_value_is_compared_however_its_range_is_written) {
+  for (const char* const name : {"local-flag.hl7", "one-sided-range.hl7", "comma.hl7"})
+    EXPECT_THAT(lines({name}), ElementsAre(line_like("results", "high")));
+}
+
+TEST(interop, a_placeholder_is_no_allergy) {
+  for (const clinical::Entry& one : chart({"placeholders.hl7"}).entries)
+    EXPECT_EQ(one.is_unassessed, clinical::is_among(one.name, {"Unable to Assess", "Not on File"})) << one.name;
+  EXPECT_THAT(lines({"placeholders.hl7"}), Contains(line_like("allergies", "not assessed")));
+}
+
+TEST(interop, a_wrapped_document_is_read_and_checked) {
+  for (const char* const name : {"cda-in-fhir.json", "cda-in-mdm.hl7"})
+    EXPECT_THAT(lines({name}), ElementsAre(line_like("allergies: Penicillin G")));
+  EXPECT_THAT(why_refused(sample_file("another-patients-cda.hl7")), HasSubstr("another patient"));
+  EXPECT_THAT(records_of_files({sample_file("restricted-bundle.json")}).at(0).json, HasSubstr(R"("code":"R")"));
+  EXPECT_EQ(read_any(NamedBytes{as_bytes(sample_file("link-only.json"))}).value().links, 1U);
+}
+
+TEST(interop, cda_is_read_by_its_entries) {
+  EXPECT_THAT(lines({"lab-report.xml"}), ElementsAre(line_like("results: Potassium: 7.1 mmol/L", "critically high")));
+  EXPECT_THAT(lines({"prescription.xml"}), ElementsAre(line_like("medicines: Apixaban", "5 mg")));
+  EXPECT_THAT(lines({"pacemaker.xml"}), ElementsAre(line_like("implants", "pacemaker")));
+  EXPECT_THAT(
+      section_lines("local", cda_warfarin("active") + cda_concern("active", cda_allergen()) + cda_result("<value value='9' unit='ng/L'/>")),
+      ElementsAre(line_like("allergies: Penicillin"), line_like("medicines: Warfarin"), line_like("results: Troponin: 9")));
+}
+
+TEST(interop, a_cda_report_keeps_its_organisms_and_remarks) {
+  const std::string report =
+      "<entry><act><code code='18725-2' displayName='Microbiology'/><entryRelationship><organizer><specimen><specimenRole><specimenPlayingEntity classCode='MIC'><name>E. coli</name></specimenPlayingEntity></specimenRole></specimen><component><observation><code code='18928-2' displayName='Gentamicin'/><value value='16' unit='mg/L'/></observation></component></organizer></entryRelationship><entryRelationship><act><code code='48767-8'/><text>Please repeat</text></act></entryRelationship></act></entry>";
+  EXPECT_THAT(section_lines("18725-2", report), UnorderedElementsAre(line_like("results", "Gentamicin, E. coli: 16 mg/L"),
+                                                                     line_like("results: Microbiology: Please repeat")));
+}
+
+TEST(interop, a_visits_diagnosis_does_not_end_the_listed_problem) {
+  const std::string gout =
+      "<templateId root='2.16.840.1.113883.10.20.22.4.4'/><id root='2.999.4' extension='1'/><value code='90560007' displayName='Gout'/>";
+  const std::string visit = cda_document(
+      cda_section("46240-8", "<entry><encounter><effectiveTime value='20250101'/>" + cda_related("SUBJ", gout) + "</encounter></entry>"),
+      "", "20261202");
+  EXPECT_THAT(lines_of_files({visit}), ElementsAre(line_like("past_problems: Gout", "2025-01-01")));
+  EXPECT_THAT(lines_of_files({cda_document(cda_section("11450-4", cda_concern("active", gout))), visit}),
+              Contains(line_like("problems: Gout")));
+}
+
+TEST(interop, only_a_vaccination_that_was_given_counts) {
+  const auto vaccine = [](const char* attributes) {
+    return section_lines("local", with_text(cda_warfarin("completed", "<code code='IMMUNIZ'/>", attributes), "Warfarin", "MMR"));
+  };
+  EXPECT_THAT(vaccine(""), ElementsAre(line_like("immunizations: MMR")));
+  for (const char* const attributes : {"negationInd='true'", "moodCode='INT'"})
+    EXPECT_THAT(vaccine(attributes), ElementsAre(line_like("other", "MMR")));
+}
+
+TEST(interop, a_schedule_is_read_whole_or_warned_of) {
+  const std::string document = sample_file("morning-and-evening.xml");
+  EXPECT_THAT(lines_of_files({document}), ElementsAre(line_like("medicines: Metoprolol", "50 mg", "before breakfast", "before dinner")));
+  EXPECT_THAT(lines_of_files({with_text(document, R"("50" unit="mg")", R"("0.5" unit="732936001")")}),
+              ElementsAre(line_like("medicines", "0.5 tablet")));
+  EXPECT_THAT(lines_of_files({with_text(document, R"(operator="I")", R"(operator="E")")}),
+              Contains(line_like("not_understood: Metoprolol", "schedule")));
+}
+
+TEST(interop, a_pharmacists_cancellation_ends_the_prescription_that_it_names) {
+  const std::string advice = cda_document(
+      cda_section(
+          "61357-0",
+          "<entry><observation><templateId root='1.3.6.1.4.1.19376.1.9.1.3.3'/><code code='CANCEL'/><statusCode code='completed'/><entryRelationship typeCode='REFR'><substanceAdministration><id root='2.999.3' extension='9'/><code code='PREItem'/></substanceAdministration></entryRelationship></observation></entry>"),
+      "", "20261202");
+  const std::string order = cda_document(cda_section("57828-6", cda_warfarin("active")));
+  EXPECT_THAT(lines_of_files({order, advice}), ElementsAre(line_like("stopped_medicines: Warfarin")));
+  EXPECT_THAT(lines_of_files({order, with_text(advice, "completed", "active")}),
+              AllOf(Contains(line_like("medicines: Warfarin")), Contains(line_like("medicines: Unread"))));
+}
+
+TEST(interop, a_narrative_that_repeats_an_entry_is_not_unread) {
+  const std::string entry = cda_concern("active", cda_allergen() + cda_related("MFST", "<value code='247472004' displayName='Hives'/>"));
+  for (const char* const text : {"Penicillin: hives", "<list><item>Pénicillin (severe)</item></list>"})
+    EXPECT_THAT(section_lines("48765-2", entry, text), ElementsAre(line_like("allergies: Penicillin")));
+  EXPECT_THAT(section_lines("48765-2", entry, "Penicillin, latex: hives"), Contains(line_like("allergies: Unread", "latex")));
+}
+
+}  // namespace
+}  // namespace caduceus::formats::interop_test

@@ -1,0 +1,252 @@
+#include "host/formats/unwrapping.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/json_limits.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/base64.h"
+#include "core/clinical/entry.h"
+#include "core/crypto/hash.h"
+#include "host/fhir/json_edit.h"
+#include "host/fhir/labels.h"
+#include "host/formats/mime_parts.h"
+#include "host/formats/payloads.h"
+
+namespace caduceus::formats {
+namespace {
+
+Failure wraps_another() { return Failure("a document inside it is about another patient: check whose it is"); }
+
+// Most records need no parsing. A key or a type may be written with escapes.
+bool may_have_attachments(std::string_view json) {
+  const auto has = [&](std::string_view word) { return json.find(word) != std::string_view::npos; };
+  return has("DocumentReference") || has("Binary") || has("presentedForm") || has("Media\"") || has("\\u00");
+}
+
+std::vector<const clinical::Value*> attachments_of(const clinical::Value& resource) {
+  const std::string& type = resource["resourceType"].raw();
+  if (type == "Binary") return {&resource};
+  if (!clinical::is_among(type, {"DocumentReference", "DiagnosticReport", "Media"})) return {};
+  std::vector<const clinical::Value*> all;
+  for (const clinical::Value& one : resource[type == "DiagnosticReport" ? "presentedForm" : "content"].list())
+    all.push_back(type == "DocumentReference" ? &one["attachment"] : &one);
+  return all;
+}
+
+// The ids of a FHIR payload mean something only within it, and must not be taken for those of its new neighbours.
+void make_addresses_unique(RecordBundle& payload, std::string_view text) {
+  constexpr std::size_t uuid_url = 45;
+  const clinical::Resources resources(text);
+  const std::string seed = to_hex(sha256(as_bytes(text)));
+  const auto address_of = [&](const clinical::Resource& one) {
+    return one.full_url.starts_with("http") || one.full_url.size() >= uuid_url ? one.full_url
+                                                                               : derived_address(seed + std::to_string(one.position));
+  };
+  for (const clinical::Resource& one : resources.all()) {
+    if (one.value != one.container) continue;
+    const auto renamed = [&](const std::string& reference, bool /*is_url*/) -> std::optional<std::string> {
+      const auto found = reference.starts_with('#')
+                             ? std::nullopt
+                             : resources.index_of(clinical::Value::parse(Json{{"reference", reference}}.dump()), one);
+      return found ? std::optional(address_of(resources.all()[*found])) : std::nullopt;
+    };
+    RecordEntry& entry = payload.entries.at(one.position);
+    entry = RecordEntry::of(address_of(one), fhir::with_references(entry.resource(), renamed));
+  }
+}
+
+class Unwrapper {
+ public:
+  Unwrapper(RecordBundle& record, Expansion& expansion, Arrival arrival)
+      : entries_(record.entries), expansion_(expansion), arrival_(arrival) {}
+
+  // Opens the attachments of the entries from this position on.
+  Result<void> open_from(std::size_t first) {
+    const std::span<const RecordEntry> own = std::span(entries_).subspan(first);
+    if (std::ranges::none_of(own, may_have_attachments, &RecordEntry::text)) return {};
+    const clinical::Resources resources(RecordBundle{R"({"resourceType":"Bundle","entry":[)", "]}", {own.begin(), own.end()}}.text());
+    if (first == 0) known_ = subjects_of(resources);
+    std::map<std::size_t, std::string> labels;
+    for (const Wrapped& one : wrapped_in(resources)) {
+      const std::size_t position = first + one.position;
+      if (!labels.contains(position)) labels[position] = fhir::wrapper_labels(entries_[position].resource());
+      TRY_VOID(open({position, one.title, labels[position], one.is_current}, one.data->raw()));
+    }
+    return {};
+  }
+
+  [[nodiscard]] Enclosed found() && { return std::move(found_); }
+
+ private:
+  struct Wrapped {
+    std::size_t position;
+    std::string title;
+    const clinical::Value* data;
+    bool is_current;
+  };
+  struct Wrapper {
+    std::size_t position;
+    std::string title, labels;
+    bool is_current;
+  };
+
+  // A Binary belongs to the resource that refers to it. What was entered in error is not opened: it may be a stranger's.
+  std::vector<Wrapped> wrapped_in(const clinical::Resources& resources) {
+    const auto standing = [](const clinical::Resource& one) {
+      const clinical::Value& resource = *one.value;
+      if (resource["resourceType"].raw() == "Binary") return 3;
+      const bool is_void = clinical::is_among(resource["status"].raw(), {"entered-in-error", "cancelled"}) ||
+                           resource["docStatus"].raw() == "entered-in-error";
+      return is_void ? 2 : static_cast<int>(resource["status"].raw() == "superseded");
+    };
+    std::vector<clinical::Resource> holders = resources.all();
+    std::ranges::stable_sort(holders, {}, standing);
+    std::vector<Wrapped> all;
+    std::set<const clinical::Value*> seen;
+    for (const clinical::Resource& one : holders) {
+      for (const clinical::Value* const attachment : attachments_of(*one.value)) {
+        const std::string url = (*attachment)["url"].text();
+        const clinical::Value& data = ((*attachment)["data"].is_null() ? resources.find(url, one) : *attachment)["data"];
+        if (data.is_null() && !url.empty()) found_.links.push_back(url);
+        if (data.is_null() || !seen.insert(&data).second || standing(one) == 2) continue;
+        all.push_back({one.position, shown_text((*attachment)["title"].raw(), 160), &data, standing(one) != 1});
+      }
+    }
+    return all;
+  }
+
+  Result<void> open(const Wrapper& wrapper, const std::string& base64) {
+    const Bytes bytes = from_base64(base64).value_or(Bytes());
+    const std::size_t before = entries_.size();
+    Result<void> read = read_file(wrapper, as_text(bytes));
+    if (!read && arrival_ == Arrival::now && expansion_.refuses(read.error())) return read;
+    if (!read || !wrapper.is_current) entries_.resize(before);
+    // The text is not translated later.
+    if (!read && wrapper.is_current)
+      leave_unread(wrapper,
+                   is_about_another(read.error()) ? "This attachment names another patient. 此附件写的是另一位患者。" : wrapper.title,
+                   base64);
+    return {};
+  }
+
+  Result<void> read_file(const Wrapper& wrapper, std::string_view bytes) {
+    const auto parts = mime_parts(bytes);
+    if (!parts && format_of(bytes, {}) == Format::other) return {};
+    if (!opened_.insert(sha256(as_bytes(bytes))).second) return {};
+    TRY_VOID(expansion_.count(bytes.size(), 1));
+    return expansion_.descend([&]() -> Result<void> {
+      if (!parts) return take_payload(wrapper, bytes);
+      for (const std::string& part : *parts) TRY_VOID(read_file(wrapper, part));
+      return {};
+    });
+  }
+
+  Result<void> take_payload(const Wrapper& wrapper, std::string_view bytes) {
+    TRY(const Reading reading, read_payload({as_bytes(bytes)}, {}, expansion_));
+    const fhir::ImportedBundle& imported = reading.imported;
+    for (const Heading& heading : reading.headings) TRY_VOID(check(heading.patient));
+    bool is_whole = imported.refused.empty();
+    // An import leaves out a second patient, but the attachment would still have that one.
+    for (const fhir::RefusedResource& one : imported.refused) {
+      if (one.outcome.issues.front().code == "business-rule") return tl::unexpected(wraps_another());
+    }
+    for (const fhir::Emr& record : imported.records) {
+      is_whole = is_whole && record.advice.empty();
+      if (record.media_type == "application/fhir+json") TRY_VOID(take_record(wrapper, as_text(std::get<Bytes>(record.content))));
+    }
+    found_.unread += reading.unread;
+    if (!is_whole) leave_unread(wrapper, wrapper.title, bytes);
+    return {};
+  }
+
+  Result<void> take_record(const Wrapper& wrapper, std::string_view text) {
+    RecordBundle payload = RecordBundle::of(text);
+    const bool is_derived = !payload.original.empty();
+    if (!is_derived) {
+      for (const clinical::Person& person : subjects_of(clinical::Resources(text))) TRY_VOID(check(person));
+      make_addresses_unique(payload, text);
+    }
+    const std::string labels = fhir::with_labels_of(text, wrapper.labels);
+    const std::size_t first = entries_.size();
+    for (const RecordEntry& entry : payload.entries) {
+      const std::size_t holder = is_derived && entries_.size() > first ? first : wrapper.position;
+      entries_.push_back({RecordEntry::of(entry.url(), fhir::with_labels_of(labels, entry.resource())).text, holder});
+      TRY_VOID(expansion_.count(entries_.back().text.size()));
+    }
+    return open_from(first);
+  }
+
+  Result<void> check(clinical::Person person) {
+    constexpr std::size_t most_spellings = 64;
+    person.id.clear();  // it is of another server than the record's
+    if (person == clinical::Person() || std::ranges::count(found_.people, person) > 0) return {};
+    if (found_.people.size() == most_spellings) return tl::unexpected(several_patients());
+    if (std::ranges::any_of(known_, [&](const clinical::Person& one) { return are_different_people(one, person); }))
+      return tl::unexpected(wraps_another());
+    known_.push_back(person);
+    found_.people.push_back(std::move(person));
+    return {};
+  }
+
+  void leave_unread(const Wrapper& wrapper, const std::string& words, std::string_view content) {
+    const auto notice = derived_record({{wrapper.title}, {}, {}, {{Unread::Topic::other, words}}}, sha256(as_bytes(content)), {});
+    const RecordEntry document = RecordBundle::of(as_text(std::get<Bytes>(notice->content))).entries.front();
+    entries_.push_back({RecordEntry::of(document.url(), "{" + fhir::members_without(document.resource(), {"subject"}).substr(1) + "}").text,
+                        wrapper.position});
+    ++found_.unread;
+  }
+
+  std::vector<RecordEntry>& entries_;
+  Expansion& expansion_;
+  Arrival arrival_;
+  std::vector<clinical::Person> known_;
+  std::set<Bytes32> opened_;
+  Enclosed found_;
+};
+
+}  // namespace
+
+bool is_about_another(const Failure& why) { return why.pattern == wraps_another().pattern || why.pattern == several_patients().pattern; }
+
+Result<Enclosed> unwrap(RecordBundle& record, Expansion& expansion, Arrival arrival) {
+  std::erase_if(record.entries, [](const RecordEntry& one) { return one.within.has_value(); });
+  Unwrapper unwrapper(record, expansion, arrival);
+  TRY_VOID(unwrapper.open_from(0));
+  return std::move(unwrapper).found();
+}
+
+Result<Enclosed> unwrap(fhir::Emr& record, Expansion& expansion) {
+  auto* const bytes = std::get_if<Bytes>(&record.content);
+  if (bytes == nullptr || record.media_type != "application/fhir+json" || !may_have_attachments(as_text(*bytes))) return Enclosed{};
+  RecordBundle bundle = RecordBundle::of(as_text(*bytes));
+  const std::size_t before = bundle.entries.size();
+  TRY(Enclosed found, unwrap(bundle, expansion, Arrival::now));
+  if (bundle.entries.size() == before && (before == 0 || !bundle.entries.back().within)) return found;
+  const std::string text = bundle.text();
+  if (bundle.entries.size() >= fhir::most_entries || text.size() > fhir::most_records_size || !check_json_limits(text, most_record_values))
+    return failure("it has more entries or text than one record can hold: export it in several parts");
+  record.keywords = clinical::keywords_of(
+      entries_of(clinical::Resources(text), clinical::Formatter(Language::english), clinical::seconds_of(record.date).value_or(0)));
+  bytes->assign(text.begin(), text.end());
+  return found;
+}
+
+Result<Enclosed> unwrap(fhir::Emr& record) {
+  Expansion expansion;
+  return unwrap(record, expansion);
+}
+
+Result<Enclosed> enclosed_in(std::string_view json) {
+  Expansion expansion;
+  return enclosed_in(json, expansion);
+}
+
+Result<Enclosed> enclosed_in(std::string_view json, Expansion& expansion) {
+  fhir::Emr record;
+  record.media_type = "application/fhir+json";
+  record.content = Bytes(json.begin(), json.end());
+  return unwrap(record, expansion);
+}
+
+}  // namespace caduceus::formats

@@ -1,0 +1,36 @@
+// Reads the files of a ZIP archive with libzip, one at a time and only as far as asked. Nothing is written to disk.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <variant>
+#include <vector>
+
+#include "core/base/bytes.h"
+
+struct zip;
+
+namespace caduceus::formats {
+
+class ZipArchive {
+ public:
+  struct Member {
+    std::uint64_t index = 0;
+    std::uint64_t size = 0, packed_size = 0;  // as the archive declares them
+    std::string name{};                       // without its directories
+  };
+
+  // A damaged archive has no members. REQUIRES: the content outlives this.
+  explicit ZipArchive(const std::variant<Bytes, std::filesystem::path>& content);
+
+  // Returns the files in the archive's order, without empty ones and those that a desktop keeps for itself.
+  [[nodiscard]] std::vector<Member> members() const;
+  // Returns at most so many bytes, and never more than the declared size. Nothing: the file is damaged or encrypted.
+  [[nodiscard]] std::optional<std::string> read(const Member& member, std::uint64_t most);
+
+ private:
+  std::unique_ptr<zip, void (*)(zip*)> archive_;
+};
+
+}  // namespace caduceus::formats
