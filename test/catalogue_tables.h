@@ -68,11 +68,7 @@ struct CatalogueTables {
   TransactionHash correct(const TransactionHash& earlier, const std::string& text) { return store({text}, {{}, earlier, false}); }
   void withdraw(const TransactionHash& earlier) { store({"withdrawn"}, {{}, earlier, true}); }
   void erase(const TransactionHash& htxm) {
-    ErasureReceipt receipt;
-    receipt.htxm = htxm;
-    receipt.hospital = hospital;
-    receipt.reason = {"order"};
-    record_erasure(step, receipt);
+    record_erasure(step, {hospital, htxm, now, {}, {G1::generator(), {}, {}}});
   }
   void choose(const Bytes32& subject, bool is_set = true) {
     now = now + 1000;

@@ -89,7 +89,7 @@ TEST_F(RecordCataloguesTest, AGrantFollowsUntilARecordIsTakenBackAndItIsRevoked)
   const roles::Exclusion back{roles::taken_back_subject(guest().identity(), later[0]), true, NodeClock::wall()};
   get<roles::Done>(patient(), roles::sign_exclusion(ppub(), own, hospital().identity(), back, world().rng));
   EXPECT_EQ(fetch(guest(), given, {2, 1}), "grant_records");
-  get<roles::Done>(patient(), roles::sign_revocation(ppub(), own, given.grant.policy, world().rng));
+  get<roles::Done>(patient(), roles::sign_revocation(ppub(), own, hospital().identity(), policy_hash(given.grant.policy), NodeClock::wall(), world().rng));
   EXPECT_EQ(list(guest(), query), "grant_revoked");
 }
 
@@ -125,7 +125,7 @@ TEST_F(RecordCataloguesTest, ATeamsGrantServesOnlyItsPresentStaff) {
   ASSERT_TRUE(until([&] { return !mail().empty(); }));
   EXPECT_TRUE(std::holds_alternative<roles::CatalogueChanged>(roles::open_letter(doctor().sealing, mail()[0].envelope).value().content));
 
-  commit(world().revocation(doctor(), RevocationAction::revoke, NodeClock::wall() + 24 * hour, NodeClock::wall()));
+  commit(world().revocation(doctor(), RevocationAction::add, NodeClock::wall() + 24 * hour, NodeClock::wall()));
   EXPECT_EQ(list(doctor(), query), "doctor_revoked");
   EXPECT_EQ(refusal(member, wrapped(wanted)), "doctor_revoked");
 }

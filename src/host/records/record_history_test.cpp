@@ -55,7 +55,7 @@ class RecordHistoryTest : public AccessWorld {
 };
 
 TEST_F(RecordHistoryTest, AnswersTheProbeWithItsProtocol) {
-  EXPECT_EQ(get<roles::ProtocolNumber>(guest().identity(), roles::protocol_probe()).number, 3U);
+  EXPECT_EQ(get<roles::ProtocolNumber>(guest().identity(), roles::protocol_probe()).number, 4U);
 }
 
 TEST_F(RecordHistoryTest, SignsStatusesOnlyOfRecordsThatTheDoctorHasRead) {
