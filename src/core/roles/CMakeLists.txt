@@ -42,10 +42,12 @@ caduceus_library(hospital_roles
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
           doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h
-          doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
+          doctor/record_catalogue.h doctor/catalogue_grants.h doctor/catalogue_refresh.h doctor/chart_basis.h
+          doctor/older_hospitals.h doctor/older_tables.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
           doctor/patient_index.cpp doctor/doctor_restore.cpp
-          doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
+          doctor/record_catalogue.cpp doctor/catalogue_grants.cpp doctor/catalogue_refresh.cpp doctor/chart_basis.cpp
+          doctor/older_hospitals.cpp doctor/older_tables.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
   USES roles)
 
 caduceus_library(patient_roles
@@ -80,6 +82,6 @@ caduceus_test(roles
           patient/emergency_scan_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
-          consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp
+          consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp doctor/record_catalogue_test.cpp
           doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks)

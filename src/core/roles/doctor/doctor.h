@@ -6,7 +6,7 @@
 //   patient_names.h       remembers whose card is whose, and what other systems call her
 //   doctor_grants.h       asks a patient, receives her grants, fetches records with them (§4, §6); remembers what was
 //                         read, when and by which right
-//   doctor_statuses.h     remembers which of these records were corrected or withdrawn since (§5)
+//   record_catalogue.h    has one row for each record that the doctor may read, with its state and its copies (§17)
 //   doctor_cases.h        reads without consent: backed by the hospital, opened by biometrics (§7)
 //
 // What leaves is a request to a hospital (record_request.h), or a letter in the outbox.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "core/clinical/terminology.h"
-#include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus::roles {
 namespace {
@@ -72,8 +72,29 @@ EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identi
   return begun;
 }
 
-void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, EmergencyList list, Time now) {
-  note_statuses(step, from.hospital, list.ended.items, now);
+std::span<const CaseHospital> EmergencyCase::linked() const {
+  return hospitals.value ? hospitals.value->items : std::span<const CaseHospital>();
+}
+
+const CaseHospital* EmergencyCase::find(const Identity& hospital) const {
+  const auto all = linked();
+  const auto found = std::ranges::find(all, hospital, &CaseHospital::hospital);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::vector<EmergencyCase> open_cases(const WriteSet& view) {
+  std::vector<EmergencyCase> all;
+  view.for_each_under(doctor_cases, {}, [&](const TransactionHash& /*htxu*/, EmergencyCase one) {
+    if (one.committed) all.push_back(std::move(one));
+    return true;
+  });
+  std::ranges::sort(all, std::greater(), [](const EmergencyCase& one) { return one.terms.ts3; });
+  return all;
+}
+
+void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, std::vector<ListedRecord> listed, bool is_all, Time now) {
+  if (opened.find(hospital) == nullptr) return;
+  CaseHospital& from = *std::ranges::find(opened.hospitals.value->items, hospital, &CaseHospital::hospital);
   std::vector<IndexEntry>& entries = opened.entries.items;
   std::map<TransactionHash, std::size_t> known;
   for (std::size_t i = 0; i < entries.size(); ++i) {
@@ -81,11 +102,10 @@ void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, Emerge
   }
   from.state = ListState::answered;
   from.as_of = now;
-  from.is_all = list.is_all;
-  from.documents.items.clear();
-  for (ListedRecord& one : list.current.items) {
+  std::set documents(from.documents.items.begin(), from.documents.items.end());
+  for (ListedRecord& one : listed) {
     if (one.entry.hospital != from.hospital) continue;
-    if (!one.is_fhir) from.documents.items.push_back(one.entry.place);
+    if (!one.is_fhir && documents.size() < most_entries) documents.insert(one.entry.place);
     if (const auto found = known.find(one.entry.htxm); found != known.end()) {
       // The index may have the place of before a re-admission, or a token that has been retired.
       entries[found->second].place = one.entry.place;
@@ -94,10 +114,10 @@ void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, Emerge
       known.emplace(one.entry.htxm, entries.size());
       from.newer.items.push_back(one.entry.place);
       entries.push_back(std::move(one.entry));
-    } else {
-      from.is_all = false;
     }
   }
+  from.is_all = is_all && entries.size() < most_entries;
+  from.documents.items.assign(documents.begin(), documents.end());
   step.put(doctor_cases, opened.htxu(), opened);
 }
 

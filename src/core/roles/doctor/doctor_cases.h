@@ -51,6 +51,9 @@ struct EmergencyCase {
     return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries, self.hospitals);
   }
   [[nodiscard]] TransactionHash htxu() const { return hash_of(terms); }
+  [[nodiscard]] std::span<const CaseHospital> linked() const;
+  // Returns null if the hospital has no entry of its own.
+  [[nodiscard]] const CaseHospital* find(const Identity& hospital) const;
 };
 
 // A request for records of one hospital, kept by its htxU.
@@ -83,9 +86,10 @@ inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{doct
 [[nodiscard]] EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account,
                                           std::uint16_t reason, Time now, const Bytes32& nonce);
 
-// Adds a hospital's list to the case, and notes which records have ended. An entry of the index that the list lacks stays,
-// so that a hospital cannot hide a record. REQUIRES: `from` is one of the case's hospitals.
-void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, EmergencyList list, Time now);
+// Returns the cases whose request was committed, the newest first.
+[[nodiscard]] std::vector<EmergencyCase> open_cases(const WriteSet& view);
+// Adds the current records that one of its hospitals has listed to the case, with their tokens.
+void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, std::vector<ListedRecord> listed, bool is_all, Time now);
 
 // Begins to read records of a case that one hospital keeps. It is on disk before it is backed.
 // Errors: Reject::request_unknown (no such case), record_unknown (not in the case), policy_records (none, or more than

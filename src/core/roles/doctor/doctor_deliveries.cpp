@@ -5,6 +5,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus::roles {
 namespace {
@@ -115,6 +116,7 @@ void remember_delivered(WriteSet& step, const DoctorSelf& self, const PendingDel
     record.place = RecordPlace{delivered.batch, static_cast<std::uint32_t>(i + 1)};
     step.put(written_records, key, record);
     index_written(step, key.first, key.second);
+    agent::add_written(step, self.licence.licence, key.first, key.second, record, ItemState::current);
   }
   forget_delivery(step, self, delivery);
 }

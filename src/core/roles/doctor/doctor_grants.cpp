@@ -4,8 +4,9 @@
 
 #include "core/roles/consent_request.h"
 #include "core/roles/doctor/doctor_referrals.h"
-#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_index.h"
+#include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/older_hospitals.h"
 
 namespace caduceus::roles {
 namespace {
@@ -41,19 +42,16 @@ struct Reading {
     step.put(doctor_agreements, patient(), agreed);
     return Received::agreement;
   }
-  Checked<Received> operator()(const SealedGrant& sealed) const {
+  Checked<Received> operator()(const SealedGrant& sealed) const { return take_grant(sealed); }
+  Checked<Received> operator()(const SealedCatalogueGrant& sealed) const { return take_grant(sealed); }
+  [[nodiscard]] Checked<Received> take_grant(const auto& sealed) const {
     TRY(const Initiator agreed, agreement());
     if (agreed.state() == AgreementState::waiting) return reject(Reject::agreement_state);
-    TRY(GrantContent content, open_grant(patient(), self.identity(), agreed.keys(), sealed));
-    const Policy& policy = content.grant.policy;
-    if (content.titles.items.size() != policy.records.items.size()) return reject(Reject::grant_factors);
-    const auto known = step.get(doctor_grants, policy.id);
-    if (known && known->content.grant.policy.patient != patient()) return reject(Reject::request_unknown);
-    static_cast<void>(answer(content.question, AnswerState::granted, {}));  // she may give unasked
-    index_row(step, doctor_grants, policy.id, policy.patient);
-    index_records(step, policy);
-    step.put(doctor_grants, policy.id, ReceivedGrant{std::move(content), now});
-    return known ? Received::repeat : Received::grant;
+    TRY(auto content, open_grant(patient(), self.identity(), agreed.keys(), sealed));
+    const QuestionId question = content.question;
+    TRY(const Received received, keep_grant(step, std::move(content), now));
+    static_cast<void>(answer(question, AnswerState::granted, {}));  // she may give unasked
+    return received;
   }
   Checked<Received> operator()(const GrantCount& count) const {
     auto asked = step.get(doctor_questions, count.question);
@@ -92,7 +90,18 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
     step.put(doctor_agreements, patient, *agreed);
   }
   if (agreed->state() == AgreementState::waiting) send_letter(step, self, card.party(), agreed->hello(), now, rng);
+  send_letter(step, self, card.party(), TakesCatalogueGrants{}, now, rng);
   return {};
+}
+
+// Adds to the uses of each run of a catalogue grant that the request names.
+void spend_runs(GrantHistory& history, const GrantTerms& terms, const GrantRequest& request, std::uint32_t uses) {
+  const std::vector<std::uint32_t> spent = terms.runs_spent(request.records.items);
+  if (spent.empty()) return;
+  std::vector<std::uint32_t>& runs = (history.runs.value ? *history.runs.value : history.runs.value.emplace()).items;
+  runs.resize((terms.chosen.items.size() + most_records_at_once - 1) / most_records_at_once);
+  for (const std::uint32_t run : spent) runs.at(run) += uses;
+  history.used = std::ranges::min(runs);
 }
 
 }  // namespace
@@ -124,11 +133,12 @@ Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& ca
 
 Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng) {
   TRY(const Letter letter, open_letter(self.sealing, envelope));
-  if (const auto* const statuses = std::get_if<SignedStatuses>(&letter.content)) {
+  const auto* const statuses = std::get_if<SignedStatuses>(&letter.content);
+  if (statuses != nullptr || std::holds_alternative<CatalogueChanged>(letter.content)) {
     const auto hospital = step.get(proven_accounts, letter.from);
     if (!hospital || letter.from.role != Role::hospital) return reject(Reject::letter_kind);
-    TRY_VOID(verify(self.ppub, hospital->key, *statuses));
-    note_statuses(step, letter.from, statuses->records.items, statuses->time);
+    TRY_VOID(statuses != nullptr ? verify(self.ppub, hospital->key, *statuses) : verify(self.ppub, hospital->key, letter));
+    if (statuses != nullptr) agent::take_statuses(step, {statuses->patient, letter.from}, statuses->records.items);
     return Received::status;
   }
   if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content)) {
@@ -139,6 +149,18 @@ Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const E
   if (!card) return reject(Reject::agreement_unknown);
   TRY_VOID(verify(self.ppub, card->patient, letter));
   return std::visit(Reading{step, self, *card, now, rng}, letter.content);
+}
+
+Checked<Received> keep_grant(WriteSet& step, GrantContent content, Time now) {
+  const ReceivedGrant grant{std::move(content), now};
+  const Policy& policy = grant.content.grant.policy;
+  if (grant.content.titles.items.size() != policy.records.items.size()) return reject(Reject::grant_factors);
+  if (const auto known = step.get(doctor_grants, policy.id))
+    return known->content.grant.policy == policy ? Checked<Received>(Received::repeat) : reject(Reject::request_unknown);
+  index_row(step, doctor_grants, policy.id, policy.patient);
+  step.put(doctor_grants, policy.id, grant);
+  agent::add_grant(step, grant);
+  return Received::grant;
 }
 
 std::vector<ReceivedGrant> received_grants(const WriteSet& step) {
@@ -173,7 +195,7 @@ GrantStanding standing_of(const WriteSet& step, const Policy& policy, Time now) 
   const GrantHistory history = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{});
   // Release 0.1.0 counted no uses, but kept the newest request.
   const auto newest = step.get(doctor_fetches, policy.id);
-  const std::uint32_t used = std::max(history.used, newest && newest->opened ? 1U : 0U);
+  const std::uint32_t used = std::max(history.used, newest && newest->opened && !is_catalogue_grant(policy) ? 1U : 0U);
   const std::uint32_t left = policy.uses - std::min(policy.uses, used);
   if (history.end == GrantEnd::revoked) return {GrantState::revoked, 0};
   if (history.end == GrantEnd::used_up || left == 0) return {GrantState::used_up, 0};
@@ -214,29 +236,29 @@ void count_use(WriteSet& step, const GrantFetch& fetch) {
   const Bytes32 request = sha256(encode(fetch.sealed));
   if (history.counted == request) return;
   history.counted = request;
-  ++history.used;
+  if (const auto held = step.get(catalogue_grants, id)) {
+    spend_runs(history, held->terms, asked, 1);
+  } else {
+    ++history.used;
+  }
   step.put(doctor_grant_histories, id, history);
   note_access(step, asked.time,
               {AccessKind::granted, policy.patient, policy.hospital, {to_hex(id)}, {policy.purpose.value}, 0, {asked.records.items}, {}});
-}
-
-void keep_files(WriteSet& step, const GrantId& id, std::vector<FetchedFile> files) {
-  GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-  std::vector<FetchedFile>& kept = history.files.items;
-  for (FetchedFile& file : files) {
-    std::erase_if(kept, [&](const FetchedFile& one) { return one.place == file.place; });
-    kept.push_back(std::move(file));
-  }
-  if (kept.size() > most_records_at_once) kept.erase(kept.begin(), kept.end() - most_records_at_once);
-  step.put(doctor_grant_histories, id, history);
 }
 
 void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal) {
   const bool is_revoked = refusal.reason.value == name(Reject::grant_revoked);
   if (!is_revoked && refusal.reason.value != name(Reject::grant_used_up)) return;
   GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-  history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
+  const auto held = step.get(catalogue_grants, id);
+  const auto fetch = step.get(doctor_fetches, id);
+  if (!is_revoked && held && fetch) {
+    spend_runs(history, held->terms, fetch->requester.request(), Policy::most_uses);
+  } else {
+    history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
+  }
   step.put(doctor_grant_histories, id, history);
+  if (const auto grant = step.get(doctor_grants, id); grant && is_revoked) agent::end_right(step, agent::key_of(grant->content.grant.policy));
 }
 
 void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal) {
@@ -255,7 +277,7 @@ void expire_fetches(WriteSet& step, Time now) {
   for (const auto& [id, is_answered] : old) {
     step.erase(doctor_fetches, id);
     GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-    if (!is_answered || history.used > 0) continue;
+    if (!is_answered || history.used > 0 || step.has_under(catalogue_grants, id)) continue;
     history.used = 1;  // release 0.1.0 counted no uses
     step.put(doctor_grant_histories, id, history);
   }
@@ -269,7 +291,6 @@ Checked<void> check_record(const Bytes32& record, const Identity& hospital, cons
 void note_access(WriteSet& step, Time when, const DoctorAccess& access) {
   while (step.get(doctor_accesses, when)) ++when;
   index_row(step, doctor_accesses, when, access.patient);
-  index_records(step, access);
   step.put(doctor_accesses, when, access);
 }
 

@@ -81,9 +81,13 @@ struct GrantHistory {
   std::uint32_t used = 0;
   Bytes32 counted{};  // H(newest request that was answered): the same request again is no second use
   std::optional<GrantEnd> end;
-  List<FetchedFile, most_records_at_once> files;  // of each record the newest
+  List<FetchedFile, most_records_at_once> files;  // that an earlier release fetched: older_tables.h
+  Tail<List<std::uint32_t, 128>> runs{};  // the uses of each run of a catalogue grant; `used` is the least of them
 
-  static auto fields(auto& self, auto visit) { return visit(self.used, self.counted, self.end, self.files); }
+  [[nodiscard]] bool has_use(std::uint32_t run, std::uint32_t uses) const {
+    return !end && (runs.value && run < runs.value->items.size() ? runs.value->items[run] : used) < uses;
+  }
+  static auto fields(auto& self, auto visit) { return visit(self.used, self.counted, self.end, self.files, self.runs); }
 };
 
 // Tables 45 to 48, 52 and 56.
@@ -125,6 +129,8 @@ inline constexpr Table<std::uint64_t, AnnouncedRequest> announced_requests{docto
 enum class Received : std::uint8_t { agreement, grant, denial, repeat, status, referral };
 [[nodiscard]] Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng);
 
+// Keeps an opened grant, and adds its right. Errors: grant_factors; request_unknown if another policy has its id.
+[[nodiscard]] Checked<Received> keep_grant(WriteSet& step, GrantContent content, Time now);
 [[nodiscard]] std::vector<ReceivedGrant> received_grants(const WriteSet& step);
 // Returns the ids that begin with these bytes, and decodes no grant.
 [[nodiscard]] std::vector<GrantId> grant_ids_under(const WriteSet& step, ByteView prefix);
@@ -153,8 +159,6 @@ void finish_fetch(WriteSet& step, GrantFetch& fetch, const Bytes32& answer);
 // Counts a request as a use of its grant, and notes the access: the hospital answered it. The same request is counted
 // once.
 void count_use(WriteSet& step, const GrantFetch& fetch);
-// Remembers where records lie that this grant gave, in place of older files of the same records.
-void keep_files(WriteSet& step, const GrantId& id, std::vector<FetchedFile> files);
 // Remembers that the hospital gives nothing more by this grant, if that is what it said.
 void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal);
 // Forgets a request that the hospital refused, unless it takes the same one in a while; and does what note_refusal()
@@ -185,7 +189,7 @@ struct DoctorAccess {
   Text<0, 64> purpose;  // of a grant
   std::uint16_t reason = 0;  // of an emergency
   List<RecordPlace, most_records_at_once> records;  // that were asked for
-  List<FetchedFile, most_records_at_once> files;  // that came in an emergency; a grant's are in its history
+  List<FetchedFile, most_records_at_once> files;  // that an earlier release fetched in an emergency
 
   static auto fields(auto& self, auto visit) {
     return visit(self.kind, self.patient, self.hospital, self.right, self.purpose, self.reason, self.records, self.files);

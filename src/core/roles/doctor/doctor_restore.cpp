@@ -1,10 +1,10 @@
 #include "core/roles/doctor/doctor_restore.h"
 
-#include <set>
-
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
-#include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/older_tables.h"
+#include "core/roles/doctor/patient_index.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus::roles {
 namespace {
@@ -19,32 +19,20 @@ void note_restored_pin(WriteSet& step) {
 
 bool is_restored_without_pin(const WriteSet& view) { return view.get(restored_without_pin, Byte{0}) && !has_pin(view); }
 
-void note_restored_records(WriteSet& step, const Identity& hospital) {
-  std::vector<TransactionHash> written;
-  std::set<TransactionHash> replaced;
-  step.for_each_under(written_records, {}, [&](const auto& key, const WrittenRecord& record) {
-    if (!record.withdraws) written.push_back(key.second);
-    if (record.replaces) replaced.insert(*record.replaces);
-    return true;
-  });
-  for (const TransactionHash& htxm : written) {
-    if (!replaced.contains(htxm) && !has_ended(step, hospital, htxm)) step.put(restored_records, {hospital, htxm}, Byte{1});
+void rebuild_catalogue(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng) {
+  if (step.get(agent::reader_progress, Byte{0})) return;
+  agent::count_change(step);
+  const bool is_restored = step.get(restore_time, Byte{0}).has_value();
+  const auto state = is_restored ? std::nullopt : std::optional(ItemState::current);
+  for (const Identity& patient : met_among(step, {})) {
+    if (is_restored) agent::add_authorship(step, self.licence.licence, patient);
+    for (const Written& one : written_for(step, patient)) {
+      if (one.record.place) agent::add_written(step, self.licence.licence, patient, one.htxm, one.record, state);
+    }
   }
-}
-
-std::map<Identity, std::vector<TransactionHash>> unchecked_restored_records(const WriteSet& view, const Identity& hospital) {
-  std::map<Identity, std::vector<TransactionHash>> by_patient;
-  std::set<TransactionHash> unchecked;
-  view.for_each_under(restored_records, encode(hospital), [&](const auto& key, Byte /*nothing*/) {
-    unchecked.insert(key.second);
-    return true;
-  });
-  if (unchecked.empty()) return by_patient;
-  view.for_each_under(written_records, {}, [&](const auto& key, const WrittenRecord& record) {
-    if (record.place && unchecked.contains(key.second)) by_patient[key.first].push_back(key.second);
-    return true;
-  });
-  return by_patient;
+  for (const ReceivedGrant& grant : received_grants(step)) agent::add_grant(step, grant);
+  for (const EmergencyCase& opened : open_cases(step)) agent::add_emergency(step, opened);
+  migrate_older_tables(step, self, now, rng);
 }
 
 }  // namespace caduceus::roles

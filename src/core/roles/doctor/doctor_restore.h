@@ -10,9 +10,9 @@ void note_restored_pin(WriteSet& step);
 // Says whether the backup had no PIN, and the doctor has set none since.
 [[nodiscard]] bool is_restored_without_pin(const WriteSet& view);
 
-// Keeps the doctor's current records in restored_records, until note_unconfirmed() takes the hospital's answer about them.
-void note_restored_records(WriteSet& step, const Identity& hospital);
-// Returns the delivered records that still wait for that answer, by patient.
-[[nodiscard]] std::map<Identity, std::vector<TransactionHash>> unchecked_restored_records(const WriteSet& view, const Identity& hospital);
+inline constexpr Table<Byte, Time> restore_time{doctor_table::restore_time};  // one, under 0
+
+// Makes the tables of record_catalogue.h, unless they exist, from the grants, emergencies and written records.
+void rebuild_catalogue(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng);
 
 }  // namespace caduceus::roles

@@ -6,6 +6,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus::roles {
 namespace {
@@ -66,8 +67,12 @@ void complete_patient_index(WriteSet& step, Rng& rng) {
   index_whole_table(step, doctor_questions);
   index_whole_table(step, doctor_accesses);
   for (const auto& [value, patient] : all_number_values(step)) index_number(step, value, patient);
-  for (const ReceivedGrant& grant : received_grants(step)) index_records(step, grant.content.grant.policy);
-  for (const auto& [when, access] : accesses_since(step, Time(0))) index_records(step, access);
+  std::vector<agent::RowKey> records;
+  step.for_each_under(agent::reader_rows, {}, [&](const agent::RowKey& key, const agent::Row& /*row*/) {
+    records.push_back(key);
+    return true;
+  });
+  for (const auto& [patient, hospital, place] : records) index_number(step, served_record_id(patient, hospital, place), patient);
   for (const Identity& patient : met_among(step, {})) {
     for (const Written& one : written_for(step, patient)) index_written(step, patient, one.htxm);
   }
@@ -76,16 +81,6 @@ void complete_patient_index(WriteSet& step, Rng& rng) {
 // A record's hash is not known before it was fetched, and an id stays as it is.
 std::string served_record_id(const Identity& patient, const Identity& hospital, const RecordPlace& place) {
   return to_hex(hash({as_bytes("FHIR id"), encode(patient), encode(hospital), encode(place)})).substr(0, 32);
-}
-
-void index_records(WriteSet& step, const Policy& granted) {
-  for (const RecordPlace& place : granted.records.items)
-    index_number(step, served_record_id(granted.patient, granted.hospital, place), granted.patient);
-}
-
-void index_records(WriteSet& step, const DoctorAccess& access) {
-  for (const FetchedFile& file : access.files.items)
-    index_number(step, served_record_id(access.patient, access.hospital, file.place), access.patient);
 }
 
 void index_written(WriteSet& step, const Identity& patient, const TransactionHash& htxm) { index_number(step, to_hex(htxm), patient); }

@@ -30,9 +30,7 @@ void index_number(WriteSet& step, std::string_view value, const Identity& patien
 
 // Returns the id under which another author's record is served. That of the doctor's own record is its htxM.
 [[nodiscard]] std::string served_record_id(const Identity& patient, const Identity& hospital, const RecordPlace& place);
-// These index the ids of records as if they were numbers of their patients.
-void index_records(WriteSet& step, const Policy& granted);
-void index_records(WriteSet& step, const DoctorAccess& access);
+// Indexes the id of a record as if it were a number of its patient.
 void index_written(WriteSet& step, const Identity& patient, const TransactionHash& htxm);
 // Returns everybody who may have a record with this id. REQUIRES: has_patient_index().
 [[nodiscard]] std::vector<Identity> possible_subjects(const WriteSet& view, std::string_view record_id);

@@ -1,0 +1,60 @@
+#include "core/roles/doctor/catalogue_grants.h"
+
+namespace caduceus::roles {
+
+Checked<Received> keep_grant(WriteSet& step, CatalogueGrantContent content, Time now) {
+  CatalogueGrant& given = content.grant;
+  const GrantId id = given.grant.policy.id;
+  if (!step.has_under(doctor_grants, id))
+    step.put(catalogue_grants, id, {content.consent, std::move(content.hospitals), std::move(given.terms), std::move(given.keys)});
+  return keep_grant(step, GrantContent{content.question, std::move(given.grant), {{Text<0, 256>{}}}}, now);
+}
+
+std::optional<CatalogueGrant> catalogue_grant_of(const WriteSet& view, const Grant& grant) {
+  auto held = view.get(catalogue_grants, grant.policy.id);
+  if (!held) return std::nullopt;
+  return CatalogueGrant{grant, std::move(held->terms), std::move(held->keys)};
+}
+
+namespace agent {
+
+std::vector<GrantedRecord> granted_records(const WriteSet& view, const ReceivedGrant& grant) {
+  const Policy& policy = grant.content.grant.policy;
+  const RightKey key = key_of(policy);
+  const auto held = view.get(catalogue_grants, policy.id);
+  const std::vector<RecordPlace>& chosen = held ? held->terms.chosen.items : policy.records.items;
+  std::vector<Row> rows = held && view.get(reader_rights, key) ? rows_beside(view, key) : std::vector<Row>();
+  std::map<RecordPlace, GrantedRecord> found;
+  for (std::size_t i = 0; i < chosen.size(); ++i) {
+    found[chosen[i]] = {chosen[i], held ? "" : grant.content.titles.items.at(i).value};
+    if (!held) rows.push_back(row_at(view, key, chosen[i], {}));
+  }
+  for (const Row& row : rows) {
+    const Cover* const cover = row.find(key.id);
+    if (cover == nullptr || (!cover->is_chosen && row.has_ended())) continue;
+    GrantedRecord& one = found[row.key.place];
+    one = {row.key.place, held ? row.title.value : one.title, *cover};
+  }
+  std::vector<GrantedRecord> all;
+  for (auto& [place, one] : found) {
+    if (one.cover.standing != Standing::gone) all.push_back(std::move(one));
+  }
+  return all;
+}
+
+std::vector<RecordPlaces> requests_for(const GrantTerms& terms, std::span<const RecordPlace> places) {
+  std::vector<RecordPlaces> all;
+  std::map<std::vector<std::uint32_t>, std::size_t> open;  // by the run that it spends
+  for (const RecordPlace& place : places) {
+    const auto [request, is_new] = open.try_emplace(terms.runs_spent({&place, 1}));
+    if (is_new || all[request->second].items.size() == most_records_at_once) {
+      request->second = all.size();
+      all.emplace_back();
+    }
+    all[request->second].items.push_back(place);
+  }
+  return all;
+}
+
+}  // namespace agent
+}  // namespace caduceus::roles

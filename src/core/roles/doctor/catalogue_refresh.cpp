@@ -1,0 +1,225 @@
+#include "core/roles/doctor/catalogue_refresh.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/shown_text.h"
+#include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/patient_index.h"
+
+namespace caduceus::roles::agent {
+namespace {
+
+template <class T>
+std::vector<T> updated_marks(const Listing& listing, const std::vector<T>& before, const std::vector<T>& stated) {
+  std::set<T> all(stated.begin(), stated.end());
+  if (listing.has_restarted) all.insert(before.begin(), before.end());
+  return {all.begin(), all.end()};
+}
+
+bool is_fhir_item(const CatalogueItem& item) { return item.media_type.value.starts_with("application/fhir+json"); }
+
+// Lets the doctor list and correct what they wrote on another device, or after the backup that was restored.
+void adopt_written(WriteSet& step, const Row& row) {
+  const std::pair key{row.key.patient, row.htxm.value()};
+  auto record = step.get(written_records, key);
+  if (record ? !record->place || record->place == row.key.place : row.state == ItemState::erased) return;
+  if (!record) {
+    record = WrittenRecord{{}, row.written, {shown_text(row.title.value, 256)}, {}, row.state == ItemState::withdrawal, {}};
+    if (!row.earlier.items.empty()) record->replaces = row.earlier.items.front();
+  }
+  record->place = row.key.place;
+  step.put(written_records, key, *record);
+  index_written(step, key.first, key.second);
+}
+
+void take_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now) {
+  Row row = row_at(step, right.key, item.place, now);
+  right.has_news = true;
+  if (!item.terms) {
+    if (row.find(right.key.id) == nullptr) return;
+    row.cover(right.key.id).standing = Standing::gone;
+    return put_row(step, std::move(row));
+  }
+  const TransactionHash htxm = hash_of(*item.terms);
+  if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
+  std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
+  row.take_state(item.state);
+  if (!item.earlier.items.empty()) row.earlier.items = item.earlier.items;
+  if (item.corrected_by) row.corrected_by = item.corrected_by;
+  if (row.keywords.items.empty()) row.keywords.items = item.keywords.items;
+  if (row.title.value.empty() && !item.keywords.items.empty()) row.title.value = item.keywords.items.front().value;
+  if (item.keywords.items.empty() && !item.title.value.empty()) row.title.value = item.title.value;
+  row.is_fhir = row.is_fhir || is_fhir_item(item);
+  row.was_granted = row.was_granted || right.kind == RightKind::grant;
+  Cover& cover = row.cover(right.key.id);
+  if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
+  cover.outdated.items = updated_marks(right.listing, cover.outdated.items, item.outdated.items);
+  if (right.kind == RightKind::authorship) adopt_written(step, row);
+  put_row(step, std::move(row));
+}
+
+// An emergency reads by the entries of its case, which hold the tokens.
+void add_to_case(WriteSet& step, const Right& right, CataloguePage& page, Time as_of) {
+  auto opened = step.get(doctor_cases, right.subject);
+  if (!opened) return;
+  std::vector<ListedRecord> listed;
+  for (std::size_t i = 0; i < page.items.items.size(); ++i) {
+    const CatalogueItem& item = page.items.items[i];
+    if (item.state != ItemState::current) continue;
+    listed.push_back({{item.keywords, hash_of(item.terms.value()), right.key.hospital, item.place, {}}, is_fhir_item(item)});
+    if (i < page.tokens.items.size() && page.tokens.items[i]) listed.back().entry.token = *std::move(page.tokens.items[i]);
+  }
+  take_list(step, *opened, right.key.hospital, std::move(listed), !page.has_more, as_of);
+}
+
+void expect_again(WriteSet& step, Right& right) {
+  right.listing.expects_records = true;
+  for (Row& row : rows_beside(step, right.key)) {
+    const Cover* const cover = row.find(right.key.id);
+    if (cover == nullptr || cover->standing != Standing::listed) continue;
+    row.cover(right.key.id).standing = Standing::expected;
+    step.put(reader_rows, row.key, row);
+  }
+}
+
+// A lost record is asked about again and again, since it can still be erased or taken back.
+void take_losses(WriteSet& step, Right& right, std::size_t asked, const CataloguePage& page) {
+  const std::set lost(page.lost.items.begin(), page.lost.items.end());
+  auto& missing = right.listing.missing.items;
+  asked = std::min(asked, missing.size());
+  for (std::size_t i = 0; i < asked; ++i) {
+    const auto [place, htxm] = missing[i];
+    Row row = row_at(step, right.key, place, {});
+    if (row.find(right.key.id) == nullptr) continue;
+    Standing& standing = row.cover(right.key.id).standing;
+    if (standing == Standing::listed || standing == Standing::gone) continue;
+    if (lost.contains(htxm)) {
+      standing = Standing::lost;
+      missing.emplace_back(place, htxm);
+    } else {
+      standing = standing == Standing::indexed ? Standing::omitted : Standing::gone;
+    }
+    put_row(step, std::move(row));
+  }
+  missing.erase(missing.begin(), missing.begin() + static_cast<std::ptrdiff_t>(asked));
+  right.listing.undecided -= std::min<std::uint64_t>(asked, right.listing.undecided);
+}
+
+// REQUIRES: the catalogue has been read to its end.
+void find_missing(WriteSet& step, Right& right) {
+  std::vector<std::pair<RecordPlace, TransactionHash>> undecided;
+  std::vector<std::pair<RecordPlace, TransactionHash>> lost;
+  for (Row& row : rows_beside(step, right.key)) {
+    const Cover* const cover = row.find(right.key.id);
+    if (cover == nullptr || (cover->standing > Standing::expected && cover->standing != Standing::lost)) continue;
+    if (row.htxm) {
+      (cover->standing == Standing::lost ? lost : undecided).emplace_back(row.key.place, *row.htxm);
+    } else {
+      row.cover(right.key.id).standing = Standing::omitted;
+      put_row(step, std::move(row));
+    }
+  }
+  right.listing.expects_records = false;
+  right.listing.undecided = undecided.size();
+  undecided.insert(undecided.end(), lost.begin(), lost.end());
+  right.listing.missing.items = std::move(undecided);
+}
+
+void take_last_page(WriteSet& step, Right& right, const CatalogueQuery& query, const CataloguePage& page) {
+  Listing& listing = right.listing;
+  take_losses(step, right, query.missing.items.size(), page);
+  if (listing.expects_records) find_missing(step, right);
+  auto tags = updated_marks(listing, listing.outdated_tags.items, page.outdated_tags.items);
+  if (tags != listing.outdated_tags.items || page.unreadable != listing.unreadable) count_change(step, right.key.patient);
+  listing.outdated_tags.items = std::move(tags);
+  listing.unreadable = page.unreadable;
+}
+
+bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, CataloguePage page, Time as_of) {
+  Listing& listing = right.listing;
+  const bool restarts = page.is_from_beginning && query.cursor != CatalogueCursor{};
+  if (restarts || listing.is_older) expect_again(step, right);
+  listing.has_restarted = listing.has_restarted || restarts;
+  for (const CatalogueItem& item : page.items.items) take_item(step, right, item, as_of);
+  if (!page.has_more) take_last_page(step, right, query, page);
+  if (right.kind == RightKind::emergency) add_to_case(step, right, page, as_of);
+  const Contact contact = page.has_more || listing.undecided > 0 ? Contact::unfinished : Contact::complete;
+  if (std::exchange(listing.contact, contact) != contact) count_change(step);
+  if (contact == Contact::complete) listing.as_of = as_of;
+  listing.cursor = page.cursor;
+  listing.refusal.reset();
+  listing.is_shown = true;
+  listing.is_older = false;
+  step.put(reader_rights, right.key, right);
+  return contact == Contact::unfinished;
+}
+
+bool names_the_end(const Refusal& refusal) {
+  using enum Reject;
+  return std::ranges::any_of(std::array{grant_revoked, name_replaced, patient_moved, representation_ended, team_other, emergency_expired},
+                             [&](Reject one) { return refusal.reason.value == name(one); });
+}
+
+}  // namespace
+
+CatalogueQuery next_query(const Right& right) {
+  CatalogueQuery query{right.key.id, right.listing.cursor};
+  for (const auto& [place, htxm] : right.listing.missing.items) {
+    if (query.missing.items.size() < CatalogueQuery::most_missing) query.missing.items.push_back(htxm);
+  }
+  if (right.kind == RightKind::authorship) query.shown = AuthorRight{right.key.patient};
+  return query;
+}
+
+Checked<ShownRight> show_right(const WriteSet& view, const DoctorSelf& self, const Right& right, Time now, Rng& rng) {
+  if (right.kind == RightKind::authorship) return AuthorRight{right.key.patient};
+  if (right.kind == RightKind::grant) {
+    const Grant grant = view.get(doctor_grants, right.grant.id).value().content.grant;
+    GrantRight shown;
+    TRY(shown.request, show_grant(self.ppub, self.keys.signing, self.licence, grant, now, rng));
+    if (auto held = view.get(catalogue_grants, right.grant.id)) shown.terms = std::move(held->terms);
+    return shown;
+  }
+  const auto opened = view.get(doctor_cases, right.subject);
+  const CaseHospital* const linked = opened ? opened->find(right.key.hospital) : nullptr;
+  if (linked == nullptr) return reject(Reject::request_unknown);
+  TRY(const EmergencyRequester requester, ask_keyslot(self, *opened, right.key.hospital, now, rng));
+  return EmergencyRight{requester.request(), list_proof(linked->token, requester.request())};
+}
+
+bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& query, CatalogueResult result, Time as_of) {
+  auto right = step.get(reader_rights, key);
+  if (!right) return false;
+  if (auto* const page = std::get_if<CataloguePage>(&result)) return take_page(step, *std::move(right), query, std::move(*page), as_of);
+  const Refusal& refusal = std::get<Refusal>(result);
+  if (refusal.reason.value == name(Reject::right_unknown) && std::exchange(right->listing.is_shown, false)) {
+    step.put(reader_rights, key, *right);
+    return true;
+  }
+  note_failure(step, key, refusal);
+  if (right->kind != RightKind::authorship && names_the_end(refusal)) end_right(step, key);
+  return false;
+}
+
+void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {
+  auto right = step.get(reader_rights, key);
+  if (!right || (right->listing.contact == Contact::failed && encode(right->listing.refusal) == encode(refusal))) return;
+  right->listing.contact = Contact::failed;
+  right->listing.refusal = std::move(refusal);
+  step.put(reader_rights, key, *right);
+  count_change(step);
+}
+
+bool is_no_news(const Right& right, const CatalogueResult& result) {
+  const Listing& listing = right.listing;
+  const auto* const page = std::get_if<CataloguePage>(&result);
+  if (page == nullptr || listing.contact != Contact::complete || !listing.is_shown || listing.expects_records) return false;
+  return !page->has_more && page->cursor == listing.cursor && page->unreadable == listing.unreadable &&
+         page->lost.items.size() == listing.missing.items.size() &&
+         updated_marks(listing, listing.outdated_tags.items, page->outdated_tags.items) == listing.outdated_tags.items;
+}
+
+}  // namespace caduceus::roles::agent

@@ -1,0 +1,65 @@
+// Decides from the rows of record_catalogue.h what a doctor may read of a patient now, and what that chart lacks
+// (docs/protocol.md §17, "The reader's rows"). Commands, pages and FHIR all rest on chart_basis().
+#pragma once
+
+#include "core/clinical/chart.h"
+#include "core/roles/doctor/record_catalogue.h"
+
+namespace caduceus::roles::agent {
+
+enum class FetchCost : std::uint8_t {
+  none,
+  look,  // The patient's history names the reader as somebody who looked, so the chart has to be open.
+  use,
+};
+struct Supplier {
+  FetchCost cost = FetchCost::none;
+  RightKey right{};
+  std::optional<GrantId> grant{};  // none: authorship
+
+  friend auto operator<=>(const Supplier&, const Supplier&) = default;
+};
+
+struct ReadableRow {
+  Row row{};  // with only the covers, copies and keywords that count now
+  bool is_delivered = true;  // otherwise it has no number yet
+  bool is_own = false;
+  bool is_unconfirmed = false;  // it is lost or omitted
+  bool lacks_correction = false;  // it is corrected, and no later version may be read
+  Time as_of{};
+  std::optional<Supplier> supplier{};  // the cheapest; an emergency is none, since its reads need an endorsement
+
+  [[nodiscard]] clinical::RecordStatus status() const;
+  // Returns its content as FHIR, unless it is a notice. The caller knows whether its bytes are here, and what they are.
+  [[nodiscard]] clinical::Source source() const;
+};
+
+struct HospitalBasis {
+  Time as_of{UINT64_MAX};  // of its oldest listing; 0: one has never been complete
+  bool is_behind = false;  // a listing has failed, is unfinished, or is too old for a grant that follows
+  bool is_granted = false;
+  bool is_listed_in_emergency = false;
+  bool lacks_grant = false;  // a consent names it, and that grant has not arrived
+  std::uint16_t topics = 0;  // that are followed
+  std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
+  std::uint32_t unreadable = 0;
+};
+
+struct ChartBasis {
+  std::vector<ReadableRow> records{};  // in the order in which they came
+  std::map<Identity, HospitalBasis> hospitals{};
+  bool lacks_ended = false;  // records of a consent that has ended
+  bool lacks_gone = false;  // records that a right in force no longer covers
+  std::optional<Time> restored{};  // set while the hospital has not listed what the doctor wrote after their backup
+  std::optional<TransactionHash> emergency{};  // the newest
+  std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
+};
+
+// `home` is the doctor's hospital. The caller checks the licence: check_may_read().
+[[nodiscard]] ChartBasis chart_basis(const WriteSet& view, const Identity& home, const Identity& patient, Time now);
+
+// Returns the entries of the chart's lines that a record outside the chart may have updated.
+// REQUIRES: the chart's sources are the basis's records, in their order.
+[[nodiscard]] std::vector<std::size_t> outdated_entries(const clinical::Chart& chart, const ChartBasis& basis);
+
+}  // namespace caduceus::roles::agent

@@ -1,0 +1,92 @@
+#include "core/roles/doctor/older_hospitals.h"
+
+#include <set>
+
+#include "core/roles/doctor/doctor_cases.h"
+
+namespace caduceus::roles::agent {
+
+std::vector<TransactionHash> records_to_confirm(const WriteSet& view, std::span<const Right> rights) {
+  std::vector<TransactionHash> all;
+  for (const Row& row : rows_beside(view, rights.front().key)) {
+    const bool is_stated = std::ranges::any_of(rights, [&](const Right& right) {
+      const Cover* const cover = row.find(right.key.id);
+      return cover != nullptr && (right.kind == RightKind::authorship || cover->was_missed || !row.copies.items.empty());
+    });
+    if (is_stated && row.htxm && row.state != ItemState::erased) all.push_back(*row.htxm);
+  }
+  return all;
+}
+
+void take_statuses(WriteSet& step, const RightKey& where, std::span<const StatedStatus> statuses, std::span<const TransactionHash> asked) {
+  std::map<TransactionHash, const StatedStatus*> stated;
+  for (const TransactionHash& htxm : asked) stated[htxm] = nullptr;
+  for (const StatedStatus& one : statuses) stated[hash_of(one.terms)] = &one;
+  std::map<TransactionHash, std::set<TransactionHash>> earlier;
+  for (const StatedStatus& one : statuses) {
+    if (one.corrected_by) earlier[*one.corrected_by].insert(hash_of(one.terms));
+  }
+  for (Row& row : rows_beside(step, where)) {
+    if (!row.htxm) continue;
+    if (row.earlier.items.empty()) row.earlier.items.assign(earlier[*row.htxm].begin(), earlier[*row.htxm].end());
+    const auto found = stated.find(*row.htxm);
+    const StatedStatus* const status = found == stated.end() ? nullptr : found->second;
+    if (status != nullptr) {
+      row.take_state(item_state(status->state));
+      std::tie(row.writer, row.written) = std::tie(status->terms.doctor, status->terms.written);
+      if (status->corrected_by) row.corrected_by = status->corrected_by;
+    }
+    for (Cover& cover : row.covers.items) {
+      if (found != stated.end() && !asked.empty() && cover.standing < Standing::omitted)
+        cover.standing = status != nullptr ? Standing::listed : Standing::lost;
+    }
+    put_row(step, std::move(row));
+  }
+}
+
+void take_endings(WriteSet& step, std::span<const Right> rights, const EndedRights& ended) {
+  const std::set erased(ended.erased.items.begin(), ended.erased.items.end());
+  for (const Right& asked : rights) {
+    if (asked.kind == RightKind::grant && std::ranges::count(ended.revoked.items, asked.subject) > 0) end_right(step, asked.key);
+    if (erased.empty()) continue;
+    for (Row& row : rows_beside(step, asked.key)) {
+      if (!row.htxm || !erased.contains(*row.htxm) || row.state == ItemState::erased) continue;
+      row.take_state(ItemState::erased);
+      put_row(step, std::move(row));
+      Right right = step.get(reader_rights, asked.key).value();
+      right.has_news = true;
+      step.put(reader_rights, right.key, right);
+    }
+  }
+}
+
+void take_emergency_list(WriteSet& step, const RightKey& key, EmergencyList list, Time now) {
+  for (const ListedRecord& one : list.current.items) {
+    if (one.entry.hospital != key.hospital) continue;
+    Row row = row_at(step, key, one.entry.place, now);
+    row.htxm = row.htxm.value_or(one.entry.htxm);
+    row.cover(key.id).standing = Standing::listed;
+    if (row.title.value.empty()) row.title.value = title_of(one.entry);
+    if (row.keywords.items.empty()) row.keywords.items = one.entry.keywords.items;
+    put_row(step, std::move(row));
+  }
+  take_statuses(step, key, list.ended.items);
+  note_older_answer(step, key, now);
+  EmergencyCase opened = step.get(doctor_cases, step.get(reader_rights, key).value().subject).value();
+  take_list(step, opened, key.hospital, std::move(list.current.items), list.is_all, now);
+}
+
+void note_older_answer(WriteSet& step, const RightKey& key, std::optional<Time> as_of) {
+  Right right = step.get(reader_rights, key).value();
+  Listing& listing = right.listing;
+  if (!as_of && listing.is_older && listing.contact == Contact::complete) return;
+  if (std::exchange(listing.contact, Contact::complete) != Contact::complete) count_change(step);
+  listing.as_of = as_of.value_or(listing.as_of);
+  listing.refusal.reset();
+  listing.cursor = {};
+  listing.is_older = true;
+  listing.is_shown = false;
+  step.put(reader_rights, key, right);
+}
+
+}  // namespace caduceus::roles::agent

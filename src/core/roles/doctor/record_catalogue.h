@@ -1,0 +1,202 @@
+// Keeps the doctor's rights, and one row for each record that a right covers (docs/protocol.md §17, "The reader's rows").
+// catalogue_refresh.h brings them up to date, and chart_basis.h says what they allow now. Both tables are caches:
+// rebuild_catalogue() and the hospitals restore them.
+#pragma once
+
+#include "core/roles/catalogue_request.h"
+#include "core/roles/doctor/doctor_grants.h"
+
+namespace caduceus::roles {
+struct EmergencyCase;
+struct WrittenRecord;
+}  // namespace caduceus::roles
+
+namespace caduceus::roles::agent {
+
+template <class T>
+using Many = List<T, 1U << 24U>;
+
+enum class RightKind : std::uint8_t { grant = 1, emergency, authorship };
+constexpr bool is_known(RightKind kind) { return kind >= RightKind::grant && kind <= RightKind::authorship; }
+
+// Says what came of the last attempt to list a right's records.
+enum class Contact : std::uint8_t { none = 1, unfinished, complete, failed };
+constexpr bool is_known(Contact contact) { return contact >= Contact::none && contact <= Contact::failed; }
+
+struct RightKey {
+  Identity patient{};
+  Identity hospital{};
+  RightId id{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.id); }
+  friend auto operator<=>(const RightKey&, const RightKey&) = default;
+};
+
+struct GrantFacts {
+  GrantId id{};
+  std::uint32_t uses = 0;
+  std::uint16_t topics = 0;  // that it follows
+  bool is_team = false;
+  std::optional<ByteArray<16>> consent{};  // of a catalogue grant
+  Many<Identity> hospitals{};  // of all grants of that consent
+
+  static auto fields(auto& self, auto visit) { return visit(self.id, self.uses, self.topics, self.is_team, self.consent, self.hospitals); }
+};
+
+// Holds how far a right's catalogue has been read.
+struct Listing {
+  Contact contact = Contact::none;
+  std::optional<Refusal> refusal{};
+  Time as_of{};  // of the last complete answer; 0: there was none
+  CatalogueCursor cursor{};
+  bool is_shown = false;  // the hospital remembers the right
+  bool is_older = false;  // the hospital gives no catalogue for it: older_hospitals.h
+  bool has_restarted = false;  // the hospital may have lost an update, so marks and tags are only added
+  bool expects_records = false;  // some rows may have Standing::expected
+  Many<std::pair<RecordPlace, TransactionHash>> missing{};  // the undecided ones first, and then the lost ones
+  std::uint64_t undecided = 0;
+  Many<std::uint16_t> outdated_tags{};  // ascending
+  std::uint32_t unreadable = 0;
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.contact, self.refusal, self.as_of, self.cursor, self.is_shown, self.is_older, self.has_restarted,
+                 self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable);
+  }
+};
+
+struct Right {
+  RightKey key{};
+  RightKind kind = RightKind::grant;
+  Bytes32 subject{};  // H(policy), or htxU
+  Time from{};
+  Time until{UINT64_MAX};
+  GrantFacts grant{};
+  bool has_ended = false;  // before its time
+  bool is_used = false;  // the hospital has logged a read under it
+  bool has_news = false;  // its rows have changed since their copies were last fetched or deleted
+  std::optional<Identity> successor{};  // stores the records, since the hospital has closed
+  Listing listing{};
+
+  [[nodiscard]] bool is_over(Time now) const { return has_ended || until <= now; }
+  [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_used, self.has_news,
+                 self.successor, self.listing);
+  }
+};
+
+enum class Standing : std::uint8_t {
+  indexed = 1,  // Only the patient's emergency index has named it so far.
+  expected,  // A grant, a delivery or an earlier listing has named it.
+  listed,
+  lost,
+  omitted,  // The patient named it, and the hospital does not. It is a gap, and no copy is shown.
+  gone,
+};
+constexpr bool is_known(Standing standing) { return standing >= Standing::indexed && standing <= Standing::gone; }
+
+// Says how one right covers one record.
+struct Cover {
+  RightId right{};
+  Standing standing = Standing::expected;
+  std::optional<std::uint32_t> run{};  // of which a read spends a use
+  bool is_chosen = false;
+  bool was_missed = false;  // a read named it, and did not bring it
+  Many<std::uint32_t> outdated{};  // positions of entries, ascending
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.right, self.standing, self.run, self.is_chosen, self.was_missed, self.outdated);
+  }
+};
+
+struct Copy {
+  RightId right{};  // that brought it
+  FetchedFile file{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.right, self.file); }
+};
+
+struct RowKey {
+  Identity patient{};
+  Identity hospital{};
+  RecordPlace place{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.place); }
+};
+
+struct Row {
+  RowKey key{};
+  Time since{};  // when the agent learnt of it
+  std::optional<TransactionHash> htxm{};
+  std::optional<ItemState> state{};  // never `gone`, which concerns one right
+  std::optional<Identity> writer{};
+  Time written{};
+  Many<TransactionHash> earlier{};  // its earlier versions, the newest first
+  std::optional<TransactionHash> corrected_by{};
+  Text<0, 8192> title{};
+  Many<Text<1, 64>> keywords{};  // from an emergency
+  bool is_fhir = false;
+  bool was_granted = false;
+  Many<Cover> covers{};
+  Many<Copy> copies{};  // the newest first
+  std::uint64_t change = 0;  // the Progress::version of its last news
+
+  [[nodiscard]] bool has_ended() const { return state && state != ItemState::current && state != ItemState::withdrawal; }
+  // Takes a hospital's word. A record that has ended never becomes current again.
+  void take_state(ItemState stated);
+  // Returns null if that right has never covered the record.
+  [[nodiscard]] const Cover* find(const RightId& right) const;
+  // Adds the cover if there is none.
+  Cover& cover(const RightId& right);
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.key, self.since, self.htxm, self.state, self.writer, self.written, self.earlier, self.corrected_by, self.title,
+                 self.keywords, self.is_fhir, self.was_granted, self.covers, self.copies, self.change);
+  }
+};
+
+struct Progress {
+  std::uint64_t version = 0;  // grows with every change that a page would show
+  std::uint64_t erased = 0;  // records
+  bool has_stale_copies = false;
+
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.erased, self.has_stale_copies); }
+};
+
+inline constexpr Table<RightKey, Right> reader_rights{doctor_table::reader_rights};
+inline constexpr Table<RowKey, Row> reader_rows{doctor_table::reader_rows};
+inline constexpr Table<Byte, Progress> reader_progress{doctor_table::reader_progress};  // one, under 0
+// The version of each patient's last news.
+inline constexpr Table<Identity, std::uint64_t> chart_versions{doctor_table::chart_versions};
+
+[[nodiscard]] RightKey key_of(const Policy& policy);
+// No patient means all.
+[[nodiscard]] std::vector<Right> rights_of(const WriteSet& view, const std::optional<Identity>& patient);
+// Returns all of the patient's rows at the right's hospital, by number.
+[[nodiscard]] std::vector<Row> rows_beside(const WriteSet& view, const RightKey& right);
+// Returns the stored row, or else a new one.
+[[nodiscard]] Row row_at(const WriteSet& view, const RightKey& right, const RecordPlace& place, Time now);
+// Stores a row if it has changed, and counts the change as news if a reader of the chart would notice it.
+void put_row(WriteSet& step, Row row);
+[[nodiscard]] Progress progress_of(const WriteSet& view);
+// Returns the next version. With a patient, it also marks that chart as changed.
+std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient = {});
+
+// Each of these adds a right, unless it is known, and rows for the records that it names.
+void add_grant(WriteSet& step, const ReceivedGrant& grant);
+void add_emergency(WriteSet& step, const EmergencyCase& opened);
+RightKey add_authorship(WriteSet& step, const Licence& author, const Identity& patient);
+
+// Adds the row of a delivered record. `state` is none if the record may have been replaced unnoticed.
+void add_written(WriteSet& step, const Licence& author, const Identity& patient, const TransactionHash& htxm, const WrittenRecord& record,
+                 std::optional<ItemState> state);
+// Returns what the author knows of a record, without a key.
+[[nodiscard]] Row written_row(const WriteSet& view, const Identity& patient, const TransactionHash& htxm, const WrittenRecord& record);
+// Notes a read that the hospital has answered: the files that it brought, and the records that it did not.
+void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile> files, std::span<const RecordPlace> missed, Time now);
+
+void end_right(WriteSet& step, const RightKey& key);
+// Forgets the expired rights, and the titles, keywords and copies that no right covers any more.
+void prune(WriteSet& step, Time now);
+
+}  // namespace caduceus::roles::agent
