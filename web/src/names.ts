@@ -58,6 +58,8 @@ export function watchNames(): () => void {
 export const listedHospital = (identity: string) => hospitals.get(identity);
 export const listedDoctor = (identity: string) => doctors.get(identity);
 export const professionOf = (identity: string) => listedDoctor(identity)?.profession ?? "doctor";
+// Decides only which buttons the user sees. The hospital enforces it.
+export const mayPrescribe = () => professionOf(directory.identity) === "doctor";
 
 const inLanguage = (text?: BilingualText) => (text ? text[language()] || text.en || text.zh : "");
 

@@ -7,6 +7,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/emergency_handover.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
 #include "client/doctor/reason_input.h"
@@ -237,6 +238,12 @@ Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput&
   return report;
 }
 
+Result<Reported<OpenedCase>> accept_case(DoctorSession& session, const AcceptHandoverInput& input) {
+  HospitalWatch watch(session.chains());
+  TRY(roles::EmergencyCase opened, accept_handover(session, input, watch));
+  return listed_case(session, opened, watch, watch.unreachable(opened.committed.value()));
+}
+
 struct RefreshInput {
   std::string of_case;
 
@@ -270,7 +277,7 @@ Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*i
   if (!may_read) report.troubles.push_back(session.say(may_read.error()));
   for (const roles::EmergencyCase& one : may_read ? open_cases(session) : std::vector<roles::EmergencyCase>()) {
     const auto name = shown_name(view, one.patient);
-    const Time opened = one.terms.ts3, until = opened + roles::case_life;
+    const Time opened = one.terms.ts3, until = one.until();
     const std::string id = to_hex(one.htxu());
     report.output.cases.push_back({lists_of(session, one), to_string(one.patient), name, one.terms.reason, opened, until});
     const std::string whose = name ? one_line(*name) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
@@ -360,6 +367,9 @@ void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
                             "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
   table.push_back(operation(Effect::writes, "emergency read", "Fetch records from an unlocked index, and show a summary and the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
+  add_handovers(table);
+  table.push_back(operation(Effect::writes, "emergency accept", "Accept an emergency access that a colleague has handed to you",
+                            "doctor emergency accept --dir dr-kim --handover 7c…", accept_case));
   table.push_back(touch_operation<DoctorSession>("doctor finger touch --dir dr-lee --picture touch.png"));
 }
 

@@ -1,6 +1,7 @@
 // Opens a patient's index of records with her biometrics, and reads records of the open index (docs/protocol.md §7).
 #include "client/doctor/doctor_matching.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/emergency_handover.h"
 #include "core/crypto/vault.h"
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
@@ -260,8 +261,10 @@ class CaseReader {
 
   Result<roles::EmergencyReading> begin(const Group& group) {
     const TransactionHash of_case = opened_.htxu();
+    const Time now = session_.now();
+    TRY(const std::vector<Bytes32> marks, handed_marks(session_, opened_, group.hospital, group.places, now));
     roles::WriteSet begun = session_.step();
-    auto reading = roles::begin_reading(begun, session_.self(), of_case, group.hospital, group.places, session_.now(), session_.random());
+    auto reading = roles::begin_reading(begun, session_.self(), of_case, group.hospital, group.places, now, session_.random(), marks);
     if (!reading) return session_.refused(session_.say(Phrase::the_request), reading.error());
     TRY_VOID(session_.write(begun));
     return *std::move(reading);

@@ -5,6 +5,7 @@
 #include "core/base/shown_text.h"
 #include "core/crypto/vault.h"
 #include "core/roles/consent_request.h"
+#include "core/roles/doctor/case_handover.h"
 #include "core/roles/doctor/doctor_referrals.h"
 
 namespace caduceus {
@@ -22,9 +23,11 @@ Result<Checked<roles::Party>> practising_doctor(DoctorSession& session, const Id
 }
 
 Result<Checked<void>> check_and_take(DoctorSession& session, const roles::Letter& letter, roles::WriteSet& change) {
-  const auto& referral = std::get<roles::Referral>(letter.content);
   TRY(const auto from, practising_doctor(session, letter.from));
   if (!from) return Checked<void>(reject(from.error()));
+  if (std::holds_alternative<roles::SealedHandover>(letter.content))
+    return roles::take_handover(change, session.self(), *from, letter, session.now());
+  const auto& referral = std::get<roles::Referral>(letter.content);
   TRY(const auto card, check_patient_account(session, referral.card));
   if (!card) return card;
   return roles::take_referral(change, session.self(), *from, letter, note_for_older_wallets(session, referral.request), session.now(),

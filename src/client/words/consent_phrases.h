@@ -3,6 +3,10 @@
 
 #define CADUCEUS_CONSENT_PHRASES(X)                                                                                                                            \
   X(bad_request_period, "give --from and --to as 2020, 2020-03 or 2020-03-15, with --from not after --to")                                                     \
+  X(handover_sent, "Sent to {0}. Make sure that they accept it; it ends for both of you at {1}.")                                                              \
+  X(handover_lacks, "Your colleague may not get the records of {0}. Tell them what is important there.")                                                       \
+  X(handover_line, "{0}  {1}, from {2}, until {3}")                                                                                                            \
+  X(handover_missing, "no hand-over {0} is waiting: it may have ended, or been accepted already")                                                              \
   X(no_such_colleague, "no other doctor \"{0}\" works at a member hospital: give the whole name, such as dr-lee.h1")                                           \
   X(all_hospitals_scope, "all hospitals ({0})")                                                                                                                \
   X(older_wallet_note, "[Requested from all your hospitals: {0}. This version of your app can answer for one hospital only.]")                                 \

@@ -155,6 +155,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"choice_limit", "you have changed what you share too often today: try again tomorrow, or end the sharing altogether"},
     {"team_other", "the patient's consent is for another hospital's care team: ask the patient for your own"},
     {"profession_limit", "nurses and pharmacists may add only notes and allergies: ask a doctor to record this"},
+    {"handover_limit", "this emergency access has been handed on too often: your colleague must open it with the patient's card or finger"},
     {"handover_other", "an emergency access can be handed over only to a colleague at the same hospital"},
     {"grant_not_yet_in_force", "the patient's consent starts later: try again then"},
     {"grant_expired", "the patient's consent has expired: ask again"},

@@ -100,6 +100,7 @@
   X(choice_limit, "the patient has reached the daily limit of sharing choices")                                   \
   X(team_other, "the grant is for another hospital's care team")                                                  \
   X(profession_limit, "a nurse or pharmacist may write only notes and allergies")                                 \
+  X(handover_limit, "an emergency that has been handed on eight times")                                           \
   X(handover_other, "an emergency that was not handed to this reader within its endorsing hospital")              \
   /* Emergency, §7. */                                                                                            \
   X(emergency_kind, "an unlock request must name no records, and a read request at least one")                    \

@@ -8,10 +8,6 @@
 namespace caduceus {
 namespace {
 
-Bytes32 reading_proof(const SecretKey& token, const EmergencyRequest& request) {
-  return mac(token, {request.htxu, request.t_b.encode(), encode(request.scope.hospital)});
-}
-
 RequestStatement statement_of(const EmergencyRequest& request, const Identity& doctor) {
   return {"emergency",
           {encode(request.kind), encode(request.scope), encode(doctor), Bytes(request.htxu.begin(), request.htxu.end()),
@@ -23,6 +19,10 @@ RequestStatement statement_of(const EmergencyRequest& request, const Identity& d
 
 Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const EmergencyRequest& request) {
   return verify(ppub, doctor, statement_of(request, doctor.identity), request.proof);
+}
+
+Bytes32 reading_proof(const SecretKey& token, const EmergencyRequest& request) {
+  return mac(token, {request.htxu, request.t_b.encode(), encode(request.scope.hospital)});
 }
 
 Bytes32 emergency_hash(EmergencyKind kind, const EmergencyScope& scope) {
@@ -132,7 +132,7 @@ Checked<SecretKey> find_token(const Secret<Scalar>& factor, const TokenForms& fo
 
 Checked<AcceptedEmergency> AcceptedEmergency::check(const G1& ppub, const IdentityKeys& self, const EmergencyRequest& request,
                                                     std::span<const SecretKey* const> tokens, const EmergencyView& view,
-                                                    const EmergencyMemory& memory, Rng& rng) {
+                                                    const EmergencyMemory& memory, Rng& rng, const SecretKey* handed) {
   TRY_VOID(check_committed(self.signing.identity, request, view));
   CHECK(tokens.size() == request.scope.records.items.size());
   const CommittedEmergency& committed = *view.committed;
@@ -148,8 +148,8 @@ Checked<AcceptedEmergency> AcceptedEmergency::check(const G1& ppub, const Identi
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     if (tokens[i] == nullptr) continue;
     const bool marked = equal_in_constant_time(committed.marks[i], emergency_mark(*tokens[i], committed.doctor, committed.ts3));
-    const bool proved = equal_in_constant_time(request.proofs.items[i], reading_proof(*tokens[i], request));
-    if (declassify(marked && proved) == 0) return reject(Reject::emergency_marks);
+    const bool proved = equal_in_constant_time(request.proofs.items[i], reading_proof(handed != nullptr ? *handed : *tokens[i], request));
+    if (declassify(static_cast<int>(marked) & static_cast<int>(proved)) == 0) return reject(Reject::emergency_marks);
   }
   TRY_VOID(verify_licence(ppub, view.licence_issuer, request.licence, view.now));
   TRY_VOID(verify(ppub, view.doctor, statement_of(request, committed.doctor), request.proof));

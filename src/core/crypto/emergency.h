@@ -53,6 +53,8 @@ struct EmergencyRequest {
 };
 
 Bytes32 request_hash(const EmergencyRequest& request);
+// Returns the request's proof of one token.
+[[nodiscard]] Bytes32 reading_proof(const SecretKey& token, const EmergencyRequest& request);
 // Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in certificateless_signature.h.
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const EmergencyRequest& request);
 
@@ -144,11 +146,11 @@ struct EmergencyMemory {
 class AcceptedEmergency {
  public:
   // `tokens` are τ_j of the request's records in their order, as the hospital computes them (CHECK: one a record). A record that is not here any
-  // more has none (null), and its mark is not checked; at least one record has to be here.
+  // more has none (null), and its mark is not checked; at least one record has to be here. After a hand-over, `handed` is the τ′ of all proofs (§17).
   // Errors: those of check_committed(), emergency_used, emergency_marks, licence_…, signature_other_key, request_signature.
   [[nodiscard]] static Checked<AcceptedEmergency> check(const G1& ppub, const IdentityKeys& self, const EmergencyRequest& request,
                                                         std::span<const SecretKey* const> tokens, const EmergencyView& view,
-                                                        const EmergencyMemory& memory, Rng& rng);
+                                                        const EmergencyMemory& memory, Rng& rng, const SecretKey* handed = nullptr);
 
   [[nodiscard]] const EmergencyMemory& to_persist() const { return memory_; }
   void persisted() { is_persisted_ = true; }

@@ -16,7 +16,7 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
-          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
@@ -29,7 +29,7 @@ caduceus_library(hospital_roles
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
-          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
@@ -44,11 +44,11 @@ caduceus_library(hospital_roles
   USES roles)
 
 caduceus_library(doctor_roles
-  HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
+  HEADERS doctor/doctor.h doctor/case_handover.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
           doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h
           doctor/record_catalogue.h doctor/catalogue_grants.h doctor/catalogue_refresh.h doctor/chart_basis.h
           doctor/older_hospitals.h doctor/older_tables.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
-  SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
+  SOURCES doctor/doctor.cpp doctor/case_handover.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
           doctor/patient_index.cpp doctor/doctor_restore.cpp
           doctor/record_catalogue.cpp doctor/catalogue_grants.cpp doctor/catalogue_refresh.cpp doctor/chart_basis.cpp
           doctor/older_hospitals.cpp doctor/older_tables.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
@@ -85,7 +85,7 @@ caduceus_test(roles
           patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/emergency_scan_test.cpp
-          catalogue_request_test.cpp vectors_catalogue_test.cpp hospital/hospital_professions_test.cpp
+          catalogue_request_test.cpp vectors_catalogue_test.cpp doctor/case_handover_test.cpp hospital/hospital_professions_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp doctor/record_catalogue_test.cpp

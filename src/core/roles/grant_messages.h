@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/crypto/catalogue_grant.h"
+#include "core/roles/emergency_right.h"
 #include "core/roles/letter.h"
 
 namespace caduceus::roles {
@@ -147,6 +148,6 @@ struct AskTeamPatients {
 };
 
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
-using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients>;
+using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks>;
 
 }  // namespace caduceus::roles

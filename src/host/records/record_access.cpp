@@ -50,6 +50,13 @@ bool is_present_link(RecordContext& context, const roles::Visit& link) {
   return present && (*present)->agreement.reply() == link.agreement.reply();
 }
 
+roles::ReaderView reader_view(RecordContext& context, const Licence& licence) {
+  return {context.self(), licence, context.now(), [&context](const Identity& patient) {
+            const auto account = context.step().get(roles::med_accounts, patient);
+            return account ? context.chains().keyslots_of(*account) : std::vector<Bytes32>();
+          }};
+}
+
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then) {
   const auto known = context.step().get(roles::med_accounts, patient);
   if (known) return then(context.chains().keyslots_of(*known));
@@ -105,7 +112,8 @@ Checked<void> EmergencyAccess::check(Rng& random) {
   std::vector<const SecretKey*> pointers;
   pointers.reserve(tokens.size());
   for (const auto& token : tokens) pointers.push_back(token ? &*token : nullptr);
-  TRY(accepted_, AcceptedEmergency::check(context_.ppub(), context_.keys().keys, request_, pointers, view_, read_.memory, random));
+  TRY(accepted_, AcceptedEmergency::check(context_.ppub(), context_.keys().keys, request_, pointers, view_, read_.memory, random,
+                                          read_.handed ? &*read_.handed : nullptr));
   kept_ = accepted_->to_persist().copy();
   context_.answer_masks().mask(kept_, id, request_.time);
   return {};

@@ -6,6 +6,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/rights.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {
@@ -29,6 +30,8 @@ struct StandingOnSup {
 
 // Says whether a link that a worker has used is still the patient's.
 [[nodiscard]] bool is_present_link(RecordContext& context, const roles::Visit& link);
+
+[[nodiscard]] roles::ReaderView reader_view(RecordContext& context, const Licence& licence);
 
 // Calls `then` on the loop with the keyslots that MED names for the patient.
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then);

@@ -1,6 +1,7 @@
 #include "host/records/record_answers.h"
 
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "host/records/record_access.h"
 #include "host/records/record_visits.h"
@@ -92,7 +93,15 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
   const auto read = std::make_shared<roles::EmergencyRead>(*std::move(prepared));
   const auto go_on = [this, call, read, still, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
     read->forms.keyslots = std::move(keyslots);
-    check_and_decide(call, {std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still});
+    const auto link = request.kind == EmergencyKind::read ? context_.visit_of(request.scope.patient).value_or(nullptr) : nullptr;
+    const roles::ReaderView reader = reader_view(context_, request.licence.licence);
+    auto handed = link ? roles::handed_token(context_.step(), request, reader, link->agreement.factors()) : std::nullopt;
+    if (handed) read->handed = std::move(handed->token);
+    const auto lasts = [this, still, until = handed ? handed->until : Time(UINT64_MAX)]() -> Checked<void> {
+      if (context_.now() >= until) return reject(Reject::emergency_expired);
+      return still();
+    };
+    check_and_decide(call, {std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), lasts});
   };
   return has_tokens ? find_keyslots(context_, patient, go_on) : go_on({});
 }

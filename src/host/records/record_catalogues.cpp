@@ -65,13 +65,6 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
 
   [[nodiscard]] Link link_of(const Identity& patient) const { return context_.visit_of(patient).value_or(nullptr); }
 
-  [[nodiscard]] roles::ReaderView reader_view() const {
-    return {context_.self(), request_.licence.licence, context_.now(), [this](const Identity& patient) {
-              const auto account = context_.step().get(roles::med_accounts, patient);
-              return account ? context_.chains().keyslots_of(*account) : std::vector<Bytes32>();
-            }};
-  }
-
   Checked<void> verify_all() {
     TRY_VOID(roles::verify(context_.ppub(), context_.self(), request_, view_));
     view_.licence_is_verified = true;
@@ -116,7 +109,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     roles::WriteSet step = context_.step();
     for (Query& query : queries_) {
       query.admitted = admit(step, query);
-      const auto right = query.admitted ? roles::right_in_force(step, query.asked->right, reader_view()) : reject(query.admitted.error());
+      const auto right = query.admitted ? roles::right_in_force(step, query.asked->right, reader_view(context_, request_.licence.licence))
+                                        : reject(query.admitted.error());
       if (!right) {
         query.page = reject(right.error());
       } else if (std::holds_alternative<roles::KnownEmergency>(right->basis)) {
@@ -139,7 +133,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     while (!unanswered_.empty()) {
       Query& query = *unanswered_.front();
       roles::WriteSet step = context_.step();
-      query.page = roles::answer_query(step, *query.asked, reader_view(), room_);
+      query.page = roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_);
       if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient);
       unanswered_.pop_front();
       save(step);
@@ -161,8 +155,9 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
   void seal() {
     if (const auto still = check_still_licensed(context_, request_.licence.licence); !still) return context_.refuse(call_, still.error());
     for (Query& query : queries_) {
-      const auto right =
-          query.page ? roles::right_in_force(context_.step(), query.asked->right, reader_view()) : reject(query.page.error());
+      const auto right = query.page
+                             ? roles::right_in_force(context_.step(), query.asked->right, reader_view(context_, request_.licence.licence))
+                             : reject(query.page.error());
       answer_.results.items.push_back(right ? roles::CatalogueResult(*std::move(query.page)) : Refusal::of(right.error()));
     }
     context_.work(

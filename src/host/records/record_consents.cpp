@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
+#include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/records/record_access.h"
 
@@ -103,6 +104,18 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskTeam
   answer(call, step, [this, ask, view, all = roles::team_patients(step, ask.after, view.now)](Rng& /*random*/) -> Checked<Bytes> {
     TRY_VOID(check_standing(context_.ppub(), ask.licence, view.now, view));
     return encode(all);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskMarks& ask) {
+  TRY(const HospitalView view, hospital_view(context_, call.caller, ask.licence.licence));
+  const auto link = context_.visit_of(ask.patient).value_or(nullptr);
+  if (!link) return reject(Reject::right_unknown);  // as for a patient who is known (R22)
+  TRY(const auto marks, roles::marks_for(context_.step(), ask, reader_view(context_, ask.licence.licence), link->agreement.factors()));
+  answer(call, context_.step(), [this, licence = ask.licence, view, marks](Rng& /*random*/) -> Checked<Bytes> {
+    TRY_VOID(check_standing(context_.ppub(), licence, view.now, view));
+    return encode(marks);
   });
   return {};
 }

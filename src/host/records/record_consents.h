@@ -26,6 +26,7 @@ class RecordConsents {
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::KeepTeamGrant& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskTeamGrants& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskTeamPatients& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskMarks& ask);
 
   // Errors: caller_other unless the caller is a patient; visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> link_of_caller(const RecordCall& call);

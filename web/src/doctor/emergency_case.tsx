@@ -9,6 +9,7 @@ import { say as sayChart } from "../words/chart.ts";
 import { say } from "../words/doctor.ts";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
+import { HandOver } from "./hand_over.tsx";
 import { RecordTitle } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
 import { Missing, nameOf, read, useReading } from "./reading.tsx";
@@ -138,6 +139,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
       <p>
         {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
+      <HandOver id={of.case} />
       <HospitalAnswers of={of.hospitals} />
       <Troubles of={{ troubles }} />
       {reading && (

@@ -4,6 +4,7 @@ import { formatTime } from "../format.ts";
 import { Card } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
+import { HandedCases } from "./handed_cases.tsx";
 import { patientName } from "./names.tsx";
 import { useReport } from "./operations.ts";
 
@@ -12,6 +13,7 @@ export function OpenCases() {
   const newest = cases.filter((one) => cases.find((other) => other.patient === one.patient) === one);
   return (
     <>
+      <HandedCases />
       {newest.length > 0 && <h2>{say("earlier_cases")}</h2>}
       {newest.map((one) => (
         <OpenCase key={one.case} of={one} />

@@ -187,7 +187,9 @@ Checked<ShownRight> show_right(const WriteSet& view, const DoctorSelf& self, con
   const CaseHospital* const linked = opened ? opened->find(right.key.hospital) : nullptr;
   if (linked == nullptr) return reject(Reject::request_unknown);
   TRY(const EmergencyRequester requester, ask_keyslot(self, *opened, right.key.hospital, now, rng));
-  return EmergencyRight{requester.request(), list_proof(linked->token, requester.request())};
+  EmergencyRight shown{requester.request(), list_proof(linked->token, requester.request())};
+  if (opened->origin.value) shown.handover = opened->origin.value->chain;
+  return shown;
 }
 
 bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& query, CatalogueResult result, Time as_of) {

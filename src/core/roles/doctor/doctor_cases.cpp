@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/clinical/terminology.h"
+#include "core/roles/doctor/case_handover.h"
 
 namespace caduceus::roles {
 namespace {
@@ -105,6 +106,7 @@ void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, 
   std::set documents(from.documents.items.begin(), from.documents.items.end());
   for (ListedRecord& one : listed) {
     if (one.entry.hospital != from.hospital) continue;
+    if (opened.origin.value) one.entry.token = from.token.copy();
     if (!one.is_fhir && documents.size() < most_entries) documents.insert(one.entry.place);
     if (const auto found = known.find(one.entry.htxm); found != known.end()) {
       // The index may have the place of before a re-admission, or a token that has been retired.
@@ -112,7 +114,7 @@ void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, 
       entries[found->second].token = std::move(one.entry.token);
     } else if (entries.size() < most_entries) {
       known.emplace(one.entry.htxm, entries.size());
-      from.newer.items.push_back(one.entry.place);
+      if (!opened.origin.value) from.newer.items.push_back(one.entry.place);
       entries.push_back(std::move(one.entry));
     }
   }
@@ -122,7 +124,7 @@ void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, 
 }
 
 Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, const TransactionHash& of_case, const Identity& hospital,
-                                        std::vector<RecordPlace> places, Time now, Rng& rng) {
+                                        std::vector<RecordPlace> places, Time now, Rng& rng, std::span<const Bytes32> marks) {
   const auto opened = step.get(doctor_cases, of_case);
   if (!opened) return reject(Reject::request_unknown);
   places = in_order(std::move(places));
@@ -143,6 +145,10 @@ Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, 
     if (entry == nullptr) return reject(Reject::record_unknown);
     reading.terms.marks.items.push_back(emergency_mark(entry->token, self.identity(), now));
     reading.records.items.push_back(entry->htxm);
+  }
+  if (opened->origin.value) {
+    if (marks.size() != reading.records.items.size()) return reject(Reject::emergency_marks);
+    reading.terms.marks.items.assign(marks.begin(), marks.end());
   }
   TRY_VOID(reading.terms.check());
   step.put(doctor_readings, reading.htxu(), reading);
@@ -226,9 +232,10 @@ Checked<std::vector<SecretKey>> reading_keys(const WriteSet& step, const DoctorS
 }
 
 void expire_cases(WriteSet& step, Time now) {
+  sweep_handovers(step, now);
   std::vector<TransactionHash> cases, readings;
   step.for_each_under(doctor_cases, {}, [&](const TransactionHash& htxu, const EmergencyCase& one) {
-    if (distance(one.terms.ts3, now) > case_life) cases.push_back(htxu);
+    if (distance(one.terms.ts3, now) > case_life || now > one.until()) cases.push_back(htxu);
     return true;
   });
   step.for_each_under(doctor_readings, {}, [&](const TransactionHash& htxu, const EmergencyReading& one) {

@@ -12,12 +12,13 @@
 #include "core/crypto/vault.h"
 #include "core/roles/doctor/doctor.h"
 #include "core/roles/doctor/doctor_tables.h"
+#include "core/roles/emergency_right.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus::roles {
 
 constexpr std::size_t most_entries = 16'384;  // as many as an index can have
-constexpr std::uint64_t case_life = 86'400'000;  // ms
+constexpr std::uint64_t case_life = emergency_right_life;
 
 enum class ListState : std::uint8_t { no_answer = 1, older_release = 2, answered = 3 };
 constexpr bool is_known(ListState state) { return state >= ListState::no_answer && state <= ListState::answered; }
@@ -37,6 +38,14 @@ struct CaseHospital {
   }
 };
 
+// Says how a case came to a colleague, and when the original ends.
+struct CaseOrigin {
+  HandoverChain chain{};
+  Time until{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.chain, self.until); }
+};
+
 // A patient's index that a doctor opens, kept by the htxU of its opening.
 struct EmergencyCase {
   Identity patient;
@@ -46,11 +55,13 @@ struct EmergencyCase {
   std::optional<sup::Committed> committed;
   List<IndexEntry, most_entries> entries;  // once it was opened, with what hospitals' lists have added
   Tail<List<CaseHospital, most_entries>> hospitals{};
+  Tail<CaseOrigin> origin{};  // only after `hospitals`, if the case was handed over; all its tokens are then τ′
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries, self.hospitals);
+    return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries, self.hospitals, self.origin);
   }
   [[nodiscard]] TransactionHash htxu() const { return hash_of(terms); }
+  [[nodiscard]] Time until() const { return origin.value ? origin.value->until : terms.ts3 + case_life; }
   [[nodiscard]] std::span<const CaseHospital> linked() const;
   // Returns null if the hospital has no entry of its own.
   [[nodiscard]] const CaseHospital* find(const Identity& hospital) const;
@@ -93,9 +104,10 @@ void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, 
 
 // Begins to read records of a case that one hospital keeps. It is on disk before it is backed.
 // Errors: Reject::request_unknown (no such case), record_unknown (not in the case), policy_records (none, or more than
-// 256), emergency_kind.
+// 256), emergency_kind; emergency_marks if a case that was handed over lacks the hospital's `marks` for `now`.
 [[nodiscard]] Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, const TransactionHash& of_case,
-                                                      const Identity& hospital, std::vector<RecordPlace> places, Time now, Rng& rng);
+                                                      const Identity& hospital, std::vector<RecordPlace> places, Time now, Rng& rng,
+                                                      std::span<const Bytes32> marks = {});
 
 // Makes the doctor's half of a tx_ur's signature. Its nonce is in memory only: a doctor who is interrupted begins again, with another nonce.
 class BackingDraft {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "core/roles/consent_request.h"
-#include "core/roles/doctor/doctor_referrals.h"
-#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/older_hospitals.h"
+#include "core/roles/doctor/patient_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -141,7 +141,8 @@ Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const E
     if (statuses != nullptr) agent::take_statuses(step, {statuses->patient, letter.from}, statuses->records.items);
     return Received::status;
   }
-  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content)) {
+  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content) ||
+      std::holds_alternative<SealedHandover>(letter.content)) {
     TRY_VOID(receive_from_colleague(step, self, letter));
     return Received::referral;
   }
@@ -258,7 +259,8 @@ void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal) {
     history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
   }
   step.put(doctor_grant_histories, id, history);
-  if (const auto grant = step.get(doctor_grants, id); grant && is_revoked) agent::end_right(step, agent::key_of(grant->content.grant.policy));
+  if (const auto grant = step.get(doctor_grants, id); grant && is_revoked)
+    agent::end_right(step, agent::key_of(grant->content.grant.policy));
 }
 
 void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal) {

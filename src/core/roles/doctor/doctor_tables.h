@@ -30,20 +30,20 @@
   X(192, announced_requests, backed_up)                                                 \
   X(227, former_records, backed_up)                                                     \
   X(230, patient_labels, backed_up)                                                     \
-  X(239, catalogue_grants, backed_up) \
-  /* Only stores and backups of earlier releases have rows in these. */ \
-  X(99, known_statuses, backed_up) \
-  X(141, known_erasures, backed_up) \
-  X(250, unconfirmed_records, backed_up) \
+  X(239, catalogue_grants, backed_up)                                                   \
+  /* Only stores and backups of earlier releases have rows in these. */                 \
+  X(99, known_statuses, backed_up)                                                      \
+  X(141, known_erasures, backed_up)                                                     \
+  X(250, unconfirmed_records, backed_up)                                                \
   /* SUP and the hospitals give these again. */                                         \
   X(57, proven_accounts, cache)                                                         \
   X(58, refused_keys, cache)                                                            \
   X(178, known_givers, cache)                                                           \
-  X(240, reader_rights, cache) \
-  X(241, reader_rows, cache) \
-  X(242, reader_progress, cache) \
-  X(243, chart_versions, cache) \
-  X(244, care_team_patients, cache) \
+  X(240, reader_rights, cache)                                                          \
+  X(241, reader_rows, cache)                                                            \
+  X(242, reader_progress, cache)                                                        \
+  X(243, chart_versions, cache)                                                         \
+  X(244, care_team_patients, cache)                                                     \
   /* The index is rebuilt when its salt is missing. */                                  \
   X(246, patient_index_salt, cache)                                                     \
   X(247, rows_by_patient, cache)                                                        \
@@ -52,6 +52,7 @@
   /* One-time secrets are erased after use (R14). A backup would keep them for ever. */ \
   X(48, doctor_fetches, local)                                                          \
   X(49, doctor_cases, local)                                                            \
+  X(199, waiting_handovers, local)                                                      \
   X(50, doctor_readings, local)                                                         \
   X(51, doctor_asked_readings, local)                                                   \
   /* A restored referral would send the patient its consent request again. */           \
@@ -60,8 +61,8 @@
   X(231, doctor_drafts, local)                                                          \
   /* Each restore decides these anew. */                                                \
   X(60, restored_without_pin, local)                                                    \
-  X(238, restore_time, local) \
-  X(245, chart_looks, local) \
+  X(238, restore_time, local)                                                           \
+  X(245, chart_looks, local)                                                            \
   X(61, restored_records, retired)
 
 namespace caduceus::roles::doctor_table {

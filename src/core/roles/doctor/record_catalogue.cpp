@@ -124,7 +124,8 @@ void add_grant(WriteSet& step, const ReceivedGrant& grant) {
   Right right{key_of(policy), RightKind::grant, policy_hash(policy), policy.not_before, policy.expires, {policy.id, policy.uses}};
   if (step.get(reader_rights, right.key)) return;
   const auto held = step.get(catalogue_grants, policy.id);
-  if (held) right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
+  if (held)
+    right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
   right.has_ended = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{}).end == GrantEnd::revoked;
   right.listing.expects_records = true;
   step.put(reader_rights, right.key, right);
@@ -146,7 +147,7 @@ void add_emergency(WriteSet& step, const EmergencyCase& opened) {
   const TransactionHash htxu = opened.htxu();
   const Time began = opened.terms.ts3;
   for (const auto& [hospital, entries] : by_hospital) {
-    Right right{{opened.patient, hospital, emergency_right_id(opened.patient, htxu)}, RightKind::emergency, htxu, began, began + case_life};
+    Right right{{opened.patient, hospital, emergency_right_id(opened.patient, htxu)}, RightKind::emergency, htxu, began, opened.until()};
     if (step.get(reader_rights, right.key)) continue;
     right.listing.expects_records = true;
     step.put(reader_rights, right.key, right);

@@ -40,6 +40,7 @@ struct EmergencyRead {
   std::optional<Keyslot> keyslot;  // of an opening
   RecordsAsked records;  // of a reading, in the request's order
   TokenForms forms;  // whoever asks MED adds the keyslots
+  std::optional<SecretKey> handed{};  // likewise: handed_token()
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
 // A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.

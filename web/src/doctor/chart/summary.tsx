@@ -1,6 +1,8 @@
 // The chart's first tab: the lines that the program has chosen for the Summary.
+
 import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
+import { mayPrescribe } from "../../names.ts";
 import { Guard, List } from "../../parts/index.ts";
 import { emptyTextOf } from "../../records/chart.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
@@ -64,7 +66,7 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
   const unassessed = key === "results" ? chart[key].filter((line) => !line.is_on_summary && !line.is_normal).length : 0;
   if (lines.length === 0 && !empty) return null;
   const isMeasured = key === "results" || key === "vital_signs";
-  const adds = key === "allergies" ? "allergy" : key === "medicines" ? "prescribe" : undefined;
+  const adds = key === "allergies" ? "allergy" : key === "medicines" && mayPrescribe() ? "prescribe" : undefined;
   return (
     <section data-section={key} class="panel">
       <div class="heading">
@@ -96,7 +98,7 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
             <li key={line.id || undefined} class={line.tone}>
               <Guard>
                 <ChartLine of={line} sourceAddress={scope.source} />
-                {line.id && key !== "not_understood" && <EndButton of={line} section={key} patient={scope.patient} />}
+                {line.id && key !== "not_understood" && mayPrescribe() && <EndButton of={line} section={key} patient={scope.patient} />}
               </Guard>
             </li>
           ))}

@@ -1,0 +1,118 @@
+// Follows a hand-over from the doctor who unlocked the index, through the colleague, to a read at the storing hospital.
+#include "core/roles/doctor/case_handover.h"
+
+#include "core/roles/doctor/catalogue_refresh.h"
+#include "core/roles/hospital/handed_reads.h"
+#include "core/roles/hospital/hospital_emergency.h"
+#include "test/hospital_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct CaseHandoverTest : testing::Test, HospitalTables {
+  const Identity& storing = hospital.signing.identity;
+  const Identity& ward = employer.signing.identity;
+  const Bytes32 slot{7};
+  const IdentityKeys first = enrol({Role::doctor, {"dr-day"}, 1});
+  const SignedLicence first_licence = license(first.signing.identity);
+  const SealingKey own = SealingKey::random(doctor.signing.identity, rng);
+  const DoctorSelf sender{net, ppub, first, sealing, first_licence};
+  const DoctorSelf colleague{net, ppub, doctor, own, licence};
+  Party from{first.signing.verification_key(), sealing.public_key, ward};
+  Party to{doctor.signing.verification_key(), own.public_key, ward};
+  MemoryTables senders, colleagues;
+  WriteSet sending{senders}, receiving{colleagues};
+  // It ends a minute from now. The ward has a record in the index, and no entry of its own.
+  EmergencyCase original = begin_opening(sending, sender, patient.signing.identity, ward, 1, Time(now.value() - case_life + 60'000), rng);
+
+  CaseHandoverTest() {
+    CaseHospital& linked = original.hospitals.value.emplace().items.emplace_back();
+    linked.hospital = storing;
+    linked.token = list_token(hospital_side.factors(), slot);
+    original.entries.items.push_back({{}, {1}, ward, {1, 1}, SecretKey(rng.bytes<32>())});
+  }
+  Letter send() {
+    EXPECT_TRUE(hand_over(sending, sender, original, to, now, rng));
+    return must(open_letter(own, doctor_letters(sending).back().second.envelope));
+  }
+  EmergencyCase accept() {
+    EXPECT_TRUE(take_handover(receiving, colleague, from, send(), now));
+    const auto waiting = sweep_handovers(receiving, now);
+    EmergencyCase opened = begin_handed_case(receiving, colleague, waiting.at(0), now, rng);
+    opened.committed.emplace();
+    keep_handed_case(receiving, waiting[0], opened);
+    return opened;
+  }
+  [[nodiscard]] EmergencyView on_sup(const EmergencyTerms& terms) const {
+    const CommittedEmergency entry{terms.kind, terms.doctor, terms.hospital, terms.hur, terms.marks.items, terms.ts3, terms.ts3};
+    return {now, now, entry, to.key, employer.signing.verification_key()};
+  }
+  [[nodiscard]] ReaderView at(Time time) const {
+    return {storing, licence.licence, time, [this](const Identity& /*patient*/) { return std::vector{slot}; }};
+  }
+  void show(const EmergencyCase& opened) {
+    const auto right = receiving.get(agent::reader_rights, {opened.patient, storing, emergency_right_id(opened.patient, opened.htxu())});
+    const auto shown = std::get<EmergencyRight>(must(agent::show_right(receiving, colleague, right.value(), now, rng)));
+    const auto verified = verify_emergency_right(ppub, storing, shown, on_sup(opened.terms), on_sup(original.terms).committed,
+                                                 &hospital_side.factors(), {&slot, 1});
+    step([&](WriteSet& writes) { admit_emergency(writes, shown, must(verified), now); });
+  }
+};
+
+TEST_F(CaseHandoverTest, TheColleagueReadsUnderThePatientsMarksUntilTheOriginalEnds) {
+  deliver(7);
+  EmergencyCase opened = accept();
+  const AskMarks ask{licence, opened.patient, opened.htxu(), {{{1, 1}}}, now};
+  EXPECT_EQ(marks_for(read(), ask, at(now), hospital_side.factors()).error(), Reject::right_unknown);
+  show(opened);
+  EXPECT_EQ(read().get(log_heads_of_patients, opened.patient).value().number, 1U);
+  const auto marks = must(marks_for(read(), ask, at(now), hospital_side.factors()));
+  const SecretKey token = emergency_token(factor({1, 1}), slot);
+  EXPECT_EQ(marks.items.at(0), emergency_mark(token, colleague.identity(), now));
+
+  std::vector<ListedRecord> listed;
+  listed.push_back({{{}, {2}, storing, {1, 1}, {}}, true});
+  take_list(receiving, opened, storing, std::move(listed), true, now);
+  const auto reading = must(begin_reading(receiving, colleague, opened.htxu(), storing, {{1, 1}}, now, rng, marks.items));
+  ASSERT_TRUE(ask_reading(receiving, colleague, reading.htxu(), own.public_key, now, rng));
+  const EmergencyRequest request = receiving.get(doctor_asked_readings, reading.htxu()).value().requester.request();
+  const HandedToken handed = handed_token(read(), request, at(now), hospital_side.factors()).value();
+  EXPECT_TRUE(AcceptedEmergency::check(ppub, hospital, request, std::array{&token}, on_sup(reading.terms), {}, rng, &handed.token));
+
+  EXPECT_FALSE(handed_token(read(), request, at(original.until()), hospital_side.factors()));
+  EXPECT_EQ(AcceptedEmergency::check(ppub, hospital, request, std::array{&token}, on_sup(reading.terms), {}, rng).error(),
+            Reject::emergency_marks);
+  EXPECT_EQ(marks_for(read(), ask, at(original.until()), hospital_side.factors()).error(), Reject::emergency_expired);
+  step([&](WriteSet& writes) {
+    writes.put(excluded_subjects, {opened.patient, subject_of(storing)}, Exclusion{subject_of(storing), true, now});
+  });
+  EXPECT_NE(must(marks_for(read(), ask, at(now), hospital_side.factors())), marks);
+}
+
+TEST_F(CaseHandoverTest, EveryHospitalIsNamedAndNoTokenOfTheIndexIsPassed) {
+  const EmergencyCase opened = accept();
+  const auto rights = agent::rights_of(receiving, opened.patient);
+  ASSERT_EQ(rights.size(), 2U);
+  EXPECT_EQ(rights[0].until, original.until());
+  const SecretBytes kept = encode_secret(opened);
+  EXPECT_TRUE(std::ranges::search(kept.expose(), original.linked()[0].token.expose()).empty());
+  EXPECT_TRUE(std::ranges::search(kept.expose(), original.entries.items[0].token.expose()).empty());
+  EXPECT_TRUE(take_handover(receiving, colleague, from, send(), now));
+  EXPECT_TRUE(sweep_handovers(receiving, now).empty()) << "a repeated message is not offered again";
+  expire_cases(receiving, original.until() + 1);
+  EXPECT_TRUE(open_cases(receiving).empty());
+}
+
+TEST_F(CaseHandoverTest, IsRefusedByName) {
+  const Letter letter = send();
+  EXPECT_EQ(take_handover(receiving, colleague, from, letter, original.until()), reject(Reject::emergency_expired));
+  from.relay = storing;
+  EXPECT_EQ(take_handover(receiving, colleague, from, letter, now), reject(Reject::handover_other));
+  original.origin.value = CaseOrigin{{{}, {}, {std::vector(HandoverChain::most, sender.identity())}}, now + 1};
+  EXPECT_EQ(hand_over(sending, sender, original, to, now, rng).error(), Reject::handover_limit);
+  to.relay = storing;
+  EXPECT_EQ(hand_over(sending, sender, original, to, now, rng).error(), Reject::handover_other);
+}
+
+}  // namespace
+}  // namespace caduceus::roles

@@ -1,0 +1,22 @@
+// Serves the reads of a colleague to whom an emergency was handed (docs/protocol.md §17). The colleague never gets a τ_j,
+// which would outlast the emergency.
+#pragma once
+
+#include "core/roles/hospital/rights.h"
+
+namespace caduceus::roles {
+
+// A number that is not covered gets a mark that is worth nothing and looks the same.
+// REQUIRES: `link` is that of the question's patient. Errors: request_time, handover_other; those of right_in_force().
+[[nodiscard]] Checked<AskMarks::Answer> marks_for(const WriteSet& step, const AskMarks& ask, const ReaderView& view,
+                                                  const InitialFactors& link);
+
+struct HandedToken {
+  SecretKey token{};  // τ′
+  Time until{};
+};
+// Returns the hand-over in force under whose token this read request is proved, if there is one.
+[[nodiscard]] std::optional<HandedToken> handed_token(const WriteSet& step, const EmergencyRequest& request, const ReaderView& view,
+                                                      const InitialFactors& link);
+
+}  // namespace caduceus::roles
