@@ -6,6 +6,7 @@
 
 #include "client/doctor/doctor_grants.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/emergency_reasons.h"
 #include "fhir_service/agent_resources.h"
@@ -64,11 +65,15 @@ ServedResource granted(const AgentView& view, const roles::ReceivedGrant& grant,
   const Policy& policy = grant.content.grant.policy;
   const roles::GrantStanding standing = roles::standing_of(view.tables, policy, view.now);
   FhirJson data = FhirJson::array();
-  for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
-    const std::string record = record_id(view.records, policy.patient, policy.hospital, policy.records.items[i]);
+  std::map<RecordPlace, std::string> readable;
+  for (const ReadableRecord& one : view.records) {
+    if (one.patient == policy.patient && one.hospital == policy.hospital && one.place) readable.emplace(*one.place, one.id);
+  }
+  for (const roles::agent::GrantedRecord& one : roles::agent::granted_records(view.tables, grant)) {
+    const bool is_readable = readable.contains(one.place);
+    const std::string record = is_readable ? readable.at(one.place) : roles::served_record_id(policy.patient, policy.hospital, one.place);
     // A title can name a diagnosis.
-    const bool is_readable = std::ranges::find(view.records, record, &ReadableRecord::id) != view.records.end();
-    const std::string title = is_readable ? grant.content.titles.items.at(i).value : "";
+    const std::string title = is_readable ? one.title : "";
     data.push_back({{"meaning", "instance"}, {"reference", reference_to("DocumentReference", record, title)}});
   }
   const Terms terms{id,

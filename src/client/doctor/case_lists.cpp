@@ -1,43 +1,11 @@
 #include "client/doctor/case_lists.h"
 
-#include <future>
 #include <set>
 
-#include "client/doctor/fetched_records.h"
-#include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/chart_basis.h"
 
 namespace caduceus {
 namespace {
-
-// Nothing: the hospital runs an earlier release.
-using ListAnswer = Result<std::optional<roles::EmergencyList>>;
-
-// Runs on a thread of its own, and does not use the session.
-ListAnswer list_from(HospitalWatch& watch, const Identity& hospital, const roles::AskEmergencyList& ask,
-                     const EmergencyRequester& requester, const IdentityKeys& keys) {
-  const auto [lock, client] = watch.lease(hospital);
-  TRY(const bool is_known, client.has_protocol_3(hospital));
-  if (!is_known) return std::nullopt;
-  TRY(const roles::RecordResponse response, ask_until_committed(client, hospital, ask));
-  const auto* const answer = std::get_if<Answer>(&response);
-  if (answer == nullptr) return RecordsClient::unexpected(hospital, response);
-  const auto opened = requester.open_keyslot(keys, *answer);
-  auto list = opened ? decode<roles::EmergencyList>(opened->expose()) : reject(opened.error());
-  if (!list) return failure("{0}: {1}", {to_string(hospital), Failure::of(list.error())});
-  return *std::move(list);
-}
-
-Result<std::future<ListAnswer>> begin_asking(DoctorSession& session, HospitalWatch& watch, const roles::EmergencyCase& opened,
-                                             const roles::CaseHospital& of) {
-  TRY(const MemberAccount account, session.account_of(of.hospital));
-  auto requester = roles::ask_keyslot(session.self(), opened, of.hospital, session.now(), session.random());
-  if (!requester) return session.refused(Phrase::the_request, requester.error());
-  roles::AskEmergencyList ask{roles::seal_request(requester->request(), account.sealing_key, session.random()),
-                              roles::list_proof(of.token, requester->request())};
-  return std::async(std::launch::async, list_from, std::ref(watch), of.hospital, std::move(ask), *std::move(requester),
-                    std::cref(session.self().keys));
-}
 
 bool is_named_as_file(const std::string& title) {
   constexpr std::size_t longest_ending = 5;
@@ -48,53 +16,41 @@ bool is_named_as_file(const std::string& title) {
 
 }  // namespace
 
-Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
-                                               const std::set<Identity>& unreachable) {
-  if (!opened.hospitals.value) return std::vector<std::string>();
-  std::vector<roles::CaseHospital>& hospitals = opened.hospitals.value->items;
-  std::vector<Result<std::future<ListAnswer>>> answers;
-  answers.reserve(hospitals.size());
-  for (const roles::CaseHospital& one : hospitals) {
-    if (unreachable.contains(one.hospital)) {
-      answers.emplace_back(failure("{0}: {1}", {to_string(one.hospital), Failure("no answer in time")}));
-    } else {
-      answers.push_back(begin_asking(session, watch, opened, one));
-    }
-  }
+Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
+  const TransactionHash htxu = opened.htxu();
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of(session.step(), opened.patient);
+  std::erase_if(rights, [&](const roles::agent::Right& one) { return one.subject != htxu; });
+  TRY(const ListingOutcome outcome, list_rights(session, std::move(rights), options));
+  opened = session.step().get(roles::doctor_cases, htxu).value();
   std::vector<std::string> troubles;
-  roles::WriteSet step = session.step();
-  for (std::size_t i = 0; i < hospitals.size(); ++i) {
-    ListAnswer list = answers[i] ? answers[i]->get() : ListAnswer(tl::unexpected(answers[i].error()));
-    if (!list) {
-      troubles.push_back(session.say(list.error()));
-    } else if (*list) {
-      roles::take_list(step, opened, hospitals[i], **std::move(list), session.now());
-    } else {
-      hospitals[i].state = roles::ListState::older_release;
-    }
-  }
-  step.put(roles::doctor_cases, opened.htxu(), opened);
-  TRY_VOID(session.write(step));
+  troubles.reserve(outcome.failures.size());
+  for (const auto& [hospital, why] : outcome.failures) troubles.push_back(session.say(why));
   return troubles;
 }
 
-std::vector<const IndexEntry*> live_entries(const roles::WriteSet& view, const roles::EmergencyCase& opened) {
+CaseStatuses statuses_in_case(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  const roles::RightId right = roles::emergency_right_id(opened.patient, opened.htxu());
+  const auto basis = roles::agent::chart_basis(session.step(), session.self().hospital(), opened.patient, session.now());
+  CaseStatuses all;
+  for (const roles::agent::ReadableRow& one : basis.records) {
+    if (one.row.find(right) != nullptr) all.emplace(std::pair(one.row.key.hospital, one.row.htxm.value()), one.status());
+  }
+  return all;
+}
+
+std::vector<const IndexEntry*> live_entries(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  const CaseStatuses statuses = statuses_in_case(session, opened);
   std::vector<const IndexEntry*> all = roles::most_urgent_first(opened);
   std::erase_if(all, [&](const IndexEntry* entry) {
-    return roles::has_ended(view, entry->hospital, entry->htxm) || view.get(roles::known_erasures, {entry->hospital, entry->htxm});
+    const auto found = statuses.find({entry->hospital, entry->htxm});
+    return found == statuses.end() || found->second == clinical::RecordStatus::corrected ||
+           found->second == clinical::RecordStatus::withdrawn;
   });
   return all;
 }
 
-const roles::CaseHospital* hospital_of(const roles::EmergencyCase& opened, const IndexEntry& entry) {
-  if (!opened.hospitals.value) return nullptr;
-  const auto& all = opened.hospitals.value->items;
-  const auto found = std::ranges::find(all, entry.hospital, &roles::CaseHospital::hospital);
-  return found == all.end() ? nullptr : &*found;
-}
-
 bool is_for_summary(const roles::EmergencyCase& opened, const IndexEntry& entry) {
-  const roles::CaseHospital* const hospital = hospital_of(opened, entry);
+  const roles::CaseHospital* const hospital = opened.find(entry.hospital);
   if (hospital == nullptr || hospital->state != roles::ListState::answered) return !is_named_as_file(roles::title_of(entry));
   return std::ranges::find(hospital->documents.items, entry.place) == hospital->documents.items.end();
 }
@@ -107,8 +63,7 @@ std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, L
         language, phrase, {names != nullptr ? names->display_name(hospital) : hospital.name.value, to_text(as_of), std::to_string(newer)});
     if (seen.insert(hospital).second) all.push_back({hospital.name.value, state, as_of, {text, phrase != Phrase::list_answered}});
   };
-  const std::span<const roles::CaseHospital> hospitals =
-      opened.hospitals.value ? opened.hospitals.value->items : std::span<const roles::CaseHospital>();
+  const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
     if (one.state == roles::ListState::answered)
       add(one.hospital, "answered", one.as_of, one.is_all ? Phrase::list_answered : Phrase::list_cut, one.newer.items.size());

@@ -9,8 +9,10 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/base/bytes.h"
+#include "core/base/identity.h"
 #include "core/base/number.h"
 
 namespace caduceus {
@@ -36,6 +38,19 @@ class ChartCache {
   };
   std::mutex mutex_;
   std::list<Kept> kept_;  // the newest first
+};
+
+// OpenCharts remembers when each chart was last opened in this session. Several threads may use it.
+class OpenCharts {
+ public:
+  void note(const Identity& patient, Time now);
+  [[nodiscard]] bool is_within(const Identity& patient, std::uint64_t ms, Time now);
+  // Forgets the others.
+  [[nodiscard]] std::vector<Identity> within(std::uint64_t ms, Time now);
+
+ private:
+  std::mutex mutex_;
+  std::map<Identity, Time> opened_;
 };
 
 // PersonCache keeps the Patient resource of each chart, so that a search by name parses only the charts that have changed.

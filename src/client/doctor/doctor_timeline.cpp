@@ -114,7 +114,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
     const ReadableRecord& record = chart->records[i];
     const clinical::Source& source = chart->chart.sources[i];
     // The title of a withdrawn record may be another patient's.
-    if (record.file.empty() && !record.is_own && !source.feeds_chart()) continue;
+    if (record.file.empty() && !record.is_own && (!source.feeds_chart() || source.content == clinical::Content::notice)) continue;
     // The chart has not read a record that has ended. Its author may see what it was about.
     const bool is_read_here = record.is_own && !source.feeds_chart() && source.content == clinical::Content::fhir;
     const auto ended =

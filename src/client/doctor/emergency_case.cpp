@@ -1,11 +1,11 @@
 // Opens a patient's index of records with her biometrics, and reads records of the open index (docs/protocol.md §7).
+#include "client/doctor/case_lists.h"
 #include "client/doctor/doctor_matching.h"
 #include "client/doctor/doctor_reading.h"
 #include "core/crypto/vault.h"
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/doctor_grants.h"
-#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus {
@@ -126,6 +126,7 @@ class CaseReader {
 
   // Takes over only what the case has: nothing else can be asked for.
   std::vector<Group> grouped(const PlacesByHospital& wanted) {
+    CaseStatuses statuses = statuses_in_case(session_, opened_);
     std::vector<Group> groups;
     for (const auto& [hospital, places] : wanted) {
       Group group{hospital, {}};
@@ -135,8 +136,7 @@ class CaseReader {
                       name(Reject::record_unknown));
           continue;
         }
-        const auto known = session_.step().get(roles::known_statuses, {hospital, entry_at(hospital, place)->htxm});
-        if (known && known->status.state == roles::RecordState::withdrawn) {
+        if (statuses[{hospital, entry_at(hospital, place)->htxm}] == clinical::RecordStatus::withdrawn) {
           reading_.missing.push_back(withdrawn_record(session_, hospital, place));
           continue;
         }
@@ -156,6 +156,7 @@ class CaseReader {
     std::vector<const Group*> asked;
     std::set<Identity> hospitals;
     for (const Group& group : groups) hospitals.insert(group.hospital);
+    for (const Identity& hospital : hospitals) session_.hospitals().connect_ahead(hospital);  // for the catalogues afterwards
     Keepers keepers(session_, {hospitals.begin(), hospitals.end()});
     const std::vector<Result<roles::EmergencyReading>> readings = backed(groups);
     for (std::size_t i = 0; i < groups.size(); ++i) {
@@ -182,7 +183,7 @@ class CaseReader {
       ReceivedRecords& one = received[i];
       if ((one.answer && !one.is_cut) || (one.refusal && !roles::is_passing(*one.refusal))) roles::finish_reading(over, htxus[i]);
       reading_.htxus.push_back(htxus[i]);
-      if (one.answer) note(over, *asked[i], htxus[i], one.records);
+      note(over, *asked[i], htxus[i], one);
       if (one.is_refused_as_gone() && asked[i]->places.size() > 1 && refuses_all_for_one(session_, asked[i]->hospital)) {
         refused_for_one.push_back(*asked[i]);
       } else {
@@ -210,15 +211,29 @@ class CaseReader {
     return single;
   }
 
-  Reading finish() && { return std::move(reading_); }
+  // An emergency gets a withdrawn record as one that is not there, and only the catalogue says why.
+  Result<Reading> finish() && {
+    std::vector<roles::agent::Right> rights = roles::agent::rights_of(session_.step(), opened_.patient);
+    std::erase_if(rights, [&](const roles::agent::Right& one) { return !answered_.contains(one.key); });
+    TRY_VOID(list_rights(session_, std::move(rights)));  // The chart names a hospital that does not answer.
+    CaseStatuses statuses = reading_.missing.empty() ? CaseStatuses() : statuses_in_case(session_, opened_);
+    for (MissingRecord& one : reading_.missing) {
+      const IndexEntry* const entry = entry_at(one.hospital, one.place);
+      if (entry != nullptr && statuses[{one.hospital, entry->htxm}] == clinical::RecordStatus::withdrawn)
+        one = withdrawn_record(session_, one.hospital, one.place);
+    }
+    return std::move(reading_);
+  }
 
  private:
-  void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const std::vector<FetchedRecord>& records) const {
-    const std::uint16_t reason = opened_.terms.reason;
-    roles::DoctorAccess access{
-        roles::AccessKind::emergency, opened_.patient, group.hospital, {to_hex(htxu)}, {}, reason, {group.places}, {}};
-    for (const FetchedRecord& one : records) access.files.items.push_back(one.file);
-    roles::note_access(step, session_.now(), access);
+  void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const ReceivedRecords& received) {
+    const roles::agent::RightKey right{opened_.patient, group.hospital, roles::emergency_right_id(opened_.patient, opened_.htxu())};
+    if ((received.answer && !received.is_cut) || received.is_refused_as_gone()) answered_.insert(right);
+    if (!received.answer) return;
+    roles::agent::note_read(step, right, received.files(), received.missed_places(), session_.now());
+    roles::note_access(
+        step, session_.now(),
+        {roles::AccessKind::emergency, opened_.patient, group.hospital, {to_hex(htxu)}, {}, opened_.terms.reason, {group.places}, {}});
   }
   [[nodiscard]] const IndexEntry* entry_at(const Identity& hospital, const RecordPlace& place) const {
     const auto& entries = opened_.entries.items;
@@ -291,6 +306,7 @@ class CaseReader {
   const std::filesystem::path& out_;
   const PinOptions& pin_;
   Reading reading_;
+  std::set<roles::agent::RightKey> answered_;
 };
 
 }  // namespace
@@ -306,6 +322,7 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
   TRY_VOID(IndexReader(session, vault->key, opened).read(known.entries));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
+  roles::agent::add_emergency(change, opened);
   roles::note_access(
       change, opened.terms.ts3,
       {roles::AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, wanted.reason, {}, {}});

@@ -5,11 +5,9 @@
 #include <thread>
 
 #include "client/doctor/received_content.h"
-#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus {
 namespace {
@@ -49,8 +47,6 @@ struct Talk {
   std::optional<Bytes32> answer;
   std::vector<Opened> records;
   Result<std::vector<std::optional<med::Place>>> places;  // on MED, of the records that arrived
-  Result<std::vector<roles::SignedStatuses>> statuses;
-  std::vector<TransactionHash> asked_about{};  // for their statuses
 };
 
 Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
@@ -104,23 +100,22 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
   return arrived;
 }
 
-// Asks MED for the records that arrived, and meanwhile the hospital for the statuses of all.
-void look_up(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, bool is_cut, Talk& talk) {
+// Asks MED for the records that arrived.
+void look_up(MedReader& med, const RecordsRequest& request, Talk& talk) {
   std::vector<TransactionHash> arrived;
-  for (std::size_t i = 0; i < talk.records.size(); ++i) {
-    const auto htxm = talk.records[i] ? arrived.emplace_back(talk.records[i]->head.htxm) : request.wanted[i].htxm;
-    if (htxm && !is_cut) talk.asked_about.push_back(*htxm);
+  for (const Opened& one : talk.records) {
+    if (one) arrived.push_back(one->head.htxm);
   }
   const std::jthread finding([&] {
     if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
   });
-  talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, talk.asked_about);
   if (request.meanwhile) request.meanwhile();
 }
 
 Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, const Destination& out) {
   Talk talk;
-  auto response = ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
+  auto response = request.is_authored ? hospital.exchange(request.hospital, roles::AskAuthored{request.sealed})
+                                      : ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
   if (!response) {
     talk.silence = response.error();
     return talk;
@@ -145,7 +140,7 @@ Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& requ
     const Opened& last = talk.records.back();
     if (!last && last.error().reason == MissingRecord::no_answer) silence = last.error();
   }
-  look_up(hospital, med, request, silence.has_value(), talk);
+  look_up(med, request, talk);
   return talk;
 }
 
@@ -181,22 +176,10 @@ class Receiver {
       received.is_cut = received.is_cut || lost.reason == MissingRecord::no_answer;
       received.missing.push_back({request.hospital, request.wanted[i].place, request.wanted[i].title, session_.say(lost.why), lost.reason});
     }
-    if (!received.is_cut) add_statuses(request, talk, received);
     return received;
   }
 
  private:
-  // An emergency gets a withdrawn record as one that is not there, and only its status says why.
-  void add_statuses(const RecordsRequest& request, const Talk& talk, ReceivedRecords& received) {
-    const auto taken = talk.statuses.and_then(
-        [&](const auto& all) { return take_statuses(session_, request.hospital, request.patient, talk.asked_about, all); });
-    if (!taken) session_.tell(session_.say(Phrase::statuses_not_asked, {request.hospital.name.value, session_.say(taken.error())}));
-    for (MissingRecord& one : received.missing) {
-      const auto& htxm = std::ranges::find(request.wanted, one.place, &WantedRecord::place)->htxm;
-      if (htxm && roles::has_ended(session_.step(), request.hospital, *htxm)) one = withdrawn_record(session_, request.hospital, one.place);
-    }
-  }
-
   using Found = std::optional<med::Place>;
 
   // Returns what MED has of each record; nothing of one that did not arrive.
@@ -230,7 +213,7 @@ class Receiver {
     if (!path) return not_written(path.error());
     const auto given = unpack_original(session_, *path);
     if (!given) return not_written(given.error());
-    FetchedRecord record{request.hospital, wanted.title, *given, {}};
+    FetchedRecord record{request.hospital, wanted.title, *given, {}, request.patient};
     record.file = {wanted.place,      opened->head.htxm, {std::filesystem::absolute(*path).lexically_normal().string()},
                    opened->head.salt, opened->record,    {}};
     if (found) record.file.on_chain = {found->header.height, found->is_final, found->proof.terms.doctor};
@@ -283,8 +266,23 @@ std::optional<RecordsAnswer> RecordsAnswer::of(roles::RecordResponse& response) 
   return RecordsAnswer{std::move(*streamed)};
 }
 
-bool ReceivedRecords::is_refused_as_gone() const {
-  return refusal && (refusal->reason.value == name(Reject::record_erased) || refusal->reason.value == name(Reject::record_unknown));
+bool ReceivedRecords::is_refused_as_gone() const { return is_refused_as(Reject::record_erased) || is_refused_as(Reject::record_unknown); }
+
+std::vector<roles::FetchedFile> ReceivedRecords::files() const {
+  std::vector<roles::FetchedFile> all;
+  all.reserve(records.size());
+  for (const FetchedRecord& one : records) all.push_back(one.file);
+  return all;
+}
+
+std::vector<RecordPlace> ReceivedRecords::missed_places() const {
+  std::vector<RecordPlace> all;
+  for (const MissingRecord& one : missing) {
+    const bool may_come =
+        one.reason == MissingRecord::no_answer || one.reason == MissingRecord::not_written || roles::is_passing({{one.reason}, {}});
+    if ((answer || is_refused_as_gone()) && !may_come) all.push_back(one.place);
+  }
+  return all;
 }
 
 bool refuses_all_for_one(DoctorSession& session, const Identity& hospital) {

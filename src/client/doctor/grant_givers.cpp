@@ -2,6 +2,7 @@
 
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_tables.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus {
 namespace {
@@ -20,17 +21,19 @@ constexpr roles::Table<roles::GrantId, KnownGiver> known_givers{roles::doctor_ta
 Result<void> ask_grant_givers(DoctorSession& session) {
   constexpr std::uint64_t after_answer = 3'600'000, after_refusal = 300'000;  // ms
   constexpr std::size_t most_asked = 32;
-  std::vector<std::pair<KnownGiver, Grant>> due;
-  for (roles::ReceivedGrant& one : roles::received_grants(session.step())) {
-    const Policy& policy = one.content.grant.policy;
-    if (policy.expires <= session.now()) continue;
-    const KnownGiver known = session.step().get(known_givers, policy.id).value_or(KnownGiver{});
-    if (known.due <= session.now()) due.emplace(known.due == Time(0) ? due.begin() : due.end(), known, std::move(one.content.grant));
-  }
   roles::WriteSet step = session.step();
-  for (const auto& [known, grant] : due) {
+  std::vector<std::pair<KnownGiver, roles::GrantId>> due;
+  for (const roles::agent::Right& right : roles::agent::rights_of(step, std::nullopt)) {
+    if (right.kind != roles::agent::RightKind::grant || right.until <= session.now() || !session.hospitals().is_reached(right.key.hospital))
+      continue;
+    const KnownGiver known = step.get(known_givers, right.grant.id).value_or(KnownGiver{});
+    if (known.due <= session.now()) due.emplace(known.due == Time(0) ? due.begin() : due.end(), known, right.grant.id);
+  }
+  due.resize(std::min(due.size(), most_asked));
+  for (const auto& [known, id] : due) {
+    const Grant grant = step.get(roles::doctor_grants, id).value().content.grant;
     const Policy& policy = grant.policy;
-    if (step.writes().size() == most_asked || !session.hospitals().is_reached(policy.hospital)) continue;
+    if (!session.hospitals().is_reached(policy.hospital)) continue;
     const auto who =
         ask_front_desk<std::optional<roles::Representative>>(session.hospitals(), policy.hospital, roles::AskGiver{policy, grant.alpha});
     step.put(known_givers, policy.id, KnownGiver{session.now() + (who ? after_answer : after_refusal), who.value_or(known.who)});

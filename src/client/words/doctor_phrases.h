@@ -30,7 +30,6 @@
   /* What he should do now. */                                                                                                                                                                       \
   X(nothing_is_shown, "no records are shown")                                                                                                                                                        \
   X(right_has_ended, "{0} can no longer be shown: the consent or emergency access has ended, or the record was erased")                                                                              \
-  X(rights_not_asked, "{0} could not be asked whether a grant was revoked or a record erased. The agent uses the last known status")                                                                 \
   X(licence_arrived, "your licence was renewed until {0}")                                                                                                                                           \
   X(signed_again, "records that had missed the deadline of MED were signed again: {0}")                                                                                                              \
   X(warns_revoked, "{0} has revoked your licence, so no hospital will release records to you. Contact {0}")                                                                                          \

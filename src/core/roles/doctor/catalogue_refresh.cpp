@@ -47,12 +47,13 @@ void take_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now
   if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
   row.take_state(item.state);
-  if (!item.earlier.items.empty()) row.earlier.items = item.earlier.items;
+  if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
   if (row.keywords.items.empty()) row.keywords.items = item.keywords.items;
   if (row.title.value.empty() && !item.keywords.items.empty()) row.title.value = item.keywords.items.front().value;
   if (item.keywords.items.empty() && !item.title.value.empty()) row.title.value = item.title.value;
   row.is_fhir = row.is_fhir || is_fhir_item(item);
+  row.size = std::max(row.size, item.size);
   row.was_granted = row.was_granted || right.kind == RightKind::grant;
   Cover& cover = row.cover(right.key.id);
   if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
@@ -157,8 +158,10 @@ bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, Catalog
   return contact == Contact::unfinished;
 }
 
-bool names_the_end(const Refusal& refusal) {
+bool names_the_end(const Right& right, const Refusal& refusal) {
   using enum Reject;
+  // A hospital that has never accepted the proof may only be behind on MED.
+  if (refusal.reason.value == name(emergency_marks)) return right.listing.is_shown;
   return std::ranges::any_of(std::array{grant_revoked, name_replaced, patient_moved, representation_ended, team_other, emergency_expired},
                              [&](Reject one) { return refusal.reason.value == name(one); });
 }
@@ -200,7 +203,7 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
     return true;
   }
   note_failure(step, key, refusal);
-  if (right->kind != RightKind::authorship && names_the_end(refusal)) end_right(step, key);
+  if (right->kind != RightKind::authorship && names_the_end(*right, refusal)) end_right(step, key);
   return false;
 }
 

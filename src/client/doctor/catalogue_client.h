@@ -1,0 +1,28 @@
+// Reads the catalogues of a doctor's rights from all their hospitals at once (docs/protocol.md §17). It fetches no record.
+#pragma once
+
+#include "client/doctor/doctor_session.h"
+#include "client/doctor/hospital_watch.h"
+#include "core/roles/doctor/record_catalogue.h"
+
+namespace caduceus {
+
+struct ListingOptions {
+  bool is_background = false;  // an "as of" without news is stored only once a minute
+  std::set<Identity> unreachable{};  // these count as silent without being asked
+  HospitalWatch* watch = nullptr;  // has the connections of an emergency that the doctor opens or refreshes
+  std::span<RecordsClient::Call> beside{};  // are made in the first round trip; REQUIRES: no watch
+};
+
+struct ListingOutcome {
+  std::set<Identity> answered{};  // with a catalogue, so they have accepted the doctor's licence
+  std::map<Identity, Failure> failures{};
+
+  void add_troubles(const Session& session, std::vector<std::string>& troubles) const;
+};
+
+// Lists those of the rights that are in force. Errors: the disk fails.
+[[nodiscard]] Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights,
+                                                 const ListingOptions& options = {});
+
+}  // namespace caduceus
