@@ -40,7 +40,10 @@ struct FhirAgent : roles::DoctorTest {
     }));
     step([&](WriteSet& writes) {
       roles::count_use(writes, asked);
-      roles::keep_files(writes, policy.id, {{place, {9}, {file.string()}, {1}, {2}, {{Height(4), true, self.identity()}}}});
+      const roles::FetchedFile came{place, {9}, {file.string()}, {1}, {2}, {{Height(4), true, self.identity()}}};
+      std::vector<RecordPlace> missed = policy.records.items;
+      std::erase(missed, place);
+      roles::agent::note_read(writes, roles::agent::key_of(policy), {&came, 1}, missed, now);
       return true;
     });
   }
@@ -67,8 +70,7 @@ TEST_F(FhirAgent, a_grant_gives_records_until_it_ends) {
   const Policy policy = granted();
   const AgentView view = seen();
   ASSERT_EQ(view.records.size(), 3U);
-  EXPECT_EQ(view.records[0].fetch_by, policy.id);
-  EXPECT_EQ(view.records[0].first_granted, policy.not_before + request_window);
+  EXPECT_EQ(view.records[0].fetch_by.value().grant, policy.id);
   const json document = valid(document_reference(view, view.records[0]));
   EXPECT_EQ(document["content"][0]["attachment"]["url"], "http://a/fhir/R4/Binary/" + view.records[0].id);
   EXPECT_FALSE(provenance(view, view.records[0])) << "nothing is proved of what nobody has seen";
@@ -169,9 +171,12 @@ TEST_F(FhirAgent, an_emergency_s_records_are_there_for_a_day) {
   std::ofstream(file) << "{}";
   write([&](WriteSet& writes) {
     const roles::FetchedFile came{{3, 1}, {9}, {file.string()}, {1}, {2}, {}};
-    roles::note_access(writes, now, {roles::AccessKind::emergency, her(), self.hospital(), {"cd"}, {}, 1, {{{3, 1}}}, {{came}}});
+    roles::EmergencyCase opened = roles::begin_opening(writes, self, her(), her(), 1, now, world.rng);
+    opened.entries.items.push_back({{}, came.htxm, self.hospital(), came.place, {}});
+    roles::agent::add_emergency(writes, opened);
+    roles::agent::note_read(writes, roles::agent::rights_of(writes, her()).at(0).key, {&came, 1}, {}, now);
   });
-  EXPECT_EQ(seen(now + (roles::case_life - 1)).records.size(), 1U);
+  EXPECT_EQ(files_of(seen(now + (roles::case_life - 1)).records).size(), 1U);
   EXPECT_TRUE(seen(now + (roles::case_life + 1)).records.empty());
 }
 

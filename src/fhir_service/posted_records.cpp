@@ -228,7 +228,7 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
   // A condition must not be met by a record that the hospital has lost.
   if (std::ranges::any_of(plan, [](const PlannedEntry& one) { return one.answer && one.resource.empty(); })) {
     std::set<std::string> lost;
-    for (const TransactionHash& htxm : lost_records(session, whose, roles::written_for(session.step(), whose))) lost.insert(to_hex(htxm));
+    for (const TransactionHash& htxm : lost_records(session, whose)) lost.insert(to_hex(htxm));
     if (!lost.empty()) plan = plan_entries(chart, whose, entries, lost);
   }
   std::vector<PostedResource> all(entries.size());

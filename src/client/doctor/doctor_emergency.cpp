@@ -16,7 +16,6 @@
 #include "client/scan/scan_input.h"
 #include "client/scan/touch_operation.h"
 #include "core/base/shown_text.h"
-#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_names.h"
 #include "core/roles/scan_codes.h"
 #include "host/store/public_file.h"
@@ -132,7 +131,7 @@ std::string day_in(const std::string& title) {
 }
 
 bool is_newer(const roles::EmergencyCase& opened, const IndexEntry& entry) {
-  const roles::CaseHospital* const hospital = hospital_of(opened, entry);
+  const roles::CaseHospital* const hospital = opened.find(entry.hospital);
   return hospital != nullptr && std::ranges::count(hospital->newer.items, entry.place) > 0;
 }
 
@@ -146,19 +145,20 @@ std::vector<CaseHospitalRow> hospitals_of(const DoctorSession& session, const ro
 
 // Names the records of the index that were corrected or withdrawn since. Their titles may be another patient's, and stay out.
 std::vector<CaseEndedRow> ended_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  const roles::WriteSet view = session.step();
+  using enum clinical::RecordStatus;
+  const CaseStatuses statuses = statuses_in_case(session, opened);
   std::vector<CaseEndedRow> all;
   for (const IndexEntry& entry : opened.entries.items) {
-    const auto known = view.get(roles::known_statuses, {entry.hospital, entry.htxm});
-    if (!known || !has_ended(known->status.state)) continue;
-    all.push_back({entry.hospital.name.value, to_text(entry.place), chart_status(known->status.state)});
+    const auto known = statuses.find({entry.hospital, entry.htxm});
+    if (known == statuses.end() || (known->second != corrected && known->second != withdrawn)) continue;
+    all.push_back({entry.hospital.name.value, to_text(entry.place), known->second});
   }
   return all;
 }
 
 std::vector<CaseEntryRow> entries_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
   std::vector<CaseEntryRow> all;
-  for (const IndexEntry* entry : live_entries(session.step(), opened)) {
+  for (const IndexEntry* entry : live_entries(session, opened)) {
     std::vector<std::string> keywords;
     for (const auto& keyword : entry->keywords.items) keywords.push_back(keyword.value);
     const std::string title = roles::title_of(*entry);
@@ -174,7 +174,7 @@ CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& ope
 
 void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, Report& report) {
   for (const HospitalStanding& one : standings_of(opened, session.language())) report.say(one.coverage.text);
-  const std::vector<const IndexEntry*> live = live_entries(session.step(), opened);
+  const std::vector<const IndexEntry*> live = live_entries(session, opened);
   if (const std::size_t ended = ended_of(session, opened).size(); ended > 0)
     report.say(session.say(Phrase::entries_ended, {std::to_string(ended)}));
   for (const IndexEntry* entry : live) {
@@ -192,7 +192,7 @@ void say_entries(const DoctorSession& session, const roles::EmergencyCase& opene
 // Asks the hospitals for their lists, and reports the case with them.
 Result<Reported<OpenedCase>> listed_case(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
                                          const std::set<Identity>& unreachable = {}) {
-  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened, watch, unreachable));
+  TRY(std::vector<std::string> troubles, list_case(session, opened, {.unreachable = unreachable, .watch = &watch}));
   const std::string id = to_hex(opened.htxu());
   Reported report(OpenedCase{lists_of(session, opened), id});
   report.troubles = std::move(troubles);
@@ -254,20 +254,8 @@ struct RefreshInput {
 Result<Reported<OpenedCase>> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY_VOID(check_may_read(session));
-  if (distance(opened.terms.ts3, session.now()) > emergency_life) return session.fail(Phrase::list_expired);
   HospitalWatch none(session.chains(), {});
   return listed_case(session, opened, none);
-}
-
-// Returns the cases whose index was opened, the newest first.
-std::vector<roles::EmergencyCase> open_cases(const DoctorSession& session) {
-  std::vector<roles::EmergencyCase> all;
-  session.step().for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, roles::EmergencyCase one) {
-    if (one.committed) all.push_back(std::move(one));
-    return true;
-  });
-  std::ranges::sort(all, std::greater(), [](const roles::EmergencyCase& one) { return one.terms.ts3; });
-  return all;
 }
 
 Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*input*/) {
@@ -275,7 +263,7 @@ Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*i
   Reported<CaseRows> report;
   const auto may_read = check_may_read(session);
   if (!may_read) report.troubles.push_back(session.say(may_read.error()));
-  for (const roles::EmergencyCase& one : may_read ? open_cases(session) : std::vector<roles::EmergencyCase>()) {
+  for (const roles::EmergencyCase& one : may_read ? roles::open_cases(session.step()) : std::vector<roles::EmergencyCase>()) {
     const auto name = shown_name(view, one.patient);
     const Time opened = one.terms.ts3, until = one.until();
     const std::string id = to_hex(one.htxu());
@@ -313,7 +301,7 @@ bool has(std::string_view text, std::string_view part) {
 Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
   PlacesByHospital wanted;
   for (const std::string& text : input.records) TRY_VOID(add_named(session, trimmed_id(text) + ",", wanted));
-  for (const IndexEntry* const live : live_entries(session.step(), opened)) {
+  for (const IndexEntry* const live : live_entries(session, opened)) {
     const IndexEntry& entry = *live;
     const bool is_meant =
         input.all || std::ranges::any_of(input.keywords, [&](const std::string& word) {
@@ -339,7 +327,7 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
   TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));
   Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}});
   for (const TransactionHash& htxu : reading.htxus) report.output.htxu.push_back(to_hex(htxu));
-  report.output.summary = add_chart(*chart_of(session, opened), report);
+  report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);
   report.say("");
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
@@ -349,7 +337,7 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
 }  // namespace
 
 Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text) {
-  std::vector<roles::EmergencyCase> all = open_cases(session);
+  std::vector<roles::EmergencyCase> all = roles::open_cases(session.step());
   std::vector<TransactionHash> known;
   known.reserve(all.size());
   for (const roles::EmergencyCase& one : all) known.push_back(one.htxu());

@@ -16,20 +16,24 @@ struct Reading {
   std::vector<FetchedRecord> records;
   std::vector<MissingRecord> missing;
   std::vector<TransactionHash> htxus;  // an emergency's requests on SUP
+  std::vector<RecordPlace> absent{};  // that fetched_before() did not find
 
   void add(ReceivedRecords received);
 };
 
-// Fetches a grant's records at these places, or all of them, into files as ask_hospitals() says. A hospital that
+// Says whether the grant's catalogue has just been read.
+enum class GrantListing : std::uint8_t { stale, fresh };
+
+// Fetches a grant's records at these ascending places, or else all of them, into files as ask_hospitals() says. A hospital that
 // refuses all because one of them was erased is asked for the others; a use is counted only when it answers.
 // Failure: no such grant, the places are not the grant's, SUP does not say the hospital's key.
-[[nodiscard]] Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, const std::optional<RecordPlaces>& places,
-                                            const std::filesystem::path& out);
-// Returns what an earlier fetch_granted() put into this folder, if all that is wanted lies there unchanged. No hospital
+[[nodiscard]] Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, const std::vector<RecordPlace>& places,
+                                            const std::filesystem::path& out, GrantListing listing = GrantListing::stale);
+// Returns what an earlier fetch_granted() put into this folder, if any wanted record lies there unchanged. No hospital
 // is asked, and no use is counted; MED is asked about records that were not anchored then.
 // Failure: the disk fails.
 [[nodiscard]] Result<std::optional<Reading>> fetched_before(DoctorSession& session, const roles::GrantId& id,
-                                                            const std::optional<RecordPlaces>& places, const std::filesystem::path& out);
+                                                            const std::vector<RecordPlace>& places, const std::filesystem::path& out);
 // Sends the newest request by a grant once more, byte for byte. Nothing: its answer was opened before, and is the same.
 // Failure: nothing was asked by this grant, the hospital gives another answer than before, or refuses.
 [[nodiscard]] Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::GrantId& id,

@@ -30,7 +30,8 @@ struct DoctorRound {
   Time expires;
   std::string directory;  // changes with the names of hospitals and doctors
   std::uint64_t notifications = 0;  // of open requests, whose outcome is known
-  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires, directory, notifications);
+  std::uint64_t charts = 0;  // grows whenever a chart changes
+  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires, directory, notifications, charts);
 };
 
 // One exchange of a doctor's agent with the hospitals: `caduceus doctor sync`, and what `doctor serve` repeats.

@@ -71,9 +71,9 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
   TRY(const roles::Card card, input.patient.read(session));
   Reported<WrittenRows> report;
   input.deliver_first(session, report);
+  const auto lost = input.is_offline ? std::set<TransactionHash>() : lost_records(session, card.patient.identity);
   const auto all = roles::written_for(session.step(), card.patient.identity);
   const roles::WrittenIndex index(all);
-  const auto lost = input.is_offline ? std::set<TransactionHash>() : lost_records(session, card.patient.identity, all);
   const auto place_of = [&](const roles::Written& one) {
     return one.record.place ? to_text(*one.record.place) : session.say(Phrase::place_waits);
   };
@@ -156,7 +156,7 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
     if (known->record.place) found.place = to_text(*known->record.place);
   }
   const auto* const later = roles::WrittenIndex(all).successor_of(found.htxm);
-  if (later != nullptr && lost_records(session, card.patient.identity, {later, 1}).empty()) {
+  if (later != nullptr && (!later->record.place || !lost_records(session, card.patient.identity).contains(later->htxm))) {
     const std::string by = later->record.place ? to_text(*later->record.place) : session.say(Phrase::place_waits);
     return session.fail(later->record.withdraws ? Phrase::withdrawn_already : Phrase::replaced_already, {found.place, by});
   }

@@ -9,7 +9,7 @@
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/record_copies.h"
-#include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/chart_basis.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus {
@@ -25,41 +25,41 @@ namespace caduceus {
 // Keeps a copy of a record, unless there is one. written_copy() finds it once the step is written.
 [[nodiscard]] Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
                                      const std::filesystem::path& file);
+// Does the same by moving a file that was fetched into the agent's copies.
+[[nodiscard]] Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
+                                      const std::filesystem::path& file);
 // Indexes the rows and the copies that a backup or an earlier release has brought (core/roles/doctor/patient_index.h).
 void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng);
 
-// What a doctor may read now, record by record: what patients grant him, what an emergency of the last day brought, and
-// what he wrote himself. A grant that ended or was taken back gives nothing, nor does an erased record, and a
-// doctor who is dismissed or has no licence reads nothing.
+// A row of roles::agent::chart_basis(), with the files that exist.
 struct ReadableRecord {
   std::string id;  // of its DocumentReference, Binary, Bundle and Provenance
   Identity patient;
   Identity hospital;
-  std::string hospital_name;  // for people; set only in the charts that they read
   std::optional<RecordPlace> place;  // none: he signed it, and his hospital does not have it yet
   std::string title;
   Time since;  // when the agent got to know of it
-  std::optional<TransactionHash> htxm;  // unknown before it was fetched
+  std::optional<TransactionHash> htxm;  // unknown until it was listed or fetched
   std::filesystem::path file;  // has its bytes; empty: they are not here
   std::vector<std::filesystem::path> files;  // that one, and those that other rights have brought
   const SecretKey* key = nullptr;  // of the files that are encrypted
   std::optional<roles::FetchedFile> fetched;  // as the hospital gave it
-  std::optional<roles::GrantId> fetch_by;  // the grant by which its hospital can be asked for the bytes
+  std::optional<roles::agent::Supplier> fetch_by;
   bool is_own = false;  // he wrote it
-  bool is_granted = false;
-  Time first_granted;  // when the patient gave the oldest grant in force that lists it
-  std::vector<std::string> keywords;  // of its entry in an emergency index; or its title, if a grant did not bring it
+  bool is_fhir = false;  // by its catalogue, as is its size
+  std::uint64_t size = 0;
   clinical::RecordStatus status = clinical::RecordStatus::unknown;  // as its hospital has signed it, or as its author knows it
-  Time status_as_of;                                                // 0 if no hospital has said it
   std::optional<TransactionHash> corrected_by;
-  bool is_unconfirmed = false;  // its hospital left it out of the last answer about statuses
-  bool is_withdrawal = false;  // it only withdraws another record
   std::optional<Identity> writer;
   Time written;  // 0 if that is not known
   std::string replaces;  // another one's id
+  std::uint64_t change = 0;
+  clinical::Source source{};  // before its file is looked at
 
   // Returns "h1:1.2", or the beginning of its id in place of a number that it does not have yet.
-  [[nodiscard]] std::string name() const;
+  [[nodiscard]] const std::string& name() const { return source.name; }
+  // Says whether its bytes are missing, and can be fetched at no higher cost.
+  [[nodiscard]] bool is_fetchable(roles::agent::FetchCost most) const { return file.empty() && fetch_by && fetch_by->cost <= most; }
   // Until its signer is known, a record shows neither an author nor another origin.
   [[nodiscard]] roles::RecordOrigin origin() const { return writer ? roles::origin_of(*writer) : roles::RecordOrigin::doctor; }
   [[nodiscard]] CopyReader reader() const { return {file, key}; }
@@ -84,7 +84,11 @@ struct ReaderTerms {
 // Returns the records in the order in which they came. A record to which there are several rights is there once.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms);
 
-// Returns those that grants and emergencies give, without reading what the doctor wrote.
+// Returns those of a basis, in its order.
+[[nodiscard]] std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms,
+                                                           const roles::agent::ChartBasis& basis);
+
+// Returns those of the patients with a grant or an emergency in force.
 [[nodiscard]] std::vector<ReadableRecord> records_under_rights(const roles::WriteSet& view, const ReaderTerms& terms);
 
 // Returns those of one patient.

@@ -181,6 +181,15 @@ std::vector<Code> tags_to_end(const Chart& chart, const Line& line) {
   return all;
 }
 
+Texts ending_codes(const Chart& chart, const Entry& entry) {
+  if (!can_be_ended(entry)) return {};
+  Texts records = chart.sources[entry.source].earlier_ids;
+  records.push_back(chart.sources[entry.source].id);
+  Texts all = identities_of(chart, entry, records);
+  for (const std::string& record : records) all.push_back(record + "/" + std::to_string(entry.position));
+  return all;
+}
+
 bool is_ending(const Entry& entry) {
   if (!entry.not_understood.empty() || is_supply(entry)) return false;
   if (entry.kind != Kind::medicine) return (entry.status == Status::past && !entry.changed_by) || entry.status == Status::refuted;

@@ -182,6 +182,11 @@ class Document {
       }
     }
     Json code = kind.code.empty() ? Json{{"text", title}} : coded("http://loinc.org", std::string(kind.code), std::string(kind.display));
+    // Many viewers show only the sections.
+    if (!none.empty() && !presenter_.gaps().empty()) {
+      if (said.empty()) said.push_back(none);
+      said.push_back(clinical::joined(presenter_.gaps(), " "));
+    }
     Json section{{"title", title}, {"code", std::move(code)}, {"text", narrative_of(said, none)}};
     if (!references.empty()) {
       section["entry"] = std::move(references);

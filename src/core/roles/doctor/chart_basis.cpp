@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/clinical/stops.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/record_origin.h"
@@ -30,7 +31,8 @@ class BasisBuilder {
     }
     Time newest;
     for (const auto& [key, right] : rights_) {
-      if (right.kind == RightKind::grant) histories_[right.grant.id] = view.get(doctor_grant_histories, right.grant.id).value_or(GrantHistory{});
+      if (right.kind == RightKind::grant)
+        histories_[right.grant.id] = view.get(doctor_grant_histories, right.grant.id).value_or(GrantHistory{});
       if (right.kind != RightKind::emergency || !right.is_in_force(now)) continue;
       if (right.from >= newest) std::tie(newest, basis_.emergency) = std::tie(right.from, right.subject);
       if (right.listing.as_of == Time(0)) continue;
@@ -41,6 +43,7 @@ class BasisBuilder {
   }
 
   ChartBasis build(const Identity& home) && {
+    basis_.version = view_.get(chart_versions, patient_).value_or(0);
     view_.for_each_under(reader_rows, encode(patient_), [&](const RowKey& /*key*/, Row row) {
       add_row(std::move(row));
       return true;
@@ -49,9 +52,13 @@ class BasisBuilder {
     note_departures();
     std::erase_if(basis_.records, [&](const ReadableRow& one) { return one.row.htxm && erased_.contains(record_key(one.row)); });
     link_versions();
+    basis_.lacks_team_grant = now_ < view_.get(care_team_patients, patient_).value_or(Time(0)) &&
+                              std::ranges::none_of(rights_, [](const auto& one) { return one.second.grant.is_team; });
     basis_.restored = view_.get(restore_time, Byte{0});
     for (const auto& [key, right] : rights_) {
       if (right.is_in_force(now_)) add_right(right);
+      const bool is_newest_emergency = right.kind == RightKind::emergency && (!basis_.emergency || key.second == newest_emergency_);
+      if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
@@ -88,7 +95,8 @@ class BasisBuilder {
   [[nodiscard]] std::optional<Supplier> supplier_of(const Row& row, const Cover& cover, const Right& right) const {
     if (right.kind == RightKind::emergency || right.successor || cover.was_missed || cover.standing > Standing::listed) return std::nullopt;
     if (row.has_ended() && !cover.run) return std::nullopt;
-    if (right.kind == RightKind::authorship) return right.listing.is_older ? std::nullopt : std::optional(Supplier{FetchCost::look, right.key});
+    if (right.kind == RightKind::authorship)
+      return right.listing.is_older ? std::nullopt : std::optional(Supplier{FetchCost::look, right.key});
     if (!cover.run) return Supplier{right.grant.is_team ? FetchCost::look : FetchCost::none, right.key, right.grant.id};
     if (!histories_.at(right.grant.id).has_use(*cover.run, right.grant.uses)) return std::nullopt;
     return Supplier{FetchCost::use, right.key, right.grant.id};
@@ -183,7 +191,8 @@ class BasisBuilder {
       }
       if (row.state != ItemState::corrected) row.corrected_by.reset();
       const RecordKey named{key.first, row.corrected_by.value_or(TransactionHash{})};
-      one.lacks_correction = row.state == ItemState::corrected && !newest.contains(key) && (!held_.contains(named) || erased_.contains(named));
+      one.lacks_correction =
+          row.state == ItemState::corrected && !newest.contains(key) && (!held_.contains(named) || erased_.contains(named));
       // The title of a record that has ended may be another patient's.
       if (row.has_ended() && row.copies.items.empty() && !one.is_own) row.title = {};
     }
@@ -218,7 +227,8 @@ class BasisBuilder {
     OldestGrant& oldest = oldest_grants_[right.key.hospital];
     if (grant.given < oldest.given || (grant.given == oldest.given && grant.newest_record > oldest.newest_record)) oldest = grant;
     for (const Identity& named : right.grant.hospitals.items) {
-      if (grants_of_consent(right, named) < std::ranges::count(right.grant.hospitals.items, named)) basis_.hospitals[named].lacks_grant = true;
+      if (grants_of_consent(right, named) < std::ranges::count(right.grant.hospitals.items, named))
+        basis_.hospitals[named].lacks_grant = true;
     }
   }
 
@@ -227,7 +237,8 @@ class BasisBuilder {
     std::ptrdiff_t count = 0;
     for (auto next = rights_.lower_bound({hospital, {}}); next != rights_.end() && next->first.first == hospital; ++next) {
       const Right& other = next->second;
-      if (other.kind == RightKind::grant && (other.grant.consent ? other.grant.consent == one.grant.consent : other.until == one.until)) ++count;
+      if (other.kind == RightKind::grant && (other.grant.consent ? other.grant.consent == one.grant.consent : other.until == one.until))
+        ++count;
     }
     return count;
   }
@@ -282,7 +293,8 @@ clinical::Source ReadableRow::source() const {
   clinical::Source source;
   source.id = row.htxm ? to_hex(*row.htxm) : "";
   source.hospital = row.key.hospital.name.value;
-  source.name = source.hospital + ":" + (is_delivered ? std::to_string(place.batch) + "." + std::to_string(place.index) : source.id.substr(0, 8));
+  source.name =
+      source.hospital + ":" + (is_delivered ? std::to_string(place.batch) + "." + std::to_string(place.index) : source.id.substr(0, 8));
   source.title = row.title.value;
   source.written = static_cast<clinical::Seconds>(row.written.value() / 1000);
   source.sequence = std::uint64_t{place.batch} << 32U | place.index;

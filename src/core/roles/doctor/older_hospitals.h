@@ -10,7 +10,8 @@ namespace caduceus::roles::agent {
 // REQUIRES: there is a right, and all are for one patient at one hospital.
 [[nodiscard]] std::vector<TransactionHash> records_to_confirm(const WriteSet& view, std::span<const Right> rights);
 // Applies statuses to the patient's rows at `where`. A record that was asked about, and has none, is lost.
-void take_statuses(WriteSet& step, const RightKey& where, std::span<const StatedStatus> statuses, std::span<const TransactionHash> asked = {});
+void take_statuses(WriteSet& step, const RightKey& where, std::span<const StatedStatus> statuses,
+                   std::span<const TransactionHash> asked = {});
 // REQUIRES: the rights are at one hospital.
 void take_endings(WriteSet& step, std::span<const Right> rights, const EndedRights& ended);
 void take_emergency_list(WriteSet& step, const RightKey& key, EmergencyList list, Time now);
