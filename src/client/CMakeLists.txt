@@ -61,31 +61,33 @@ caduceus_library(patient_client
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
-  USES operation scan_client directory_client patient_roles fhir nlohmann_json::nlohmann_json)
+  USES operation scan_client directory_client patient_roles fhir formats nlohmann_json::nlohmann_json)
 
 caduceus_library(doctor_client
-  HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/referrals.h doctor/request_notifications.h
+  HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/emergency_handover.h doctor/referrals.h doctor/request_notifications.h
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
-          doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
-          doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
-          doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h doctor/reason_input.h
-          doctor/grant_givers.h doctor/consent_cutoff.h doctor/departed_records.h
+          doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_chart.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
+          doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/catalogue_client.h
+          doctor/hospital_watch.h doctor/doctor_renewals.h doctor/stored_copies.h doctor/record_copies.h doctor/reason_input.h
+          doctor/grant_givers.h doctor/chart_coverage.h doctor/chart_refresh.h
+          doctor/care_team.h doctor/older_hospital_client.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
-          doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/referrals.cpp doctor/request_notifications.cpp
-          doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
+          doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
+          doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
-          doctor/hospital_watch.cpp doctor/record_statuses.cpp doctor/consent_cutoff.cpp doctor/departed_records.cpp
-          doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
+          doctor/hospital_watch.cpp doctor/catalogue_client.cpp doctor/chart_coverage.cpp doctor/chart_refresh.cpp
+          doctor/care_team.cpp doctor/older_hospital_client.cpp
+          doctor/doctor_renewals.cpp doctor/stored_copies.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
           doctor/grant_givers.cpp
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
-          hospital/hospital_directory.h hospital/intake_port.h
+          hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/paged_search.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
@@ -105,10 +107,10 @@ caduceus_library(hospital_client
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_library(intake
-  HEADERS intake/changed_results.h
+  HEADERS intake/changed_results.h intake/patient_merges.h intake/sent_documents.h intake/versions.h
           intake/entry_subjects.h intake/entry_writer.h intake/filing.h intake/intake.h intake/node_rows.h
           intake/moves.h intake/record_drafts.h intake/sent_entries.h intake/sent_orders.h intake/subject.h
-  SOURCES intake/changed_results.cpp
+  SOURCES intake/changed_results.cpp intake/patient_merges.cpp intake/sent_documents.cpp intake/versions.cpp
           intake/entry_subjects.cpp intake/entry_writer.cpp intake/filing.cpp intake/intake.cpp intake/node_rows.cpp
           intake/moves.cpp intake/record_drafts.cpp intake/sent_entries.cpp intake/sent_orders.cpp intake/subject.cpp
   USES hospital_client fhir formats nlohmann_json::nlohmann_json)
@@ -133,5 +135,5 @@ caduceus_test(client
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/sharing_offers_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
-          words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/consent_cutoff_test.cpp
+          words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/chart_coverage_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json)

@@ -29,14 +29,14 @@ class FhirChart {
   // Returns the patient with this id. Nothing: none of known_patients() has it.
   [[nodiscard]] std::optional<Identity> patient(const std::string& id) const { return patient_with_id(view_, id); }
 
-  // Fetches the records that are wanted and not here. All that a grant gives comes at once: that is one use. What
-  // cannot be had is among the issues. Errors: needs_hospitals.
-  [[nodiscard]] FhirResult<void> bring(const std::function<bool(const ReadableRecord&)>& is_wanted);
+  // Refreshes the charts in view, and fetches the missing record with this id, or else all. All that a grant gives comes at
+  // once: that is one use. What cannot be had is among the issues. Errors: needs_hospitals.
+  [[nodiscard]] FhirResult<void> bring(const std::string& id = {});
   // Returns a record's bytes. Errors: they are not here, and why; somebody changed them.
   [[nodiscard]] FhirResult<SecretBytes> bytes_of(const ReadableRecord& record) const;
 
   // Returns the chart of the patient's records that may be read.
-  [[nodiscard]] DoctorChart chart_of(const std::string& patient) const;
+  [[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(const std::string& patient) const;
   enum class Versions : std::uint8_t { newest, all };
   // Returns the resources in her current records that are here, each once. References to an older version lead to the newest.
   // Versions::all has a resource once for each record that holds it, with its references as they were written.
@@ -50,8 +50,7 @@ class FhirChart {
 
  private:
   void look_anew();
-  // Fetches all records of a grant that are not here, and notes why one did not come.
-  void fetch(const roles::GrantId& grant);
+  [[nodiscard]] FhirResult<void> refresh();
 
   DoctorSession& session_;
   const FhirRequest& request_;

@@ -1,22 +1,22 @@
-// Completes an emergency with what hospitals have that the patient's index lacks (docs/protocol.md §7, "A hospital's list").
+// Says what the hospitals of an emergency have listed (docs/protocol.md §17).
 #pragma once
 
+#include "client/doctor/catalogue_client.h"
 #include "client/doctor/doctor_session.h"
-#include "client/doctor/hospital_watch.h"
 #include "core/clinical/chart.h"
 #include "core/roles/doctor/doctor_cases.h"
 
 namespace caduceus {
 
-// Asks all hospitals that have an entry of their own at once, and keeps the case with what they list. Returns why
-// those that did not answer did not. The unreachable ones are not waited for. Errors: the disk fails.
-[[nodiscard]] Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
-                                                             const std::set<Identity>& unreachable);
+// Lists the case's rights, and reloads it. Returns why some hospitals did not answer. Errors: the disk fails.
+[[nodiscard]] Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened,
+                                                         const ListingOptions& options);
 
-// Returns a case's entries without those that were corrected or withdrawn, the most urgent first.
-[[nodiscard]] std::vector<const IndexEntry*> live_entries(const roles::WriteSet& view, const roles::EmergencyCase& opened);
-// Returns the case's hospital that keeps this entry's record, or null if it has no entry of its own.
-[[nodiscard]] const roles::CaseHospital* hospital_of(const roles::EmergencyCase& opened, const IndexEntry& entry);
+using CaseStatuses = std::map<std::pair<Identity, TransactionHash>, clinical::RecordStatus>;
+// Returns the status of each record that the case covers now, by its hospital and htxM.
+[[nodiscard]] CaseStatuses statuses_in_case(const DoctorSession& session, const roles::EmergencyCase& opened);
+// Returns the entries of those that were neither corrected nor withdrawn, the most urgent first.
+[[nodiscard]] std::vector<const IndexEntry*> live_entries(const DoctorSession& session, const roles::EmergencyCase& opened);
 // Says whether a record may be FHIR. Without a list, only a title that ends like a file's name says that it is not.
 [[nodiscard]] bool is_for_summary(const roles::EmergencyCase& opened, const IndexEntry& entry);
 

@@ -23,6 +23,26 @@ void ChartCache::expire(Time now) {
   kept_.remove_if([&](const Kept& one) { return distance(one.made, now) >= life; });
 }
 
+void OpenCharts::note(const Identity& patient, Time now) {
+  const std::scoped_lock lock(mutex_);
+  opened_[patient] = now;
+}
+
+bool OpenCharts::is_within(const Identity& patient, std::uint64_t ms, Time now) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = opened_.find(patient);
+  return found != opened_.end() && distance(found->second, now) < ms;
+}
+
+std::vector<Identity> OpenCharts::within(std::uint64_t ms, Time now) {
+  const std::scoped_lock lock(mutex_);
+  std::erase_if(opened_, [&](const auto& one) { return distance(one.second, now) >= ms; });
+  std::vector<Identity> all;
+  all.reserve(opened_.size());
+  for (const auto& [patient, when] : opened_) all.push_back(patient);
+  return all;
+}
+
 std::optional<PersonCache::Person> PersonCache::get(const std::string& patient, const Bytes32& key,
                                                     const std::function<std::optional<Person>()>& make) {
   std::unique_lock lock(mutex_);

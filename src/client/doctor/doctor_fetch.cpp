@@ -1,30 +1,68 @@
 // caduceus doctor fetch: reads what a patient granted (docs/protocol.md §6), as doctor_reading.h says.
 #include <nlohmann/json.hpp>
 
+#include "client/doctor/catalogue_client.h"
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
-#include "client/doctor/ended_rights.h"
 #include "client/doctor/received_content.h"
-#include "client/doctor/record_statuses.h"
+#include "client/doctor/stored_copies.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_rights.h"
 
 namespace caduceus {
 namespace {
 
-std::string title_of(const roles::ReceivedGrant& grant, const RecordPlace& place) {
+// A grant of either form, while records are fetched by it.
+struct UsedGrant : roles::ReceivedGrant {
+  std::optional<CatalogueGrant> catalogue;
+  roles::agent::RightKey right;
+  bool is_listed = true;  // otherwise its catalogue is read while MED is asked
+
+  [[nodiscard]] roles::agent::Listing listing(const DoctorSession& session) const {
+    return session.step().get(roles::agent::reader_rights, right).value_or(roles::agent::Right{}).listing;
+  }
+};
+
+WantedRecord wanted_at(const DoctorSession& session, const UsedGrant& grant, const RecordPlace& place) {
+  const roles::agent::Row row = roles::agent::row_at(session.step(), grant.right, place, {});
   const auto& records = grant.content.grant.policy.records.items;
   const auto found = std::ranges::find(records, place);
-  return found == records.end() ? "" : grant.content.titles.items.at(static_cast<std::size_t>(found - records.begin())).value;
+  if (found == records.end()) return {place, row.title.value, row.htxm};
+  return {place, grant.content.titles.items.at(static_cast<std::size_t>(found - records.begin())).value, row.htxm};
 }
 
-Result<roles::ReceivedGrant> grant_of(DoctorSession& session, const roles::GrantId& id) {
-  auto grant = session.step().get(roles::doctor_grants, id);
+MissingRecord refused_record(const DoctorSession& session, const UsedGrant& grant, const RecordPlace& place, Reject reason) {
+  const Identity& hospital = grant.right.hospital;
+  const std::string what = session.say(Phrase::record_of, {to_text(place), hospital.name.value});
+  return {hospital, place, wanted_at(session, grant, place).title, session.refused(what, reason).value().message,
+          std::string(name(reason))};
+}
+
+Result<UsedGrant> grant_of(DoctorSession& session, const roles::GrantId& id) {
+  const auto grant = session.step().get(roles::doctor_grants, id);
   if (!grant) return session.refused(session.say(Phrase::the_grant, {to_hex(id)}), Reject::grant_unknown);
-  return *std::move(grant);
+  return UsedGrant{*grant, roles::catalogue_grant_of(session.step(), grant->content.grant),
+                   roles::agent::key_of(grant->content.grant.policy)};
+}
+
+Result<ListingOutcome> list_grant(DoctorSession& session, UsedGrant& grant) {
+  grant.is_listed = true;
+  const auto right = session.step().get(roles::agent::reader_rights, grant.right);
+  return right ? list_rights(session, {*right}) : ListingOutcome{};
+}
+
+// Reads the states of records that have arrived.
+Result<void> confirm_fetched(DoctorSession& session, UsedGrant& grant) {
+  TRY(const ListingOutcome outcome, list_grant(session, grant));
+  std::vector<std::string> troubles;
+  outcome.add_troubles(session, troubles);
+  for (const std::string& one : troubles) session.tell(one);
+  return {};
 }
 
 // Begins the handshakes of a fetch side by side.
@@ -45,14 +83,18 @@ Result<void> tell_patient(DoctorSession& session, const GrantRequest& request) {
 }
 
 // Sends this request of a grant, which is on disk, and keeps what it brought.
-Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant& grant, roles::GrantFetch& fetch,
-                             const std::filesystem::path& out) {
+Result<ReceivedRecords> send(DoctorSession& session, UsedGrant& grant, roles::GrantFetch& fetch, const std::filesystem::path& out) {
   const Policy& policy = grant.content.grant.policy;
+  const RecordPlaces& places = fetch.requester.request().records;
+  const auto chosen = grant.catalogue ? grant.catalogue->keys_of(places) : std::vector<const SecretKey*>();
   RecordsRequest request{
-      policy.patient, policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a); }};
-  for (const RecordPlace& place : fetch.requester.request().records.items) request.wanted.push_back({place, title_of(grant, place), {}});
+      policy.patient, policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a, chosen); }};
+  for (const RecordPlace& place : places.items) request.wanted.push_back(wanted_at(session, grant, place));
   Result<void> told;
-  request.meanwhile = [&] { told = tell_patient(session, fetch.requester.request()); };
+  request.meanwhile = [&] {
+    told = tell_patient(session, fetch.requester.request());
+    if (told && !grant.is_listed) told = confirm_fetched(session, grant);
+  };
   TRY(std::vector<ReceivedRecords> all, ask_hospitals(session, {std::move(request)}, out));
   TRY_VOID(told);
   ReceivedRecords& received = all.front();
@@ -60,20 +102,18 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
   if (received.refusal) roles::refuse_fetch(change, policy.id, *received.refusal);
   if (received.answer) {
     roles::count_use(change, fetch);
-    std::vector<roles::FetchedFile> files;
-    files.reserve(received.records.size());
-    for (const FetchedRecord& one : received.records) files.push_back(one.file);
-    roles::keep_files(change, policy.id, std::move(files));
     if (!received.is_cut) roles::finish_fetch(change, fetch, *received.answer);
   }
+  roles::agent::note_read(change, grant.right, received.files(), received.missed_places(), session.now());
   TRY_VOID(session.write(change));
+  // A hospital without catalogues states only what its log shows to have been read.
+  if (received.answer && !received.is_cut && grant.listing(session).is_older) TRY_VOID(confirm_fetched(session, grant));
   return std::move(received);
 }
 
-Result<ReceivedRecords> fetch_these(DoctorSession& session, const roles::ReceivedGrant& grant, const RecordPlaces& wanted,
+Result<ReceivedRecords> fetch_these(DoctorSession& session, UsedGrant& grant, const RecordPlaces& wanted,
                                     const std::filesystem::path& out) {
   const Policy& policy = grant.content.grant.policy;
-  connect_for_fetch(session, policy);
   TRY(const MemberAccount account, session.account_of(policy.hospital));
   roles::WriteSet change = session.step();
   auto fetch =
@@ -85,13 +125,9 @@ Result<ReceivedRecords> fetch_these(DoctorSession& session, const roles::Receive
 
 // Finds out which records a hospital of release 0.1.0 does not have any more. It counts no use when it refuses: so all
 // but one are asked for first, and one by one only if several are gone.
-Result<Reading> fetch_without_erased(DoctorSession& session, const roles::ReceivedGrant& grant, const RecordPlaces& wanted,
+Result<Reading> fetch_without_erased(DoctorSession& session, UsedGrant& grant, const RecordPlaces& wanted,
                                      const std::filesystem::path& out) {
   const Identity& hospital = grant.content.grant.policy.hospital;
-  const auto missing = [&](const RecordPlace& place, Reject reason) {
-    const std::string what = session.say(Phrase::record_of, {to_text(place), hospital.name.value});
-    return MissingRecord{hospital, place, title_of(grant, place), session.refused(what, reason).value().message, std::string(name(reason))};
-  };
   const std::size_t most = std::min(most_alone, wanted.items.size());
   Reading reading;
   for (std::size_t i = 0; i < most; ++i) {
@@ -100,7 +136,7 @@ Result<Reading> fetch_without_erased(DoctorSession& session, const roles::Receiv
     TRY(ReceivedRecords received, fetch_these(session, grant, others, out));
     if (received.is_refused_as_gone()) continue;
     reading.add(std::move(received));
-    reading.missing.push_back(missing(wanted.items[i], Reject::record_erased));
+    reading.missing.push_back(refused_record(session, grant, wanted.items[i], Reject::record_erased));
     return reading;
   }
   for (std::size_t i = 0; i < wanted.items.size(); ++i) {
@@ -110,7 +146,7 @@ Result<Reading> fetch_without_erased(DoctorSession& session, const roles::Receiv
       reading.add(std::move(received));
     } else {
       const std::string why = session.say(Phrase::ask_for_it_alone, {hospital.name.value});
-      reading.missing.push_back({hospital, place, title_of(grant, place), why, std::string(MissingRecord::not_asked)});
+      reading.missing.push_back({hospital, place, wanted_at(session, grant, place).title, why, std::string(MissingRecord::not_asked)});
     }
   }
   return reading;
@@ -128,31 +164,50 @@ bool is_unchanged(const DoctorSession& session, const roles::FetchedFile& file) 
   return false;
 }
 
-// Takes over what MED has by now of records that were not anchored when they came. False: one of them is not what its
-// doctor signed.
-Result<bool> verify_anew(DoctorSession& session, const roles::GrantId& id, std::vector<FetchedRecord>& records) {
-  std::vector<FetchedRecord*> open;
-  std::vector<TransactionHash> hashes;
-  for (FetchedRecord& one : records) {
-    if (one.is_verified()) continue;
-    open.push_back(&one);
-    hashes.push_back(one.file.htxm);
+// Returns the records to ask for. One that the catalogue lacks would have the others refused with it, and is missing at once.
+std::vector<RecordPlace> covered_places(const DoctorSession& session, const UsedGrant& grant, std::vector<RecordPlace> places,
+                                        Reading& reading) {
+  using roles::agent::Standing;
+  const roles::WriteSet view = session.step();
+  if (places.empty()) {
+    for (const auto& one : roles::agent::granted_records(view, grant)) places.push_back(one.place);
   }
-  if (open.empty()) return true;
-  const auto places = session.med().find(hashes, open.front()->hospital);
-  if (!places) return true;  // they show as unverified
-  const auto& found = *places;
-  std::vector<roles::FetchedFile> files;
-  for (std::size_t i = 0; i < open.size(); ++i) {
-    if (!found[i]) continue;
-    if (!session.check_record(open[i]->file.record, open[i]->hospital, found[i]->proof.terms)) return false;
-    open[i]->file.on_chain = {found[i]->header.height, found[i]->is_final, found[i]->proof.terms.doctor};
-    files.push_back(open[i]->file);
+  if (grant.listing(session).is_older) return places;
+  std::erase_if(places, [&](const RecordPlace& place) {
+    const Standing standing = roles::agent::row_at(view, grant.right, place, {}).cover(grant.right.id).standing;
+    if (standing <= Standing::listed) return false;
+    reading.missing.push_back(
+        refused_record(session, grant, place, standing == Standing::gone ? Reject::grant_records : Reject::record_unknown));
+    return true;
+  });
+  return places;
+}
+
+// Makes one request. If the hospital has forgotten the right, or the patient has just taken a record back, it lists and asks again.
+Result<ReceivedRecords> fetch_listed(DoctorSession& session, UsedGrant& grant, const RecordPlaces& wanted, const std::filesystem::path& out,
+                                     Reading& reading) {
+  TRY(ReceivedRecords received, fetch_these(session, grant, wanted, out));
+  if (!received.is_refused_as(Reject::right_unknown) && !received.is_refused_as(Reject::grant_records)) return received;
+  TRY_VOID(list_grant(session, grant));
+  if (const auto refusal = grant.listing(session).refusal) {
+    for (MissingRecord& one : received.missing) {
+      one.why = session.say(RecordsClient::unexpected(one.hospital, *refusal).value());
+      one.reason = refusal->reason.value;
+    }
+    return received;
   }
-  roles::WriteSet change = session.step();
-  roles::keep_files(change, id, std::move(files));
-  TRY_VOID(session.write(change));
-  return true;
+  const RecordPlaces left{covered_places(session, grant, wanted.items, reading)};
+  return left.items.empty() ? ReceivedRecords{} : fetch_these(session, grant, left, out);
+}
+
+// Says why a grant gives nothing, unless it only has no record yet.
+Result<void> explain_empty_grant(const DoctorSession& session, const UsedGrant& grant, const ListingOutcome& outcome) {
+  const Policy& policy = grant.content.grant.policy;
+  const std::string what = session.say(Phrase::the_grant, {to_hex(policy.id)});
+  if (policy.expires <= session.now()) return session.refused(what, Reject::grant_expired);
+  if (const auto refusal = grant.listing(session).refusal) return RecordsClient::unexpected(policy.hospital, *refusal);
+  if (!outcome.failures.empty()) return tl::unexpected(outcome.failures.begin()->second);
+  return {};
 }
 
 struct FetchInput {
@@ -180,9 +235,9 @@ Result<roles::GrantId> grant_named(const DoctorSession& session, const std::stri
   return *id;
 }
 
-// Reads "1.1, 1.3" and "h2:1.1". Nothing: all of the grant's are meant.
-Result<std::optional<RecordPlaces>> places_of(const DoctorSession& session, const FetchInput& input, const roles::GrantId& id) {
-  if (input.records.empty()) return std::nullopt;
+// Reads "1.1, 1.3" and "h2:1.1". None: all of the grant's are meant.
+Result<std::vector<RecordPlace>> places_of(const DoctorSession& session, const FetchInput& input, const roles::GrantId& id) {
+  if (input.records.empty()) return std::vector<RecordPlace>();
   const std::string hospital = session.step().get(roles::doctor_grants, id)->content.grant.policy.hospital.name.value;
   std::string text;
   for (const std::string& one : input.records) text += trimmed_id(one) + ",";
@@ -200,8 +255,8 @@ Result<std::optional<RecordPlaces>> places_of(const DoctorSession& session, cons
   }
   std::ranges::sort(places);
   places.erase(std::ranges::unique(places).begin(), places.end());
-  if (places.empty() || places.size() > most_records_at_once) return session.refused("--records", Reject::policy_records);
-  return RecordPlaces{std::move(places)};
+  if (places.empty()) return session.refused("--records", Reject::policy_records);
+  return places;
 }
 
 struct FetchOutput {
@@ -220,16 +275,6 @@ Reported<FetchOutput> with_reading(const DoctorSession& session, const Reading& 
   return report;
 }
 
-// Returns what lies in the folder already; nothing: the hospital has to be asked.
-Result<std::optional<Reading>> look_in_folder(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
-                                              const std::optional<RecordPlaces>& places, Report& report) {
-  if (input.is_new || !session.step().get(roles::doctor_grant_histories, id)) return std::nullopt;
-  const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
-  connect_for_fetch(session, policy);
-  check_rights(session, policy.patient, report.troubles);
-  return fetched_before(session, id, places, input.out);
-}
-
 Result<Reported<FetchOutput>> repeat(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
                                      Reported<FetchOutput> report) {
   TRY(const auto reading, fetch_again(session, id, input.out));
@@ -245,17 +290,20 @@ Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& in
   TRY(const roles::GrantId id, grant_named(session, input.grant));
   if (input.again) return repeat(session, input, id, std::move(report));
   TRY(const auto places, places_of(session, input, id));
-  TRY(const auto before, look_in_folder(session, input, id, places, report));
-  if (before) {
+  const bool may_be_here = !input.is_new && session.step().get(roles::doctor_grant_histories, id);
+  if (may_be_here) {
     const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
-    std::vector<TransactionHash> hashes;
-    for (const FetchedRecord& one : before->records) hashes.push_back(one.file.htxm);
-    if (const auto asked = ask_statuses(session, policy.hospital, policy.patient, hashes); !asked) {
-      report.troubles.push_back(session.say(Phrase::statuses_not_asked, {policy.hospital.name.value, session.say(asked.error())}));
+    connect_for_fetch(session, policy);
+    refresh_chart(session, policy.patient, report.troubles, RefreshDepth::rights);
+    TRY(auto before, fetched_before(session, id, places, input.out));
+    if (before && !before->absent.empty()) {
+      TRY(Reading more, fetch_granted(session, id, before->absent, input.out, GrantListing::fresh));
+      before->add({std::move(more.records), std::move(more.missing), {}, {}});
+      std::ranges::sort(before->records, {}, [](const FetchedRecord& one) { return one.file.place; });
     }
-    return with_reading(session, *before, true, std::move(report));
+    if (before) return with_reading(session, *before, before->absent.empty(), std::move(report));
   }
-  TRY(const Reading reading, fetch_granted(session, id, places, input.out));
+  TRY(const Reading reading, fetch_granted(session, id, places, input.out, may_be_here ? GrantListing::fresh : GrantListing::stale));
   return with_reading(session, reading, false, std::move(report));
 }
 
@@ -266,52 +314,67 @@ void Reading::add(ReceivedRecords received) {
   std::ranges::move(received.missing, std::back_inserter(missing));
 }
 
-Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, const std::optional<RecordPlaces>& places,
-                              const std::filesystem::path& out) {
-  TRY(const roles::ReceivedGrant grant, grant_of(session, id));
-  const RecordPlaces wanted = places.value_or(grant.content.grant.policy.records);
-  TRY(ReceivedRecords received, fetch_these(session, grant, wanted, out));
-  const bool may_have_others =
-      received.is_refused_as_gone() && wanted.items.size() > 1 && refuses_all_for_one(session, grant.content.grant.policy.hospital);
-  if (may_have_others) return fetch_without_erased(session, grant, wanted, out);
+Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, const std::vector<RecordPlace>& places,
+                              const std::filesystem::path& out, GrantListing listing) {
+  TRY(UsedGrant grant, grant_of(session, id));
+  connect_for_fetch(session, grant.content.grant.policy);
+  const roles::agent::Listing known = grant.listing(session);
+  grant.is_listed = listing == GrantListing::fresh || (known.is_older && !grant.catalogue);
+  ListingOutcome outcome;
+  if (!grant.is_listed && grant.catalogue && (places.empty() || !known.is_shown)) {
+    TRY(outcome, list_grant(session, grant));
+  }
   Reading reading;
-  reading.add(std::move(received));
+  const std::vector<RecordPlace> wanted = grant.is_listed || places.empty() ? covered_places(session, grant, places, reading) : places;
+  if (wanted.empty()) TRY_VOID(explain_empty_grant(session, grant, outcome));
+  const GrantTerms of_list_grant;
+  std::optional<MissingRecord> silence;  // A hospital that has not answered is not waited for again.
+  for (const RecordPlaces& some : roles::agent::requests_for(grant.catalogue ? grant.catalogue->terms : of_list_grant, wanted)) {
+    if (silence) {
+      for (const RecordPlace& place : some.items)
+        reading.missing.push_back({silence->hospital, place, wanted_at(session, grant, place).title, silence->why, silence->reason});
+      continue;
+    }
+    TRY(ReceivedRecords received, fetch_listed(session, grant, some, out, reading));
+    if (received.is_refused_as_gone() && some.items.size() > 1 && refuses_all_for_one(session, grant.right.hospital))
+      return fetch_without_erased(session, grant, some, out);
+    if (!received.missing.empty() && received.missing.back().reason == MissingRecord::no_answer) silence = received.missing.back();
+    reading.add(std::move(received));
+  }
   return reading;
 }
 
-Result<std::optional<Reading>> fetched_before(DoctorSession& session, const roles::GrantId& id, const std::optional<RecordPlaces>& places,
+Result<std::optional<Reading>> fetched_before(DoctorSession& session, const roles::GrantId& id, const std::vector<RecordPlace>& places,
                                               const std::filesystem::path& out) {
-  const roles::WriteSet view = session.step();
-  const auto grant = view.get(roles::doctor_grants, id);
-  const auto history = view.get(roles::doctor_grant_histories, id);
-  if (!grant || !history) return std::nullopt;
-  const Policy& policy = grant->content.grant.policy;
+  TRY(const UsedGrant grant, grant_of(session, id));
+  const auto right = session.step().get(roles::agent::reader_rights, grant.right);
+  if (!right || !right->is_in_force(session.now()) || !check_may_read(session)) return std::nullopt;
+  TRY_VOID(verify_copies(session, grant.right));
   const std::filesystem::path folder = std::filesystem::absolute(out / "x").lexically_normal().parent_path();
-  const std::set<std::filesystem::path> readable = files_of(readable_records(session, policy.patient));
   Reading reading;
-  for (const RecordPlace& place : places.value_or(policy.records).items) {
-    const auto kept = std::ranges::find(history->files.items, place, &roles::FetchedFile::place);
-    if (kept == history->files.items.end()) return std::nullopt;
-    const std::filesystem::path file = kept->file.value;
+  for (const RecordPlace& place : covered_places(session, grant, places, reading)) {
+    const roles::agent::Row row = roles::agent::row_at(session.step(), grant.right, place, {});
     // Asking for an erased record would cost a use, and bring nothing.
-    if (view.get(roles::known_erasures, {policy.hospital, kept->htxm})) {
-      const std::string why = session.say(Failure::of(Reject::record_erased));
-      reading.missing.push_back({policy.hospital, place, title_of(*grant, place), why, std::string(name(Reject::record_erased))});
+    if (row.state == roles::ItemState::erased) {
+      reading.missing.push_back(refused_record(session, grant, place, Reject::record_erased));
       continue;
     }
-    std::error_code gone;
-    if (file.parent_path() != folder || !readable.contains(std::filesystem::canonical(file, gone)) || !is_unchanged(session, *kept))
-      return std::nullopt;
-    TRY(std::filesystem::path given, unpack_original(session, out / file.filename()));
-    reading.records.push_back({policy.hospital, title_of(*grant, place), std::move(given), *kept});
+    const auto kept = std::ranges::find_if(row.copies.items, [&](const roles::agent::Copy& one) {
+      return one.right == grant.right.id && std::filesystem::path(one.file.file.value).parent_path() == folder;
+    });
+    if (kept == row.copies.items.end() || !is_unchanged(session, kept->file)) {
+      reading.absent.push_back(place);
+      continue;
+    }
+    TRY(std::filesystem::path given, unpack_original(session, out / std::filesystem::path(kept->file.file.value).filename()));
+    reading.records.push_back({row.key.hospital, wanted_at(session, grant, place).title, std::move(given), kept->file, row.key.patient});
   }
-  TRY(const bool is_good, verify_anew(session, id, reading.records));
-  if (!is_good || reading.records.empty()) return std::nullopt;
+  if (reading.records.empty()) return std::nullopt;
   return reading;
 }
 
 Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::GrantId& id, const std::filesystem::path& out) {
-  TRY(const roles::ReceivedGrant grant, grant_of(session, id));
+  TRY(UsedGrant grant, grant_of(session, id));
   const Identity& hospital = grant.content.grant.policy.hospital;
   auto asked = session.step().get(roles::doctor_fetches, id);
   if (!asked) return session.refused(session.say(Phrase::nothing_asked), Reject::request_unknown);

@@ -1,15 +1,18 @@
 // caduceus doctor grants: what patients granted, denied, or have not answered yet (docs/protocol.md §6).
 #include "client/doctor/doctor_grants.h"
 
+#include "client/doctor/chart_coverage.h"
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
-#include "client/doctor/ended_rights.h"
 #include "client/doctor/grant_givers.h"
 #include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
 #include "core/roles/consent_request.h"
+#include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/patient_names.h"
 
@@ -53,8 +56,12 @@ struct DoctorGrantRow {
   std::string question;
   std::string sentence;
   std::optional<RepresentativeName> given_by{};  // null: the hospital has named no representative
+  std::vector<std::string> follows{};  // topics
+  std::optional<std::string> team{};  // the hospital to whose care team it was given
+  bool spends_uses = true;
+  bool seen = false;  // the doctor has looked at the chart since it came
   CADUCEUS_KEYS(DoctorGrantRow, grant, patient, patient_name, hospital, records, titles, purpose, expires, uses, uses_left, state, question,
-                sentence, given_by);
+                sentence, given_by, follows, team, spends_uses, seen);
 };
 struct DoctorRequestRow {
   std::string question;
@@ -121,9 +128,19 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
     report.say(row.grant.substr(0, 8) + "  " + row.sentence);
     row.given_by = known_giver(view, policy);
     if (row.given_by) report.say("    " + session.say(Phrase::grant_given_by, {in_words(session.language(), *row.given_by)}));
-    for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
-      row.records.push_back(to_text(policy.records.items[i]));
-      row.titles.push_back(grant.content.titles.items.at(i).value);
+    if (const auto held = view.get(roles::catalogue_grants, policy.id)) {
+      row.follows = followed_topics(held->terms.topics);
+      if (held->terms.team) row.team = held->terms.team->name.value;
+      row.spends_uses = held->terms.spends_uses();
+      if (held->terms.follows())
+        report.say("    " +
+                   session.say(Phrase::received_grant_follows, {asked_in_words(session.language(), {held->terms.topics, {}, {}})}));
+      if (row.team) report.say("    " + session.say(Phrase::team_patient_until, {to_text(policy.expires)}));
+    }
+    row.seen = view.get(roles::agent::chart_looks, policy.patient).value_or(roles::agent::ChartLook{}).time >= grant.received;
+    for (const roles::agent::GrantedRecord& one : roles::agent::granted_records(view, grant)) {
+      row.records.push_back(to_text(one.place));
+      row.titles.push_back(one.title);
       report.say("    " + row.records.back() + "  " + one_line(row.titles.back()));
     }
     report.output.grants.push_back(std::move(row));
@@ -196,7 +213,7 @@ Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput
     const auto before = session.step().get(roles::doctor_mail_read, Byte{0});
     const std::string when = before ? to_text(*before) : session.say(Phrase::unknown_time);
     if (!mail) report.troubles.push_back(session.say(Phrase::list_as_of, {when, session.say(mail.error())}));
-    if (mail) check_rights(session, std::nullopt, report.troubles);
+    if (mail) refresh_all(session, report.troubles);
     if (mail) TRY_VOID(check_notifications(session));
   }
   const roles::WriteSet view = session.step();
@@ -218,9 +235,12 @@ std::string patient_in_words(const roles::WriteSet& view, const Identity& patien
 }
 
 std::string sentence_of(Language language, const roles::WriteSet& view, const Policy& policy, const roles::GrantStanding& standing) {
+  const auto held = view.get(roles::catalogue_grants, policy.id);
+  const bool is_unlimited = held && !held->terms.spends_uses() && standing.state == roles::GrantState::in_force;
   return say(language, Phrase::grant_line,
              {patient_in_words(view, policy.patient), policy.hospital.name.value, one_line(policy.purpose.value),
-              worth_in_words(language, standing, policy)});
+              is_unlimited ? say(language, Phrase::received_grant_unlimited, {to_text(policy.expires)})
+                           : worth_in_words(language, standing, policy)});
 }
 
 std::string sentence_of(Language language, const roles::WriteSet& view, const roles::AskedQuestion& asked) {

@@ -7,6 +7,7 @@
 #include "client/words/refusals.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/patient_index.h"
 #include "host/store/public_file.h"
 
@@ -70,6 +71,7 @@ Result<void> DoctorSession::enter() {
   roles::expire_fetches(old, now());
   roles::expire_cases(old, now());
   if (!roles::has_patient_index(old)) index_by_patient(old, written_folder(*this), random_);
+  roles::rebuild_catalogue(old, self(), now(), random_);
   if (old.writes().empty()) return {};
   return write(old);
 }

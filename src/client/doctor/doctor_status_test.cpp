@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "client/doctor/ended_rights.h"
 #include "client/doctor/readable_records.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "test/counting_tables.h"
@@ -58,13 +57,17 @@ TEST(DoctorsRound, ReadsTheSameAfterTenTimesTheRecords) {
     roles::WriteSet step(tables);
     for (const Identity& one : patients) {
       step.put_bytes(roles::doctor_patients.id, encode(one), SecretBytes(as_bytes("a card")));
-      for (std::size_t i = 0; i < records; ++i) step.put(roles::written_records, {one, rng.bytes<32>()}, roles::WrittenRecord{});
+      roles::WrittenRecord record;
+      for (std::uint32_t i = 1; i <= records; ++i) {
+        record.place = RecordPlace{i, 1};
+        roles::agent::add_written(step, in_order().licence, one, rng.bytes<32>(), record, roles::ItemState::current);
+      }
     }
     tables.apply(step);
     const roles::CountingTables counted(tables);
     const roles::WriteSet view(counted);
     const TokenTerms everybody;
-    EXPECT_EQ(authored_patients(view), patients);
+    EXPECT_EQ(roles::agent::rights_of(view, std::nullopt).size(), patients.size());
     EXPECT_TRUE(records_under_rights(view, {in_order().licence.hospital, {}, everybody, today}).empty());
     return counted.reads();
   };

@@ -106,10 +106,9 @@ void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources)
 // "for Ann Lee (patient:d077…)"
 [[nodiscard]] std::string whom(const Session& session, const Chart& chart);
 
-// Asks the hospital which of these delivered records a restore has lost. An erased record is not lost. If the hospital
-// does not answer, its earlier acknowledgement stands, and the user is told.
-[[nodiscard]] std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient,
-                                                     std::span<const roles::Written> records);
+// Lists what the doctor wrote for the patient, and returns the records that the hospital has lost. If it does not answer,
+// the doctor is told, and none counts as lost.
+[[nodiscard]] std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient);
 
 enum class Repeats : std::uint8_t {
   left_out,  // unless the hospital has lost the earlier record

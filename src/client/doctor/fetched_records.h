@@ -34,6 +34,7 @@ struct FetchedRecord {
   std::string title;
   std::filesystem::path path;  // of the file, as the doctor named its folder
   roles::FetchedFile file;
+  Identity patient{};
 
   [[nodiscard]] bool is_verified() const { return file.on_chain && file.on_chain->is_final; }
 };
@@ -58,6 +59,7 @@ struct RecordsRequest {
   std::function<Checked<std::vector<SecretKey>>(const G1& t_a)> keys;
   // Runs once the hospital has answered, while MED is asked about the records. It must not use MED's reader.
   std::function<void()> meanwhile{};
+  bool is_authored = false;  // it goes in an AskAuthored
 };
 // What came of a request. Each of its records is in one of the lists.
 struct ReceivedRecords {
@@ -69,6 +71,10 @@ struct ReceivedRecords {
 
   // Whether the hospital refused because it has not one, or not all, of the records.
   [[nodiscard]] bool is_refused_as_gone() const;
+  [[nodiscard]] bool is_refused_as(Reject reason) const { return refusal && refusal->reason.value == name(reason); }
+  [[nodiscard]] std::vector<roles::FetchedFile> files() const;
+  // Returns the records that the hospital does not have, or that were refused here. Asking again would bring nothing.
+  [[nodiscard]] std::vector<RecordPlace> missed_places() const;
 };
 
 // Describes a record that is missing because its author has withdrawn it. Its title may be another patient's, and stays out.
@@ -88,7 +94,7 @@ constexpr std::size_t most_alone = 16;
 // Sends the requests one after another, over the session's connections.
 // What arrives is in OUT/HOSPITAL-PLACE.ENDING at once, whatever the others do. A record that no block of MED
 // has yet, or when MED cannot be asked, is kept and not verified; one that is not what its doctor signed is missing.
-// Each hospital is then asked for the statuses of its records. The results are in the order of the requests. All files are on disk when this returns.
+// The results are in the order of the requests. All files are on disk when this returns.
 // Failure: the folder cannot be made, or put on disk.
 [[nodiscard]] Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                                  const std::filesystem::path& out);

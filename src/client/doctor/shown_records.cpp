@@ -5,24 +5,31 @@
 #include "client/doctor/fetched_records.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
-#include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/chart_basis.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus {
 namespace {
 
-std::optional<roles::KnownStatus> known_status(const DoctorSession& session, const FetchedRecord& record) {
-  return session.step().get(roles::known_statuses, {record.hospital, record.file.htxm});
+using RowsByHash = std::map<TransactionHash, roles::agent::ReadableRow>;
+
+// REQUIRES: the records are one patient's.
+RowsByHash rows_of_fetched(const DoctorSession& session, const std::vector<FetchedRecord>& records) {
+  RowsByHash rows;
+  if (records.empty()) return rows;
+  auto basis = roles::agent::chart_basis(session.step(), session.self().hospital(), records.front().patient, session.now());
+  std::map<TransactionHash, Identity> hospitals;
+  for (const FetchedRecord& one : records) hospitals.emplace(one.file.htxm, one.hospital);
+  for (roles::agent::ReadableRow& one : basis.records) {
+    const auto found = hospitals.find(one.row.htxm.value_or(TransactionHash{}));
+    if (found != hospitals.end() && found->second == one.row.key.hospital) rows.emplace(found->first, std::move(one));
+  }
+  return rows;
 }
-clinical::RecordStatus status_in(const DoctorSession& session, const FetchedRecord& record) {
-  const auto known = known_status(session, record);
-  const bool holds =
-      known && (has_ended(known->status.state) || !session.step().get(roles::unconfirmed_records, {record.hospital, record.file.htxm}));
-  return holds ? chart_status(known->status.state) : clinical::RecordStatus::unknown;
-}
-roles::RecordOrigin fetched_origin(const FetchedRecord& record, const std::optional<roles::KnownStatus>& known) {
+
+roles::RecordOrigin fetched_origin(const FetchedRecord& record, const roles::agent::ReadableRow& known) {
   if (record.file.on_chain) return roles::origin_of(record.file.on_chain->doctor);
-  return known ? roles::origin_of(known->status.terms.doctor) : roles::RecordOrigin::doctor;
+  return known.row.writer ? roles::origin_of(*known.row.writer) : roles::RecordOrigin::doctor;
 }
 
 }  // namespace
@@ -35,6 +42,7 @@ MissingRecord withdrawn_record(const DoctorSession& session, const Identity& hos
 ReceivedRows received_rows(const DoctorSession& session, const std::vector<FetchedRecord>& records,
                            const std::vector<MissingRecord>& missing) {
   ReceivedRows all;
+  RowsByHash rows = rows_of_fetched(session, records);
   for (const FetchedRecord& record : records) {
     FetchedRow& row = all.records.emplace_back();
     row.place = to_text(record.file.place);
@@ -49,12 +57,12 @@ ReceivedRows received_rows(const DoctorSession& session, const std::vector<Fetch
       if (chain->is_final) row.state = "anchored";
       row.doctor = to_string(chain->doctor);
     }
-    const auto known = known_status(session, record);
+    const roles::agent::ReadableRow& known = rows[record.file.htxm];
     row.origin = fetched_origin(record, known);
-    row.status = status_in(session, record);
-    row.status_text = status_text(clinical::Formatter(session.language()), status_in(session, record));
-    if (known) row.status_as_of = known->as_of;
-    if (known && known->status.corrected_by) row.corrected_by = to_hex(*known->status.corrected_by);
+    row.status = known.status();
+    row.status_text = status_text(clinical::Formatter(session.language()), known.status());
+    if (known.as_of != Time(0)) row.status_as_of = known.as_of;
+    if (known.row.corrected_by) row.corrected_by = to_hex(*known.row.corrected_by);
   }
   for (const MissingRecord& one : missing)
     all.missing.push_back({one.hospital.name.value, to_text(one.place), one.title, one.why, one.reason});
@@ -62,14 +70,15 @@ ReceivedRows received_rows(const DoctorSession& session, const std::vector<Fetch
 }
 
 void add_records(const DoctorSession& session, const std::vector<FetchedRecord>& records, Report& report) {
+  RowsByHash rows = rows_of_fetched(session, records);
   for (const FetchedRecord& record : records) {
     const auto& chain = record.file.on_chain;
     const Phrase state = !chain ? Phrase::not_on_chain : chain->is_final ? Phrase::anchored : Phrase::in_a_block;
     report.say(record.hospital.name.value + " " + to_text(record.file.place) + "  " + one_line(record.title));
-    const auto known = known_status(session, record);
+    const roles::agent::ReadableRow& known = rows[record.file.htxm];
     if (const auto origin = author_in_words(session.language(), fetched_origin(record, known)); !origin.empty())
       report.say("  ! " + origin);
-    const std::string status = status_text(clinical::Formatter(session.language()), status_in(session, record));
+    const std::string status = status_text(clinical::Formatter(session.language()), known.status());
     if (!status.empty()) report.say("  ! " + status);
     report.say("    " + record.path.string()).say("    " + session.say(state));
   }

@@ -152,7 +152,7 @@ class Stops {
 
 std::string handle_of(const Chart& chart, const Entry& entry) {
   const std::string& id = chart.sources[entry.source].id;
-  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + std::to_string(entry.position);
+  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + first_of({entry.locator, std::to_string(entry.position)});
 }
 
 bool is_endable(const Chart& chart, const Line& line) {
@@ -178,6 +178,15 @@ std::vector<Code> tags_to_end(const Chart& chart, const Line& line) {
     for (std::string& one : identities_of(chart, entry, {chart.sources[entry.source].id})) identities.insert(std::move(one));
   }
   for (const std::string& one : identities) all.push_back({std::string(identity_tag), one});
+  return all;
+}
+
+Texts ending_codes(const Chart& chart, const Entry& entry) {
+  if (!can_be_ended(entry)) return {};
+  Texts records = chart.sources[entry.source].earlier_ids;
+  records.push_back(chart.sources[entry.source].id);
+  Texts all = identities_of(chart, entry, records);
+  for (const std::string& record : records) all.push_back(record + "/" + std::to_string(entry.position));
   return all;
 }
 

@@ -16,36 +16,42 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
-          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
+          hospital/authorship.h hospital/catalogues.h hospital/coverage.h hospital/file_analysis.h
+          hospital/protocol_3_readers.h hospital/rights.h hospital/team_grants.h
           hospital/register_search.h hospital/search_index.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
-          hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
+          hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
-          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
+          hospital/authorship.cpp hospital/catalogues.cpp hospital/coverage.cpp hospital/file_analysis.cpp
+          hospital/protocol_3_readers.cpp hospital/rights.cpp hospital/team_grants.cpp
           hospital/register_search.cpp hospital/search_index.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
-          hospital/hospital_intake.cpp
+          hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
 
 caduceus_library(doctor_roles
-  HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
+  HEADERS doctor/doctor.h doctor/case_handover.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
           doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h
-          doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
-  SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
+          doctor/record_catalogue.h doctor/catalogue_grants.h doctor/catalogue_refresh.h doctor/chart_basis.h doctor/chart_looks.h
+          doctor/older_hospitals.h doctor/older_tables.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
+  SOURCES doctor/doctor.cpp doctor/case_handover.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
           doctor/patient_index.cpp doctor/doctor_restore.cpp
-          doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
+          doctor/record_catalogue.cpp doctor/catalogue_grants.cpp doctor/catalogue_refresh.cpp doctor/chart_basis.cpp
+          doctor/older_hospitals.cpp doctor/older_tables.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
   USES roles)
 
 caduceus_library(patient_roles
@@ -72,17 +78,18 @@ caduceus_test(roles
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
           hospital/hospital_directories_test.cpp hospital/hospital_desk_codes_test.cpp hospital/hospital_succession_test.cpp patient/patient_succession_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
+          hospital/catalogues_test.cpp hospital/coverage_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
-          hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
+          hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp patient/consents_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/emergency_scan_test.cpp
-          catalogue_request_test.cpp vectors_catalogue_test.cpp hospital/hospital_professions_test.cpp
+          catalogue_request_test.cpp vectors_catalogue_test.cpp doctor/case_handover_test.cpp hospital/hospital_professions_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
-          consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp
+          consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp doctor/record_catalogue_test.cpp
           doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks nlohmann_json::nlohmann_json)

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
 #include "core/clinical/base64.h"
 #include "core/clinical/stops.h"
 
@@ -112,6 +113,12 @@ std::string ending_resource(const FormContext& context, const clinical::Chart& c
   json made = make(context, entry, reason);
   made[is_allergy ? "patient" : "subject"] = form_subject(context);
   for (const clinical::Code& tag : tags_to_end(chart, line)) made["meta"]["tag"].push_back({{"system", tag.system}, {"code", tag.code}});
+  return resource_text(made);
+}
+
+std::string labelled_as_sensitive(const std::string& resource) {
+  json made = parse_json(resource);
+  made["meta"]["security"] = hl7_code("v3-Confidentiality", "R")["coding"];
   return resource_text(made);
 }
 

@@ -17,8 +17,9 @@ TEST_F(DoctorConsent, asks_agrees_and_gets_a_grant) {
   // The next question needs no agreement.
   ask();
   const auto letters = posted();
-  ASSERT_EQ(letters.size(), 1U);
-  EXPECT_TRUE(std::holds_alternative<GrantQuestion>(letters[0].content));
+  ASSERT_EQ(letters.size(), 2U);
+  EXPECT_TRUE(std::holds_alternative<TakesCatalogueGrants>(letters[0].content));
+  EXPECT_TRUE(std::holds_alternative<GrantQuestion>(letters[1].content));
 }
 
 TEST_F(DoctorConsent, a_letter_twice_changes_nothing) {
@@ -184,24 +185,6 @@ TEST_F(DoctorFetches, a_grant_shows_what_it_is_still_good_for) {
   EXPECT_EQ(standing(policy.expires).state, GrantState::revoked) << "that she took it back says more than that it ended";
   EXPECT_EQ(standing(now).uses_left, 0U);
   EXPECT_EQ(grants_in_force(view(), now), 0U);
-}
-
-TEST_F(DoctorConsent, of_a_record_the_newest_file_is_kept) {
-  const GrantId id{5};
-  const auto keep = [&](const RecordPlace& place, const std::string& file) {
-    step([&](WriteSet& writes) {
-      keep_files(writes, id, {{place, {}, {file}, {}, {}, {}}});
-      return true;
-    });
-  };
-  keep({1, 1}, "/a/h2-1.1.pdf");
-  keep({1, 2}, "/a/h2-1.2.pdf");
-  keep({1, 1}, "/b/h2-1.1.pdf");
-  const auto history = view().get(doctor_grant_histories, id);
-  ASSERT_TRUE(history);
-  ASSERT_EQ(history->files.items.size(), 2U);
-  EXPECT_EQ(history->files.items[0].file.value, "/a/h2-1.2.pdf");
-  EXPECT_EQ(history->files.items[1].file.value, "/b/h2-1.1.pdf");
 }
 
 TEST_F(DoctorConsent, requests_are_listed_from_the_newest_on) {

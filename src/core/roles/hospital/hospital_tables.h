@@ -7,6 +7,7 @@
 #define CADUCEUS_HOSPITAL_TABLES(X)            \
   X(6, sealed_backups, backed_up)              \
   X(8, sealed_backup_bytes, backed_up)         \
+  X(9, refolded_names, backed_up)              \
   X(14, visits, backed_up)                     \
   X(15, hospital_counts, backed_up)            \
   X(16, held_records, backed_up)               \
@@ -34,6 +35,8 @@
   X(37, readmissions, backed_up)               \
   X(38, med_accounts, backed_up)               \
   X(39, names_of_patients, backed_up)          \
+  X(40, feed_states, backed_up)                \
+  X(41, feed_journals, backed_up)              \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \
@@ -95,7 +98,11 @@
   X(211, error_reports_of_patients, backed_up) \
   X(212, error_work_list, backed_up)           \
   X(213, error_report_changes, backed_up)      \
+  X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \
+  X(229, team_grants, backed_up)               \
+  X(230, team_grant_bodies, backed_up)         \
+  X(231, spent_runs, backed_up)                \
   X(232, intake_rows, backed_up)               \
   X(233, intake_counts, backed_up)             \
   X(234, noted_intake_records, backed_up)      \
@@ -109,6 +116,16 @@
   X(243, readmissions_by_patient, backed_up)   \
   X(244, next_swept_merge, backed_up)          \
   X(245, unanswered_disputes, backed_up)       \
+  X(246, known_rights, backed_up)              \
+  X(247, right_readers, backed_up)             \
+  X(248, granted_terms, backed_up)             \
+  X(249, catalogue_heads, backed_up)           \
+  X(250, catalogue_rows, backed_up)            \
+  X(251, catalogue_changes, backed_up)         \
+  X(252, file_versions, backed_up)             \
+  X(253, changed_files, backed_up)             \
+  X(254, record_facts, backed_up)              \
+  X(255, imported_records, backed_up)          \
   X(7, sealed_backup_days, retired)            \
   X(27, openings_of_days, retired)
 
