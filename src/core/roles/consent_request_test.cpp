@@ -1,7 +1,6 @@
 #include "core/roles/consent_request.h"
 
-#include "core/roles/patient/consents.h"
-#include "test/patient_wallet.h"
+#include "test/consenting_wallet.h"
 
 namespace caduceus::roles::patient {
 namespace {
