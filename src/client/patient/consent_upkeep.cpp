@@ -1,5 +1,6 @@
 #include "client/patient/consent_upkeep.h"
 
+#include "client/patient/own_entry.h"
 #include "client/patient/record_history.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/shared_records.h"
@@ -46,7 +47,8 @@ Result<void> deliver_to_team(Wallet& wallet, const pat::GrantView& grant) {
   const bool is_due = grant.held.revocation ? delivery->has(grant) : !delivery->has(grant) && pat::withheld_by(wallet.step(), grant);
   if (!is_due) return {};
   TRY(const roles::KeepTeamGrant request, team_request(wallet, grant));
-  TRY_VOID(send_to_team(wallet, team, request));
+  TRY(delivery, send_to_team(wallet, team, request));
+  if (delivery->has(grant) != request.grant.has_value()) return failure("it sent an unexpected reply");
   return {};
 }
 
@@ -129,7 +131,7 @@ std::size_t check_coverage(Wallet& wallet, std::vector<std::string>& troubles) {
 
 std::size_t look_after_consents(Wallet& wallet, std::vector<std::string>& troubles) {
   constexpr std::uint64_t pause = 60'000;  // ms
-  if (distance(wallet.consents_troubled, wall_clock()) < pause) return 0;
+  if (distance(wallet.consents_troubled, wall_clock()) < pause || own_representation(wallet.step()).has_ended(wall_clock())) return 0;
   const std::size_t before = troubles.size();
   deliver_team_grants(wallet, troubles);
   const std::size_t answered = check_coverage(wallet, troubles);
