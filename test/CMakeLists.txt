@@ -58,8 +58,8 @@ caduceus_test(attacks
 
 # What holds for all values, tried on many (RapidCheck).
 caduceus_test(properties
-  SOURCES properties/aggregation_test.cpp properties/sharing_test.cpp properties/wire_forms_test.cpp
-  USES attacks)
+  SOURCES properties/aggregation_test.cpp properties/case_handover_test.cpp properties/sharing_test.cpp properties/wire_forms_test.cpp
+  USES attacks doctor_roles hospital_roles)
 
 add_subdirectory(fuzz)
 add_subdirectory(secrets)
