@@ -73,7 +73,8 @@ roles::AskConsent consent_question(const roles::ConsentQuestion& question) { ret
 Result<bool> probe_catalogue(Wallet& wallet, const Identity& hospital) {
   TRY(const bool has_it, wallet.hospitals().has_protocol_4(hospital));
   roles::WriteSet step = wallet.step();
-  pat::note_catalogue_support(step, hospital, has_it);
+  // This device may have its answer from before an upgrade that another one has seen.
+  if (has_it) pat::note_catalogue_support(step, hospital, true);
   if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
   return has_it;
 }
