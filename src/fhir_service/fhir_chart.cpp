@@ -2,9 +2,8 @@
 #include <ranges>
 #include <set>
 
-#include "client/doctor/departed_records.h"
-#include "client/doctor/doctor_reading.h"
-#include "client/doctor/received_content.h"
+#include "client/doctor/chart_refresh.h"
+#include "client/doctor/stored_copies.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/presentation.h"
 #include "core/crypto/answer.h"
@@ -34,18 +33,9 @@ std::string with_newest(const std::string& members, const std::map<std::string, 
 
 // Returns the entries that say of themselves that they are in force, while the chart knows better.
 std::vector<std::size_t> outdated_entries(const clinical::Chart& chart) {
-  using clinical::Status;
   std::vector<std::size_t> all;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (chart.fates[i] == clinical::Fate::outweighed || chart.entries[i].is_ended_by_tag) all.push_back(i);
-  }
-  for (const std::vector<clinical::Line>& section : chart.sections) {
-    for (const clinical::Line& line : section) {
-      const clinical::Entry& head = chart.entries[line.entry];
-      if (head.status == Status::current || head.kind < clinical::Kind::allergy || head.kind > clinical::Kind::problem) continue;
-      std::ranges::copy_if(line.merged, std::back_inserter(all),
-                           [&](std::size_t i) { return chart.entries[i].status == Status::current && !chart.entries[i].is_ended_by_tag; });
-    }
   }
   return all;
 }
@@ -77,6 +67,10 @@ ServedEntries served_entries(const DoctorChart& made, const std::string& patient
       all.emplace(place, std::move(one));
     }
   }
+  for (const clinical::Entry& entry : made.chart.entries) {
+    const auto found = entry.locator.empty() ? all.end() : all.find({entry.source, entry.position});
+    if (found != all.end()) found->second.stored_as = made.chart.sources[entry.source].id + "/" + entry.locator;
+  }
   return all;
 }
 
@@ -90,8 +84,6 @@ std::optional<PersonCache::Person> person_in_chart(const DoctorChart& made, cons
   }
   return std::nullopt;
 }
-
-bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
 
 }  // namespace
 
@@ -124,39 +116,40 @@ const ReadableRecord* FhirChart::find(const std::string& id) const {
   return found == view_.records.end() ? nullptr : &*found;
 }
 
-void FhirChart::fetch(const roles::GrantId& grant) {
-  std::vector<RecordPlace> places;
-  for (const ReadableRecord& one : view_.records) {
-    if (is_away(one) && one.fetch_by == grant) places.push_back(*one.place);
-  }
-  std::ranges::sort(places);
-  // The doctor's pages put what they fetch into the same folder, and find it there.
-  const auto out = session_.folder() / received_folder / ("grant-" + to_hex(grant).substr(0, 16));
-  const auto reading = fetch_granted(session_, grant, RecordPlaces{places}, out);
-  for (const ReadableRecord& one : view_.records) {
-    if (!is_away(one) || one.fetch_by != grant) continue;
-    if (!reading) missing_.insert_or_assign(one.id, refusal_of(reading.error()));
-    for (const MissingRecord& missing : reading ? reading->missing : std::vector<MissingRecord>()) {
-      if (missing.place == one.place) missing_.insert_or_assign(one.id, refusal_of(missing.why, missing.reason));
-    }
-  }
+// The agent's rounds keep an open chart current, so the further requests of one screen wait for nobody.
+FhirResult<void> FhirChart::refresh() {
+  constexpr std::uint64_t fresh = 60'000;  // ms
+  std::set<Identity> stale = scope_.patients.items.empty() ? std::set<Identity>() : known_patients(view_);
+  std::erase_if(stale, [&](const Identity& patient) { return session_.open_charts.is_within(patient, fresh, view_.now); });
+  if (stale.empty()) return {};
+  if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
+  std::vector<std::string> unanswered;  // The chart names these hospitals.
+  for (const Identity& patient : stale) refresh_chart(session_, patient, unanswered);
+  look_anew();
+  return {};
 }
 
-FhirResult<void> FhirChart::bring(const std::function<bool(const ReadableRecord&)>& is_wanted) {
-  std::set<roles::GrantId> grants;
-  for (const ReadableRecord& one : view_.records) {
-    if (is_away(one) && is_wanted(one)) grants.insert(*one.fetch_by);
-  }
-  if (grants.empty()) return {};
+FhirResult<void> FhirChart::bring(const std::string& id) {
+  using roles::agent::FetchCost;
+  TRY_VOID(refresh());
+  const ReadableRecord* const named = find(id);
+  std::vector<ReadableRecord> wanted;
+  std::ranges::copy_if(view_.records, std::back_inserter(wanted), [&](const ReadableRecord& one) {
+    if (!one.is_fetchable(FetchCost::use)) return false;
+    const bool spends = one.fetch_by->cost == FetchCost::use;
+    if (id.empty()) return spends || one.is_fhir || one.size <= quickly_sent;
+    return &one == named || (spends && named != nullptr && named->file.empty() && named->fetch_by == one.fetch_by);
+  });
+  if (wanted.empty()) return {};
   if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
-  for (const roles::GrantId& grant : grants) fetch(grant);
+  const FetchedCopies fetched = fetch_copies(session_, wanted);
   look_anew();
-  for (const auto& [id, why] : missing_) {
-    const ReadableRecord* const record = find(id);
-    if (record == nullptr || !is_wanted(*record)) continue;
-    FhirRefusal said = why;
-    said.text = say(request_.language, Phrase::fhir_record_missing, {one_line(record->title), why.text});
-    said.expression = "DocumentReference/" + id;
+  for (const ReadableRecord& record : view_.records) {
+    const auto missing = fetched.missing.find(record.id);
+    if (missing == fetched.missing.end()) continue;
+    FhirRefusal said = missing_.insert_or_assign(record.id, refusal_of(missing->second.why, missing->second.reason)).first->second;
+    said.text = say(request_.language, Phrase::fhir_record_missing, {one_line(record.title), said.text});
+    said.expression = "DocumentReference/" + record.id;
     issues_.push_back(issue_of(Severity::warning, said));
   }
   return {};
@@ -177,24 +170,14 @@ FhirResult<SecretBytes> FhirChart::bytes_of(const ReadableRecord& record) const 
       FhirRefusal{413, "too-long", say(request_.language, Phrase::fhir_too_long_to_show, {record.file.string()}), {}, {}});
 }
 
-DoctorChart FhirChart::chart_of(const std::string& patient) const {
-  std::vector<ReadableRecord> records;
-  for (auto [next, end] = by_patient_.equal_range(patient); next != end; ++next) records.push_back(view_.records[next->second]);
-  std::optional<roles::EmergencyCase> newest;
-  tables_.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, roles::EmergencyCase one) {
-    const bool is_meant = one.committed && patient_id(one.patient) == patient && request_.token.terms.is_for(one.patient);
-    if (is_meant && (!newest || newest->terms.ts3 < one.terms.ts3)) newest = std::move(one);
-    return true;
-  });
-  if (newest) return caduceus::chart_of(std::move(records), tables_, *newest, request_.language, view_.now);
-  auto coverage = consent_coverage(records, request_.language);
-  if (const auto whose = patient_with_id(view_, patient))
-    warn_of_departed_records(coverage, session_.folder(), tables_, *whose, records, view_.now, request_.language);
-  return caduceus::chart_of(std::move(records), request_.language, view_.now, std::move(coverage));
+std::shared_ptr<const DoctorChart> FhirChart::chart_of(const std::string& patient) const {
+  const auto whose = patient_with_id(view_, patient);
+  return whose ? caduceus::chart_of(session_, *whose) : std::make_shared<const DoctorChart>();
 }
 
 std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) {
-  const DoctorChart made = chart_of(patient);
+  const auto kept = chart_of(patient);
+  const DoctorChart& made = *kept;
   const clinical::Chart& chart = made.chart;
   ServedEntries served = served_entries(made, patient, request_.base);
   std::map<std::string, std::string, std::less<>> newest;
@@ -236,16 +219,17 @@ std::vector<ServedResource> FhirChart::patients() const {
     if (one.file.extension() == ".json") wanted.insert(patient_id(one.patient));
   }
   std::vector<ServedResource> found;
-  std::set<std::string> in_emergency;  // their charts also depend on the case
-  for (const Identity& patient : emergency_patients(view_)) in_emergency.insert(patient_id(patient));
   for (const std::string& patient : wanted) {
     std::string key = request_.base;
+    std::vector<ReadableRecord> records;
     for (auto [next, end] = by_patient_.equal_range(patient); next != end; ++next) {
-      const ReadableRecord& one = view_.records[next->second];
-      key.append(one.id).append(std::to_string(one.since.value())).append(cache_key(one));
+      const ReadableRecord& one = records.emplace_back(view_.records[next->second]);
+      key.append(std::to_string(one.since.value())).append(cache_key(one));
     }
-    const auto make = [&] { return person_in_chart(chart_of(patient), patient, request_.base); };
-    auto person = in_emergency.contains(patient) ? make() : session_.persons.get(patient, sha256(as_bytes(key)), make);
+    const auto make = [&] {
+      return person_in_chart(caduceus::chart_of(std::move(records), request_.language, view_.now), patient, request_.base);
+    };
+    auto person = session_.persons.get(patient, sha256(as_bytes(key)), make);
     if (person) found.push_back({"Patient", patient, patient, person->since, std::move(person->meta), std::move(person->members), {}});
   }
   return caduceus::patients(view_, found);

@@ -1,4 +1,4 @@
-// caduceus doctor chart, show: what the doctor holds of a patient, and one record as it was written.
+// caduceus doctor chart, show, refresh, seen: what the doctor holds of a patient, and one record as it was written.
 #include "client/doctor/doctor_chart.h"
 
 #include <future>
@@ -7,82 +7,32 @@
 
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
-#include "client/doctor/consent_cutoff.h"
-#include "client/doctor/departed_records.h"
+#include "client/doctor/chart_coverage.h"
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_patients.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
-#include "client/doctor/ended_rights.h"
-#include "client/doctor/record_statuses.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
-#include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/chart_looks.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
 
 clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir = false) {
   const std::string first = record.title.substr(0, record.title.find(' '));
-  const RecordPlace place = record.place.value_or(RecordPlace{UINT32_MAX, 1});
-  clinical::Source source{record.name(),
-                          record.hospital.name.value,
-                          record.title,
-                          is_date(first) ? first : "",
-                          seconds_at(record.written),
-                          std::uint64_t{place.batch} << 32U | place.index};
-  source.status = record.status;
-  source.id = record.htxm ? to_hex(*record.htxm) : "";
-  source.keywords = record.keywords;
-  source.hospital_name = record.hospital_name;
-  source.is_unconfirmed = record.is_unconfirmed;
-  source.is_own = record.is_own;
-  source.origin = record.origin();
-  if (record.is_withdrawal) {
-    source.content = clinical::Content::notice;
-  } else if (record.file.empty()) {
+  clinical::Source source = record.source;
+  if (is_date(first)) source.date = first;
+  if (source.content == clinical::Content::notice) return source;
+  if (record.file.empty()) {
     source.content = clinical::Content::not_fetched;
   } else if (!is_known_as_fhir && media_type_of_record(record.file, record.key) != "application/fhir+json") {
     source.content = clinical::Content::document;
   }
   return source;
-}
-
-void add_case_entries(std::vector<ReadableRecord>& records, const roles::WriteSet& view, const roles::EmergencyCase& opened) {
-  std::map<std::pair<Identity, RecordPlace>, std::size_t> places;
-  for (std::size_t i = 0; i < records.size(); ++i) {
-    if (const auto& place = records[i].place) places.emplace(std::pair(records[i].hospital, *place), i);
-  }
-  for (const IndexEntry* const entry : roles::most_urgent_first(opened)) {
-    if (view.get(roles::known_erasures, {entry->hospital, entry->htxm})) continue;
-    const auto [found, is_new] = places.emplace(std::pair(entry->hospital, entry->place), records.size());
-    ReadableRecord& record = is_new ? records.emplace_back() : records[found->second];
-    std::tie(record.patient, record.hospital, record.place, record.htxm) =
-        std::tie(opened.patient, entry->hospital, entry->place, entry->htxm);
-    record.title = roles::title_of(*entry);
-    record.is_unconfirmed = view.get(roles::unconfirmed_records, {entry->hospital, entry->htxm}).has_value();
-    for (std::size_t i = 1; i < entry->keywords.items.size(); ++i) record.keywords.push_back(entry->keywords.items[i].value);
-    if (const auto known = view.get(roles::known_statuses, {entry->hospital, entry->htxm}); known && has_ended(known->status.state)) {
-      record.status = chart_status(known->status.state);
-      record.corrected_by = known->status.corrected_by;
-    }
-  }
-}
-
-std::vector<clinical::Coverage> emergency_coverage(std::span<const ReadableRecord> records, const roles::EmergencyCase& opened,
-                                                   Language language, const Session* names = nullptr) {
-  std::set<Identity> listed;
-  if (opened.hospitals.value) {
-    for (const roles::CaseHospital& one : opened.hospitals.value->items) {
-      if (one.state == roles::ListState::answered) listed.insert(one.hospital);
-    }
-  }
-  std::vector<clinical::Coverage> all;
-  if (auto cutoff = consent_cutoff(records, language, listed)) all.push_back(*std::move(cutoff));
-  for (const HospitalStanding& one : standings_of(opened, language, names)) all.push_back(one.coverage);
-  return all;
 }
 
 std::string file_key(const ReadableRecord& record) {
@@ -109,23 +59,75 @@ void read_missing(const DoctorChart& made, const clinical::ChartInput& input, Re
   for (std::future<void>& one : others) one.get();
 }
 
-std::shared_ptr<const DoctorChart> cached_chart(DoctorSession& session, const Identity& patient, const std::string& scope,
-                                                std::vector<ReadableRecord> records, std::vector<clinical::Coverage> coverage) {
-  const Language language = session.language();
-  std::string key = std::to_string(static_cast<int>(language));
-  std::map<Identity, std::string> names;
-  for (ReadableRecord& one : records) {
-    std::string& name = names[one.hospital];
-    if (name.empty()) name = session.display_name(one.hospital);
-    one.hospital_name = name;
-    key += cache_key(one);
+HospitalNames hospital_names(const DoctorSession& session) {
+  return [&session](const Identity& hospital) { return session.display_name(hospital); };
+}
+
+Result<void> note_look(DoctorSession& session, const DoctorChart& chart, std::uint64_t version) {
+  const bool has_records = std::ranges::any_of(chart.records, [](const ReadableRecord& one) { return !one.file.empty(); });
+  roles::WriteSet step = session.step();
+  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records});
+  return session.write(step);
+}
+
+void say_news(const DoctorSession& session, const clinical::ChartPresenter& presenter, const std::vector<std::string>& records,
+              Report& report) {
+  if (records.empty()) return;
+  const std::set<std::string> names(records.begin(), records.end());
+  const clinical::Chart& chart = presenter.chart();
+  report.say(session.say(Phrase::chart_news, {std::to_string(names.size())}));
+  for (const std::vector<clinical::Line>& section : chart.sections) {
+    for (const clinical::Line& line : section) {
+      if (line.is_on_summary && names.contains(chart.sources[chart.entries[line.entry].source].name))
+        report.say("  " + one_line(presenter.shown(line).text));
+    }
   }
-  for (const clinical::Coverage& one : coverage) key += one.text;
-  return session.charts.get(scope, std::move(key), session.now(), [&](const DoctorChart* earlier) {
-    DoctorChart made = chart_of(std::move(records), language, session.now(), std::move(coverage), earlier);
-    label_by_chart(session, patient, made.chart);
-    return made;
-  });
+}
+
+struct RefreshChartInput {
+  CardInput patient;
+  bool with_documents = false;
+
+  void declare(const Command& command) {
+    patient.declare(command);
+    command.add_flag("--documents", with_documents, "Also fetch the letters and pictures that cost no use of a grant");
+  }
+};
+struct SeenChartInput : OfflineInput {
+  CardInput patient;
+  std::uint64_t version = 0;
+
+  void declare(const Command& command) {
+    patient.declare(command);
+    command.add_option("--up-to", version, "The chart's version, from caduceus doctor chart --json").required();
+    OfflineInput::declare(command);
+  }
+};
+struct ChartState {
+  bool changed = false;  // since the last look
+  CADUCEUS_KEYS(ChartState, changed);
+};
+
+Reported<ChartState> chart_state(const DoctorSession& session, const Identity& patient) {
+  Reported report(ChartState{roles::agent::has_changed_since_look(session.step(), patient)});
+  report.say(session.say(report.output.changed ? Phrase::chart_changed : Phrase::chart_unchanged));
+  return report;
+}
+
+Result<Reported<ChartState>> refresh_one_chart(DoctorSession& session, const RefreshChartInput& input) {
+  TRY(const Identity patient, input.patient.read_identity(session));
+  std::vector<std::string> troubles;
+  refresh_chart(session, patient, troubles, input.with_documents ? RefreshDepth::documents : RefreshDepth::summary);
+  TRY_VOID(check_may_read(session));
+  Reported<ChartState> report = chart_state(session, patient);
+  report.troubles = std::move(troubles);
+  return report;
+}
+
+Result<Reported<ChartState>> mark_chart_seen(DoctorSession& session, const SeenChartInput& input) {
+  TRY(const Identity patient, input.patient.read_identity(session));
+  TRY_VOID(note_look(session, *chart_of(session, patient), input.version));
+  return chart_state(session, patient);
 }
 
 struct ChartOfInput : ChartScopeInput {
@@ -158,28 +160,25 @@ Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInpu
   TRY(const auto chart, input.read(session, report));
   std::vector<FetchedRecord> fetched;
   for (const ReadableRecord& one : chart->records) {
-    if (one.fetched && !input.is_brief) fetched.push_back({one.hospital, one.title, one.file, *one.fetched});
+    if (one.fetched && !input.is_brief) fetched.push_back({one.hospital, one.title, one.file, *one.fetched, one.patient});
   }
-  report.output = {add_chart(*chart, report, input.is_brief ? ChartExtent::brief : ChartExtent::whole),
+  report.output = {add_chart(session, *chart, report, input.is_brief ? ChartExtent::brief : ChartExtent::whole),
                    received_rows(session, fetched, {}).records};
+  if (!input.is_offline) TRY_VOID(note_look(session, *chart, chart->basis.version));
   return report;
 }
 
 Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRecordInput& input) {
   TRY(const Identity patient, input.patient.read_identity(session));
-  const auto named = [&] {
-    std::vector<ReadableRecord> all = readable_records(session, patient);
-    std::erase_if(all, [&](const ReadableRecord& one) { return one.file.empty() || trimmed_id(one.name()) != trimmed_id(input.record); });
-    return all;
-  };
-  std::vector<std::string> troubles = input.is_offline ? std::vector<std::string>() : refresh_statuses(session, named(), Time(UINT64_MAX));
-  if (!input.is_offline) check_rights(session, patient, troubles);
+  std::vector<std::string> troubles;
+  if (!input.is_offline) refresh_chart(session, patient, troubles);
   TRY_VOID(check_may_read(session));
-  const std::vector<ReadableRecord> found = named();
+  std::vector<ReadableRecord> found = readable_records(session, patient);
+  std::erase_if(found, [&](const ReadableRecord& one) { return one.file.empty() || trimmed_id(one.name()) != trimmed_id(input.record); });
   if (found.empty()) return session.fail(Phrase::chart_no_record, {one_line(input.record)});
   const auto bytes = read_unchanged(found.front());
   if (!bytes) return session.refused(found.front().file.string(), bytes.error());
-  const clinical::Resources record(as_text(bytes->expose()));
+  const clinical::Resources record(formats::current_reading(std::string(as_text(bytes->expose()))));
   if (!record.is_fhir()) return session.fail(Phrase::chart_no_fhir, {found.front().name()});
   auto report = record_report(record, source_of(found.front()), chart_of(session, patient)->chart);
   report.troubles = troubles;
@@ -190,30 +189,25 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
 
 std::string cache_key(const ReadableRecord& one) {
   const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
-  return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
-         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + clinical::joined(one.keywords, " ") +
-         (one.is_unconfirmed ? "?\n" : "\n");
-}
-
-std::vector<clinical::Coverage> consent_coverage(std::span<const ReadableRecord> records, Language language) {
-  std::vector<clinical::Coverage> all;
-  if (auto cutoff = consent_cutoff(records, language)) all.push_back(*std::move(cutoff));
-  all.push_back({say(language, Phrase::chart_by_consent), false});
-  return all;
+  return one.id + one.name() + one.title + one.source.hospital_name + file_key(one) + std::string(name_of(one.status)) +
+         std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") +
+         clinical::joined(one.source.keywords, " ") + std::to_string(one.source.earlier_ids.size()) +
+         (one.source.lacks_correction ? "!" : "") + (one.is_fetchable(roles::agent::FetchCost::look) ? "+" : "") +
+         (one.source.is_unconfirmed ? "?\n" : "\n");
 }
 
 std::string DoctorChart::json_of(std::size_t source) const {
   const auto bytes = read_unchanged(records[source]);
-  return bytes ? std::string(as_text(bytes->expose())) : std::string();
+  return bytes ? formats::current_reading(std::string(as_text(bytes->expose()))) : std::string();
 }
 
 DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now, std::vector<clinical::Coverage> coverage,
                      const DoctorChart* earlier) {
   DoctorChart made{std::move(records), {}};
-  std::set<TransactionHash> held;
+  std::set<TransactionHash> unfetched;
   std::size_t unverified = 0;
   for (const ReadableRecord& one : made.records) {
-    if (one.htxm) held.insert(*one.htxm);
+    if (one.htxm && one.file.empty()) unfetched.insert(*one.htxm);
     if (one.fetched && !(one.fetched->on_chain && one.fetched->on_chain->is_final)) ++unverified;
   }
   if (unverified > 0) coverage.push_back({say(language, Phrase::chart_unverified, {std::to_string(unverified)}), false});
@@ -225,7 +219,7 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
     const bool is_read = earlier != nullptr && earlier->chart.language == language && earlier->read.contains(key);
     entries.push_back(is_read ? earlier->read.at(key) : nullptr);
     input.sources.push_back(source_of(one, is_read));
-    input.sources.back().lacks_correction = one.corrected_by && !held.contains(*one.corrected_by);
+    if (!one.file.empty() && one.corrected_by && unfetched.contains(*one.corrected_by)) input.sources.back().lacks_correction = true;
   }
   read_missing(made, input, entries);
   input.read = [&](std::size_t source) { return *(made.read[keys[source]] = entries[source]); };
@@ -237,32 +231,39 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
   return made;
 }
 
-std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient) {
-  std::vector<ReadableRecord> records = readable_records(session, patient);
-  auto coverage = consent_coverage(records, session.language());
-  warn_of_departed_records(coverage, session.folder(), session.step(), patient, records, session.now(), session.language());
-  return cached_chart(session, patient, to_string(patient), std::move(records), std::move(coverage));
-}
-
-std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles::EmergencyCase& opened) {
-  std::vector<ReadableRecord> held = readable_records(session, opened.patient);
-  auto coverage = emergency_coverage(held, opened, session.language(), &session);
-  std::set<std::pair<Identity, RecordPlace>> listed;
-  for (const IndexEntry& entry : opened.entries.items) listed.emplace(entry.hospital, entry.place);
-  // What an earlier emergency brought may have been excluded since.
-  std::erase_if(held, [&](const ReadableRecord& one) {
-    const bool is_listed = one.place && listed.contains({one.hospital, *one.place});
-    return one.file.empty() || !(is_listed || one.is_own || one.is_granted);
+std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
+                                            const std::optional<TransactionHash>& emergency) {
+  const Language language = session.language();
+  const roles::WriteSet view = session.step();
+  const TokenTerms everybody;
+  const ReaderTerms terms = ReaderTerms::of(session, everybody);
+  auto basis = check_may_read(session) ? roles::agent::chart_basis(view, terms.hospital, patient, terms.now) : roles::agent::ChartBasis{};
+  if (emergency) basis.emergency = emergency;
+  std::vector<clinical::Coverage> coverage = coverage_of(basis, language, hospital_names(session));
+  if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
+    for (const HospitalStanding& one : standings_of(*opened, language, &session)) {
+      if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
+    }
+  }
+  std::vector<ReadableRecord> records = readable_records(view, terms, basis);
+  std::string key = std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + " ";
+  std::map<Identity, std::string> names;
+  for (ReadableRecord& one : records) {
+    std::string& name = names[one.hospital];
+    if (name.empty()) name = session.display_name(one.hospital);
+    one.source.hospital_name = name;
+    key += cache_key(one);
+  }
+  for (const clinical::Coverage& one : coverage) key += one.text;
+  return session.charts.get(to_string(patient), std::move(key), terms.now, [&](const DoctorChart* earlier) {
+    DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
+    warn_of_outdated(made.chart, basis);
+    label_by_chart(session, patient, made.chart);
+    basis.records = std::vector<roles::agent::ReadableRow>();
+    made.basis = std::move(basis);
+    made.patient = patient;
+    return made;
   });
-  add_case_entries(held, session.step(), opened);
-  return cached_chart(session, opened.patient, to_hex(opened.htxu()), std::move(held), std::move(coverage));
-}
-
-DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
-                     Language language, Time now) {
-  add_case_entries(records, view, opened);
-  auto coverage = emergency_coverage(records, opened, language);
-  return chart_of(std::move(records), language, now, std::move(coverage));
 }
 
 void ChartScopeInput::declare(const Command& command) {
@@ -278,13 +279,12 @@ Result<std::shared_ptr<const DoctorChart>> ChartScopeInput::read(DoctorSession& 
     TRY(opened, case_named(session, of_case));
   }
   TRY(const Identity whose, opened ? Result<Identity>(opened->patient) : patient.read_identity(session));
-  if (!is_offline) report.troubles = refresh_statuses(session, readable_records(session, whose), Time(UINT64_MAX));
-  if (!is_offline) check_rights(session, whose, report.troubles);
+  if (!is_offline) refresh_chart(session, whose, report.troubles);
   TRY_VOID(check_may_read(session));
-  return opened ? chart_of(session, *opened) : chart_of(session, whose);
+  return chart_of(session, whose, opened ? std::optional(opened->htxu()) : std::nullopt);
 }
 
-DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent extent) {
+DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, Report& report, ChartExtent extent) {
   const clinical::ChartPresenter presenter(chart.chart);
   DoctorSummary summary{chart_summary(presenter, extent)};
   for (const clinical::Source& one : chart.chart.sources) {
@@ -292,7 +292,20 @@ DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent ex
     if (one.feeds_chart() && one.content == clinical::Content::fhir && one.is_own) ++summary.own;
     if (one.is_left_out() && one.content != clinical::Content::not_fetched) ++summary.other;
   }
+  for (const auto& [hospital, one] : chart.basis.hospitals) {
+    summary.hospitals.push_back({hospital.name.value, one.has_answered() ? std::optional(one.as_of) : std::nullopt,
+                                 one.is_behind || one.lacks_grant, followed_topics(one.topics), one.cutoff});
+  }
+  summary.following = following_in_words(chart.basis, chart.chart.language, hospital_names(session));
+  summary.version = chart.basis.version;
+  const auto look = session.step().get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{});
+  for (const ReadableRecord& one : chart.records) {
+    if (one.source.content == clinical::Content::notice) continue;
+    if (one.is_fetchable(roles::agent::FetchCost::look)) ++summary.retrievable;
+    if (look.is_before(one.change)) summary.new_records.push_back(one.name());
+  }
   say_chart(presenter, report, extent);
+  say_news(session, presenter, summary.new_records, report);
   return summary;
 }
 
@@ -302,6 +315,10 @@ void add_charts(std::vector<Operation<DoctorSession>>& table) {
                             "doctor chart --dir dr-lee --patient card", show_chart));
   table.push_back(operation(Effect::reads, "show", "Show one FHIR record as readable text, with its status",
                             "doctor show --dir dr-lee --patient card --record h1:1.2", show_record));
+  table.push_back(operation(Effect::writes, "refresh", "Bring a patient's chart up to date, without spending a use of any grant",
+                            "doctor refresh --dir dr-lee --patient card --documents", refresh_one_chart));
+  table.push_back(operation(Effect::writes, "seen", "Mark a chart's changes as seen", "doctor seen --dir dr-lee --patient card --up-to 42",
+                            mark_chart_seen));
 }
 
 }  // namespace caduceus

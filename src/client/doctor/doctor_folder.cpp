@@ -4,17 +4,17 @@
 
 #include <set>
 
-#include "client/doctor/departed_records.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/readable_records.h"
 #include "client/network/chain_reader.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/older_tables.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/runtime/system.h"
 #include "host/store/public_file.h"
@@ -43,7 +43,7 @@ constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)}
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 
-// An author cannot fetch their own records, so backups have those copies. A fetched copy must end with the right to it.
+// Backups have the copies of what the doctor wrote. A fetched copy must end with the right to it.
 constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables, "received/written"};
 
 struct DoctorBackup {
@@ -133,12 +133,13 @@ Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const S
     if (!std::filesystem::exists(restored / "licence")) return {};  // a doctor without a licence has signed nothing
     TRY(const SignedLicence held, load<SignedLicence>(restored / "licence", "a licence"));
     const Licence& licence = held.licence;
-    roles::note_restored_records(step, licence.hospital);
+    const Time now = wall_clock();
+    step.put(roles::restore_time, Byte{0}, now);
     roles::note_restored_pin(step);
     if (roles::is_restored_without_pin(step)) {
       warnings.push_back(say(language, Phrase::warns_pin_not_restored, {licence.hospital.name.value, licence.doctor.name.value}));
     }
-    TRY(warnings.emplace_back(), mark_as_restored(restored, wall_clock(), language));
+    warnings.push_back(say(language, Phrase::chart_restored, {to_text(now)}));
     return wait_for_slots(restored, held, step);
   };
   TRY(const BackedUp done, restore_backup(doctors_contents, from, passphrase, folder, language, adapt));

@@ -1,8 +1,10 @@
 // caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
-#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
+#include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/fhir/forms.h"
@@ -17,10 +19,13 @@ constexpr std::size_t longest_field = 1024, longest_note = 200'000;  // bytes
 struct FormInput {
   CardInput patient;
   std::string time;
+  bool is_sensitive = false;
 
   void declare(const Command& command) {
     patient.declare(command);
     command.add_option("--time", time, "The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC");
+    command.add_flag("--sensitive", is_sensitive,
+                     "Label the record as sensitive, so that a consent includes it only if the patient chooses it");
   }
 };
 struct NoteFormInput : FormInput {
@@ -63,6 +68,20 @@ struct EndingFormInput : FormInput {
     command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors");
   }
 };
+struct ResolveFormInput : EndingFormInput {
+  bool is_allergy = false;
+
+  void declare(const Command& command) {
+    EndingFormInput::declare(command);
+    command.add_flag("--allergy", is_allergy, "End an allergy instead; this needs --reason");
+  }
+};
+
+struct Prescribed {
+  Flattened<WriteOutput> written;
+  std::vector<std::string> before_prescribing;  // as the chart has it
+  CADUCEUS_KEYS(Prescribed, written, before_prescribing);
+};
 
 enum class Need : std::uint8_t { optional, required };
 Result<std::string> field(const Session& session, const std::string& option, const std::string& text, Need need = Need::optional) {
@@ -90,7 +109,8 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   TRY(const roles::Card card, input.patient.read(session));
   const Identity& patient = card.patient.identity;
   Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
-  const std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
+  std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
+  if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
   if (const fhir::Examined found = fhir::examine_resource(resource); !found.issues.empty())
     return session.fail(Phrase::form_invalid, {found.issues.front().diagnostics});
   const std::string record = fhir::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
@@ -137,12 +157,22 @@ Result<Reported<WriteOutput>> sign_allergy(DoctorSession& session, const Allergy
   });
 }
 
-Result<Reported<WriteOutput>> sign_order(DoctorSession& session, const OrderFormInput& input) {
+Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormInput& input) {
   TRY(const std::string medicine, field(session, "--medicine", input.medicine, Need::required));
   TRY(const std::string dosage, field(session, "--dosage", input.dosage, Need::required));
   TRY(const std::string reason, field(session, "--reason", input.reason));
-  return sign_form(session, input, session.say(Phrase::form_order),
-                   [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); });
+  const auto make = [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); };
+  TRY(const Identity patient, input.patient.read_identity(session));
+  TRY(const auto written, sign_form(session, input, session.say(Phrase::form_order), make));
+  std::vector<std::string> unanswered;  // The chart names these hospitals.
+  refresh_chart(session, patient, unanswered);
+  const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
+  Reported<Prescribed> report(Prescribed{written.output, {}});
+  static_cast<Report&>(report) = static_cast<const Report&>(written);
+  if (chart) report.output.before_prescribing = clinical::ChartPresenter(chart->chart).before_prescribing();
+  for (const std::string& text : report.output.before_prescribing) report.say("! " + one_line(text));
+  report.say(session.say(Phrase::form_check_yourself));
+  return report;
 }
 
 // Returns null if no current line matches.
@@ -152,10 +182,10 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
   const std::u32string part = clinical::folded_text(text);
   std::vector<const clinical::Line*> found;
   std::string names;
-  for (const clinical::Section section : {medicines, paused_medicines, planned_medicines, problems}) {
+  for (const clinical::Section section : {medicines, paused_medicines, planned_medicines, problems, pregnancy, allergies}) {
     for (const clinical::Line& line : chart.lines(section)) {
       const clinical::Entry& entry = chart.entries[line.entry];
-      if (entry.kind != kind || !is_endable(entry)) continue;
+      if ((section == pregnancy ? clinical::Kind::problem : entry.kind) != kind || !is_endable(chart, line)) continue;
       if (handle_of(chart, entry) == text) return &line;
       if (clinical::folded_text(entry.name).find(part) == std::u32string::npos) continue;
       found.push_back(&line);
@@ -168,16 +198,18 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
 
 // What only a lost record has ended is still current for other doctors.
 std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, const Identity& patient) {
-  for (const std::string& trouble : refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX))) session.tell(trouble);
+  std::vector<std::string> troubles;
+  refresh_chart(session, patient, troubles);
+  for (const std::string& trouble : troubles) session.tell(trouble);
   std::vector<ReadableRecord> records = readable_records(session, patient);
-  std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.is_unconfirmed; });
+  std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.source.is_unconfirmed; });
   return std::make_shared<const DoctorChart>(chart_of(std::move(records), session.language(), session.now(), {}));
 }
 
-template <clinical::Kind kind>
-Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input) {
+Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input, clinical::Kind kind, Phrase title) {
   TRY(const std::string entry, field(session, "--entry", input.entry, Need::required));
-  TRY(const std::string reason, field(session, "--reason", input.reason));
+  TRY(const std::string reason,
+      field(session, "--reason", input.reason, kind == clinical::Kind::allergy ? Need::required : Need::optional));
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY_VOID(check_may_read(session));
   auto chart = chart_of(session, patient);
@@ -187,8 +219,21 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     TRY(line, line_to_end(session, chart->chart, kind, entry));
   }
   if (line == nullptr) return session.fail(Phrase::form_no_line);
-  return sign_form(session, input, session.say(kind == clinical::Kind::medicine ? Phrase::form_stop : Phrase::form_resolve),
+  // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
+  const auto is_labelled = [&](std::size_t i) { return clinical::has_security_label(chart->json_of(chart->chart.entries[i].source)); };
+  const FormInput form{input.patient, input.time,
+                       input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled))};
+  return sign_form(session, form, session.say(title),
                    [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
+}
+
+Result<Reported<WriteOutput>> sign_stop(DoctorSession& session, const EndingFormInput& input) {
+  return sign_ending(session, input, clinical::Kind::medicine, Phrase::form_stop);
+}
+
+Result<Reported<WriteOutput>> sign_resolution(DoctorSession& session, const ResolveFormInput& input) {
+  if (input.is_allergy) return sign_ending(session, input, clinical::Kind::allergy, Phrase::form_allergy);
+  return sign_ending(session, input, clinical::Kind::problem, Phrase::form_resolve);
 }
 
 }  // namespace
@@ -202,10 +247,9 @@ void add_forms(std::vector<Operation<DoctorSession>>& table) {
                             "doctor prescribe --dir dr-lee --patient card --medicine 'Ramipril 5 mg' --dosage '1 tablet every morning'",
                             sign_order));
   table.push_back(operation(Effect::writes, "stop", "Stop a medicine in the chart, whichever hospital started it",
-                            "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough",
-                            sign_ending<clinical::Kind::medicine>));
-  table.push_back(operation(Effect::writes, "resolve", "Mark a problem in the chart as resolved",
-                            "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_ending<clinical::Kind::problem>));
+                            "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough", sign_stop));
+  table.push_back(operation(Effect::writes, "resolve", "Mark a problem, pregnancy or allergy in the chart as ended",
+                            "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_resolution));
 }
 
 }  // namespace caduceus

@@ -76,8 +76,9 @@ class DoctorSession final : public Session {
 
   ChartCache charts;
   PersonCache persons;
-  Time statuses_asked;  // when a round of sync last looked for statuses that are out of date
-  Time rights_asked;  // the same for rights that have ended, and for renewals
+  OpenCharts open_charts;
+  Time rights_asked;  // when a round of sync last refreshed the charts, and asked for renewals
+  Time thoroughly_asked;
   std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights
 
  private:

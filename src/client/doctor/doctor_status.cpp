@@ -3,12 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_renewals.h"
-#include "client/doctor/ended_rights.h"
-#include "client/doctor/record_statuses.h"
 #include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
@@ -16,6 +15,7 @@
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus {
 namespace {
@@ -55,7 +55,7 @@ std::size_t count(const roles::WriteSet& view, const roles::Table<K, V>& table, 
 std::size_t count_ended(const roles::WriteSet& view) {
   const auto any = [](Byte /*value*/) { return true; };
   const auto is_revoked = [](const roles::GrantHistory& one) { return one.end == roles::GrantEnd::revoked; };
-  return count(view, roles::known_erasures, any) + count(view, roles::known_dismissal, any) +
+  return roles::agent::progress_of(view).erased + count(view, roles::known_dismissal, any) +
          count(view, roles::doctor_grant_histories, is_revoked);
 }
 
@@ -122,42 +122,27 @@ Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput
   return report;
 }
 
-// Asks which of the doctor's own records were corrected or withdrawn after the backup that was restored.
-void check_restored_records(DoctorSession& session, std::vector<std::string>& troubles) {
-  const Identity& hospital = session.self().hospital();
-  for (const auto& [patient, records] : roles::unchecked_restored_records(session.step(), hospital)) {
-    if (const auto asked = ask_statuses(session, hospital, patient, records); !asked) {
-      troubles.push_back(session.say(Phrase::statuses_not_asked, {hospital.name.value, session.say(asked.error())}));
-      return;
-    }
-  }
-}
-
-// Asks for what no letter brings, and makes up for letters about corrections that were lost, or expired while the agent
-// was off.
+// Mail only prompts a refresh, and may be lost.
 std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_there) {
-  constexpr std::uint64_t short_pause = 10'000, long_pause = 600'000, a_day = 86'400'000;  // ms
+  constexpr std::uint64_t short_pause = 10'000, long_pause = 600'000;  // ms
   const Time now = session.now();
   if (distance(session.rights_asked, now) < short_pause) return {};
   std::vector<std::string> troubles;
-  if (distance(session.statuses_asked, now) < long_pause) {
-    check_rights(session, std::nullopt, troubles);
-  } else {
-    session.statuses_asked = now;
-    const TokenTerms everybody;
-    troubles =
-        refresh_statuses(session, records_under_rights(session.step(), ReaderTerms::of(session, everybody)), Time(now.value() - a_day));
-    if (is_hospital_there) check_restored_records(session, troubles);
-    check_all_copies(session, troubles);
-  }
   if (const auto renewed = is_hospital_there ? take_renewals(session) : Result<void>(); !renewed)
     troubles.push_back(session.say(renewed.error()));
+  if (distance(session.thoroughly_asked, now) < long_pause) {
+    refresh_all(session, troubles);
+  } else {
+    session.thoroughly_asked = now;
+    refresh_thoroughly(session, troubles);
+  }
   session.rights_asked = session.now();
   return troubles;
 }
 
 Result<Reported<DoctorRound>> sync(DoctorSession& session, const NoInput& /*input*/) {
   session.rights_asked = {};
+  session.silent_since.clear();
   return sync_round(session);
 }
 
@@ -191,7 +176,7 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());
-  if (collected.value_or(0) > 0) session.rights_asked = {};  // a new grant is shown with who gave it
+  if (collected.value_or(0) > 0) session.rights_asked = {};
   const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
   TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
@@ -200,7 +185,7 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   const roles::WriteSet view = session.step();
   Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
                               roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires,
-                              session.directory().names()->version(), notifications});
+                              session.directory().names()->version(), notifications, roles::agent::progress_of(view).version});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {

@@ -5,6 +5,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -34,7 +35,8 @@ struct Timeline {
   std::vector<TimelineRecord> records;
   std::uint64_t not_searched = 0;  // records that do not match, but could not be searched whole
   std::optional<ChartCutoff> cutoff;
-  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff);
+  std::vector<ChartStay> stays;  // none in a search
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays);
 };
 
 struct TimelineInput : ChartScopeInput {
@@ -82,7 +84,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
   const auto bytes = is_fhir || type.starts_with("text/") ? read_unchanged(record) : reject(Reject::record_unknown);
   if (!bytes) return search.skip();
   if (!is_fhir) return search.add_file(type, as_text(bytes->expose()));
-  const clinical::Resources resources(as_text(bytes->expose()));
+  const clinical::Resources resources(formats::current_reading(std::string(as_text(bytes->expose()))));
   if (!resources.is_fhir()) search.skip();
   for (const clinical::Entry& entry : entries_of(resources, format, chart.chart.now)) search.add_entry(format, entry);
 }
@@ -98,6 +100,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
+  say_stays(report.output.stays, session.language(), report);
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
 }
 
@@ -112,7 +115,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
     const ReadableRecord& record = chart->records[i];
     const clinical::Source& source = chart->chart.sources[i];
     // The title of a withdrawn record may be another patient's.
-    if (record.file.empty() && !record.is_own && !source.feeds_chart()) continue;
+    if (record.file.empty() && !record.is_own && (!source.feeds_chart() || source.content == clinical::Content::notice)) continue;
     // The chart has not read a record that has ended. Its author may see what it was about.
     const bool is_read_here = record.is_own && !source.feeds_chart() && source.content == clinical::Content::fhir;
     const auto ended =
@@ -131,6 +134,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
   report.output.cutoff = chart_cutoff(chart->chart);
+  if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));
   say_timeline(session, report);
   return report;
 }

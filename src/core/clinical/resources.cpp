@@ -1,5 +1,9 @@
 #include "core/clinical/resources.h"
 
+#include <algorithm>
+
+#include "core/clinical/original.h"
+
 namespace caduceus::clinical {
 namespace {
 
@@ -28,7 +32,14 @@ Resources::Resources(std::string_view json) : root_(Value::parse(json)) {
   }
   std::size_t position = 0;
   for (const Value& entry : root_["entry"].list()) {
+    const std::size_t first = all_.size();
     if (!entry["resource"].is_null()) add(entry["resource"], entry["fullUrl"].text(), position);
+    if (const auto holder = number_of(extension_of(entry, within_extension)["valueInteger"])) {
+      const auto found =
+          std::ranges::partition_point(all_, [&](const Resource& one) { return static_cast<double>(one.position) < *holder; });
+      const auto index = static_cast<std::size_t>(found - all_.begin());
+      for (std::size_t i = first; i < all_.size() && index < first; ++i) all_[i].within = index;
+    }
     ++position;
   }
 }
@@ -73,6 +84,13 @@ const Value& Resources::find(const std::string& address, const Resource& from) c
 }
 
 const Value& Resources::find(const Value& reference, const Resource& from) const { return find(reference["reference"].text(), from); }
+
+const Value& extension_of(const Value& element, std::string_view ending) {
+  for (const Value& one : element["extension"].list()) {
+    if (one["url"].raw().ends_with(ending)) return one;
+  }
+  return element[""];
+}
 
 Texts unknown_modifiers(const Value& resource) {
   Texts found;

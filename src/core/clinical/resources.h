@@ -14,6 +14,7 @@ struct Resource {
   const Value* container = nullptr;  // the resource itself, unless it is contained in another
   std::string full_url;
   std::size_t position = 0;  // of its entry in the bundle
+  std::optional<std::size_t> within{};  // the index of the earlier resource that it was unwrapped from
 };
 
 class Resources {
@@ -44,6 +45,9 @@ class Resources {
   std::vector<Resource> all_;
   std::map<std::string, std::size_t> by_address_;
 };
+
+// Returns the extension of an element whose URL ends so, or null.
+[[nodiscard]] const Value& extension_of(const Value& element, std::string_view ending);
 
 // Names each modifierExtension and implicitRules at any depth of a resource, except in the resources that it contains.
 [[nodiscard]] Texts unknown_modifiers(const Value& resource);

@@ -25,9 +25,11 @@ struct AllergyForm {
 [[nodiscard]] std::string allergy_resource(const FormContext& context, const AllergyForm& form);
 [[nodiscard]] std::string order_resource(const FormContext& context, const std::string& medicine, const std::string& dosage,
                                          const std::string& reason, unsigned days);
-// Stops a medicine or resolves a problem. REQUIRES: the line's entry is_endable().
+// Ends a medicine, problem, pregnancy or allergy. REQUIRES: the line is_endable(), and an allergy has a reason.
 [[nodiscard]] std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
                                           const std::string& reason);
+// Adds the security label "restricted" to one of those resources.
+[[nodiscard]] std::string labelled_as_sensitive(const std::string& resource);
 
 // Returns the record that holds one of these, under a UUID made of its digest.
 // It has no Patient, which would vouch for a name that the doctor only read.

@@ -24,6 +24,8 @@ export const { say, tell, table } = wordsOf({
   with_account: ["{name} (account: {account})", "{name}（账户：{account}）"],
   notice_author: ["Front desk", "医院服务台"],
   unnamed_doctor: ["Dr {name}", "{name} 医生"],
+  named_nurse: ["{name} (nurse)", "{name}（护士）"],
+  named_pharmacist: ["{name} (pharmacist)", "{name}（药师）"],
   the_patient: ["the patient", "该患者"],
   numbered_at: ["{place} at {hospital}", "{place}（存于{hospital}）"],
   shared_log: ["the hospitals' shared log", "医院共用日志"],
@@ -53,6 +55,7 @@ export const { say, tell, table } = wordsOf({
   ],
 
   // What a field says when something is wrong with it.
+  tick_missing: ["Confirm this first.", "请先勾选确认。"],
   field_missing: ["Please fill this in.", "请填写此项。"],
   field_number: ["Please give a number from {least} to {most}.", "请输入 {least} 到 {most} 之间的数字。"],
   field_long: ["Please shorten this by {n} {n|character|characters}.", "请删减约 {n} 个字符。"],

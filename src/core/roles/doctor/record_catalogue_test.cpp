@@ -1,0 +1,328 @@
+#include "core/roles/doctor/record_catalogue.h"
+
+#include <numeric>
+
+#include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/catalogue_refresh.h"
+#include "core/roles/doctor/chart_basis.h"
+#include "core/roles/doctor/chart_looks.h"
+#include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/doctor_restore.h"
+#include "core/roles/doctor/older_hospitals.h"
+#include "core/roles/doctor/older_tables.h"
+#include "test/counting_tables.h"
+#include "test/doctor_agent.h"
+
+namespace caduceus::roles::agent {
+namespace {
+
+// Record n has the number n.1, and was written at n seconds.
+struct ReaderRows : DoctorTest {
+  using Numbers = std::vector<std::uint32_t>;
+
+  [[nodiscard]] RecordTerms terms_of(std::uint32_t n) const { return {self.identity(), storing, {}, Time(std::uint64_t{n} * 1000)}; }
+  [[nodiscard]] TransactionHash htxm(std::uint32_t n) const { return hash_of(terms_of(n)); }
+  [[nodiscard]] CatalogueItem item(std::uint32_t n, ItemState state = ItemState::current, std::uint32_t replaces = 0) const {
+    CatalogueItem made{.place = {n, 1}, .state = state, .title = {"title"}};
+    if (state != ItemState::gone) made.terms = terms_of(n);
+    if (replaces != 0) made.earlier.items = {htxm(replaces)};
+    return made;
+  }
+  [[nodiscard]] FetchedFile file_of(std::uint32_t n) const { return {{n, 1}, htxm(n), {"/" + std::to_string(n)}, {}, {}, {}}; }
+
+  // The grant's points are not those of its terms, which only a hospital would notice.
+  RightKey give(const Numbers& chosen, std::uint16_t topics = 0, const std::optional<Identity>& at = {}) {
+    CatalogueGrantContent content{{}, world.rng.bytes<16>(), {consent_names}, {points, {world.rng.bytes<16>(), {}, topics}}};
+    for (const std::uint32_t n : chosen) content.grant.terms.chosen.items.push_back({n, 1});
+    content.grant.keys.items.resize(chosen.size());
+    ++points.policy.not_before;
+    Policy& policy = content.grant.grant.policy;
+    policy = catalogue_policy(policy, content.grant.terms);
+    policy.hospital = at.value_or(storing);
+    RightKey key = key_of(policy);
+    EXPECT_EQ(must(keep_grant(writes, std::move(content), now)), Received::grant);
+    return key;
+  }
+  RightKey open_emergency(const Numbers& indexed, Time when) {
+    EmergencyCase opened = begin_opening(writes, self, subject, subject, 1, when, world.rng);
+    opened.hospitals.value.emplace().items.emplace_back().hospital = storing;
+    for (const std::uint32_t n : indexed) opened.entries.items.push_back({{{{"title"}, {"Lithium"}}}, htxm(n), storing, {n, 1}, {}});
+    writes.put(doctor_cases, opened.htxu(), opened);
+    add_emergency(writes, opened);
+    return {subject, storing, emergency_right_id(subject, opened.htxu())};
+  }
+
+  [[nodiscard]] Right right(const RightKey& key) const { return writes.get(reader_rights, key).value(); }
+  bool take(const RightKey& key, CatalogueResult result) {
+    return take_result(writes, key, next_query(right(key)), std::move(result), now);
+  }
+  bool list(const RightKey& key, std::vector<CatalogueItem> items, bool restarts = false) {
+    return take(key, CataloguePage{restarts, {std::move(items)}, {}, {++changes}});
+  }
+  void say_lost(const RightKey& key, std::vector<TransactionHash> lost) {
+    EXPECT_FALSE(take(key, CataloguePage{.cursor = {changes}, .lost = {std::move(lost)}}));
+  }
+  void fetch(const RightKey& key, const Numbers& numbers) {
+    for (const std::uint32_t n : numbers) note_read(writes, key, std::array{file_of(n)}, {}, now);
+  }
+  RightKey give_and_read(const Numbers& chosen, std::uint16_t topics = 0) {
+    RightKey key = give(chosen, topics);
+    std::vector<CatalogueItem> items;
+    for (const std::uint32_t n : chosen) items.push_back(item(n));
+    EXPECT_FALSE(list(key, items, true));
+    fetch(key, chosen);
+    return key;
+  }
+
+  [[nodiscard]] ChartBasis basis(Time at = now) const { return chart_basis(writes, self.hospital(), subject, at); }
+  // A number is followed by + for a copy, c for corrected, w for withdrawn, ? for unknown, and ! if its correction is missing.
+  [[nodiscard]] std::string shown(Time at = now) const {
+    constexpr std::array marks{"", "c", "w", "?"};
+    clinical::Texts all;
+    for (const ReadableRow& one : basis(at).records) {
+      all.push_back(std::to_string(one.row.key.place.batch) + (one.row.copies.items.empty() ? "" : "+") +
+                    marks.at(static_cast<std::size_t>(one.status())) + (one.lacks_correction ? "!" : ""));
+    }
+    return clinical::joined(all, " ");
+  }
+
+  WriteSet writes{tables};
+  Identity subject = world.patient.signing.identity;
+  Identity storing = world.hospital.signing.identity;
+  Identity elsewhere{Role::hospital, {"elsewhere"}, 1};
+  std::vector<Identity> consent_names{storing};
+  Grant points = world.grant(world.policy({{1, 1}}));
+  std::uint64_t changes = 0;
+};
+
+TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) {
+  const RightKey key = give_and_read({1});
+  list(key, {item(1, ItemState::corrected)});
+  EXPECT_EQ(shown(), "1+c!");
+  list(key, {item(2, ItemState::current, 1)});
+  EXPECT_EQ(shown(), "1+c 2");
+  EXPECT_EQ(basis().records[1].supplier.value().cost, FetchCost::none);
+  EXPECT_EQ(basis().records[1].source().earlier_ids, clinical::Texts{to_hex(htxm(1))});
+  fetch(key, {2});
+  EXPECT_TRUE(list(key, {item(1)}, true));
+  say_lost(key, {htxm(2)});
+  EXPECT_EQ(shown(), "1+c 2+?");
+}
+
+TEST_F(ReaderRows, a_lost_record_stays_until_it_is_taken_back) {
+  const RightKey key = give_and_read({1, 2, 3});
+  EXPECT_TRUE(list(key, {item(1)}, true));
+  EXPECT_TRUE(basis().hospitals[storing].is_behind);
+  say_lost(key, {htxm(2)});
+  EXPECT_EQ(shown(), "1+ 2+?");
+  EXPECT_TRUE(basis().lacks_gone);
+  EXPECT_EQ(next_query(right(key)).missing.items, std::vector(1, htxm(2)));
+  say_lost(key, {});
+  EXPECT_EQ(shown(), "1+");
+}
+
+TEST_F(ReaderRows, an_erasure_or_a_take_back_calls_for_deleting_copies) {
+  const RightKey key = give_and_read({1, 2});
+  for (const CatalogueItem& one : {item(1, ItemState::erased), item(2, ItemState::gone)}) {
+    prune(writes, now);
+    EXPECT_FALSE(progress_of(writes).has_stale_copies);
+    list(key, {one});
+    EXPECT_TRUE(progress_of(writes).has_stale_copies);
+  }
+  EXPECT_EQ(shown(), "");
+  list(key, {item(1)});
+  EXPECT_EQ(shown(), "");
+}
+
+TEST_F(ReaderRows, only_a_refusal_that_names_the_end_removes_records) {
+  const RightKey key = give_and_read({1});
+  EXPECT_TRUE(take(key, Refusal::of(Reject::right_unknown)));
+  EXPECT_TRUE(show_right(writes, self, right(key), now, world.rng));
+  for (const Reject reason : {Reject::right_unknown, Reject::grant_forged, Reject::hospital_busy}) {
+    EXPECT_FALSE(take(key, Refusal::of(reason)));
+    EXPECT_EQ(shown(), "1+");
+    EXPECT_TRUE(basis().hospitals[storing].is_behind);
+  }
+  take(key, Refusal::of(Reject::grant_revoked));
+  EXPECT_EQ(shown(), "");
+  EXPECT_EQ(grants_in_force(writes, now), 0U);
+  prune(writes, now);
+  EXPECT_TRUE(basis().lacks_ended);
+  EXPECT_EQ(rows_beside(writes, key).at(0).title.value, "");
+}
+
+TEST_F(ReaderRows, a_copy_outlasts_its_grant_only_under_a_right_that_was_used) {
+  end_right(writes, give_and_read({1}));
+  const RightKey wide = give({1, 2});
+  list(wide, {item(1), item(2)}, true);
+  EXPECT_EQ(shown(), "1 2");
+  fetch(wide, {2});
+  EXPECT_EQ(shown(), "1+ 2+");
+  EXPECT_FALSE(basis().lacks_ended);
+  EXPECT_EQ(shown(points.policy.expires), "");
+}
+
+TEST_F(ReaderRows, only_a_successor_has_a_say_in_another_hospitals_record) {
+  Right closed = right(give_and_read({1}));
+  list(give({1}, 0, elsewhere), {item(1, ItemState::erased)}, true);
+  EXPECT_EQ(shown(), "1+");
+  closed.successor = elsewhere;
+  writes.put(reader_rights, closed.key, closed);
+  EXPECT_EQ(shown(), "");
+}
+
+TEST_F(ReaderRows, a_record_under_a_new_number_is_one_record) {
+  give_and_read({1});
+  CatalogueItem moved = item(1);
+  moved.place = {7, 1};
+  list(give({7}), {moved}, true);
+  EXPECT_EQ(shown(), "7+");
+}
+
+TEST_F(ReaderRows, the_cutoff_is_the_newest_chosen_record_of_the_oldest_grant) {
+  const Time given = points.policy.not_before + request_window;
+  const RightKey key = give({1, 5});
+  EXPECT_EQ(basis().hospitals[storing].cutoff, given);
+  list(key, {item(1), item(5), item(6, ItemState::current, 1)}, true);
+  give_and_read({9});
+  EXPECT_EQ(basis().hospitals[storing].cutoff, Time(5000));
+  const RightKey emergency = open_emergency({}, now);
+  EXPECT_TRUE(basis().hospitals[storing].cutoff);
+  list(emergency, {}, true);
+  EXPECT_FALSE(basis().hospitals[storing].cutoff);
+}
+
+TEST_F(ReaderRows, a_grant_that_follows_has_gaps_for_age_and_missing_hospitals) {
+  consent_names.push_back(elsewhere);
+  give_and_read({}, 1);
+  const HospitalBasis followed = basis().hospitals[storing];
+  EXPECT_FALSE(followed.cutoff || followed.is_behind || followed.lacks_grant);
+  EXPECT_TRUE(basis(now + 1'800'000).hospitals[storing].is_behind);
+  EXPECT_TRUE(basis().hospitals[elsewhere].lacks_grant);
+}
+
+TEST_F(ReaderRows, the_newest_complete_emergency_decides) {
+  const RightKey first = open_emergency({1}, now);
+  list(first, {item(1), item(2), item(3)}, true);
+  EXPECT_EQ(writes.get(doctor_cases, right(first).subject)->entries.items.size(), 3U);
+  fetch(first, {1, 2, 3});
+  const RightKey second = open_emergency({1, 3}, now + 1);
+  EXPECT_EQ(shown(), "1+ 2+ 3+");
+  EXPECT_TRUE(list(second, {item(1)}, true));
+  say_lost(second, {});
+  EXPECT_EQ(shown(), "1+ 3?") << "the index still names the third, so the hospital cannot hide it";
+  prune(writes, now + case_life + 1);
+  EXPECT_TRUE(rows_beside(writes, first).empty());
+}
+
+TEST_F(ReaderRows, marks_and_tags_reach_their_entries_and_survive_a_restore) {
+  const RightKey key = give_and_read({1, 2, 3}, 1);
+  CatalogueItem marked = item(1);
+  marked.outdated.items = {0};
+  const std::uint16_t tag = outdated_tag(right(key).subject, to_hex(htxm(2)) + "/0");
+  take(key, CataloguePage{.items = {{marked}}, .cursor = {++changes}, .outdated_tags = {{tag}}});
+  list(key, {item(1), item(2), item(3)}, true);
+  clinical::ChartInput input;
+  for (const ReadableRow& one : basis().records) input.sources.push_back(one.source());
+  input.json_of = [](std::size_t i) {
+    return R"({"resourceType":"Bundle","entry":[{"resource":{"resourceType":"Condition","code":{"text":")" +
+           clinical::Texts{"Asthma", "Gout", "Eczema"}[i] + "\"}}}]}";
+  };
+  EXPECT_EQ(outdated_entries(clinical::chart_of(input), basis()), (std::vector<std::size_t>{0, 1}));
+}
+
+TEST_F(ReaderRows, listing_again_is_no_news) {
+  const RightKey key = give_and_read({1}, 1);
+  const ChartLook look{basis().version, now, true};
+  note_look(writes, subject, {UINT64_MAX, now, true});
+  list(key, {item(1)}, true);
+  EXPECT_FALSE(has_changed_since_look(writes, subject));
+  list(key, {item(2)});
+  EXPECT_TRUE(has_changed_since_look(writes, subject));
+  EXPECT_FALSE(look.is_before(basis().records[0].row.change));
+  EXPECT_TRUE(look.is_before(basis().records[1].row.change));
+}
+
+TEST_F(ReaderRows, a_page_without_news_reads_one_row_whatever_the_size) {
+  for (const std::size_t size : {5U, 50U}) {
+    Numbers chosen(size);
+    std::iota(chosen.begin(), chosen.end(), 1U);
+    const Right listed = right(give_and_read(chosen));
+    MemoryTables stored;
+    stored.apply(writes);
+    const CountingTables counted(stored);
+    WriteSet refresh(counted);
+    CatalogueResult page = CataloguePage{.cursor = listed.listing.cursor};
+    EXPECT_TRUE(is_no_news(listed, page));
+    EXPECT_FALSE(take_result(refresh, listed.key, next_query(listed), std::move(page), now));
+    EXPECT_EQ(counted.reads(), 1U);
+  }
+}
+
+TEST_F(ReaderRows, reading_all_runs_is_one_use) {
+  Numbers chosen(257);
+  std::iota(chosen.begin(), chosen.end(), 1U);
+  const Grant held = writes.get(doctor_grants, right(give(chosen)).grant.id)->content.grant;
+  const GrantTerms terms = catalogue_grant_of(writes, held)->terms;
+  std::vector<RecordPlace> places = terms.chosen.items;
+  places.push_back({300, 1});
+  Numbers left;
+  for (const RecordPlaces& some : requests_for(terms, places)) {
+    count_use(writes, must(begin_fetch(writes, self, held, some, hospital_sealing.public_key, now, world.rng)));
+    left.push_back(standing_of(writes, held.policy, now).uses_left);
+  }
+  EXPECT_EQ(left, (Numbers{2, 1, 1}));
+}
+
+TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {
+  ASSERT_TRUE(meet(writes, self, card));
+  writes.put(written_records, {subject, htxm(1)}, {{}, {}, {}, {}, false, RecordPlace{1, 1}});
+  writes.put(restore_time, Byte{0}, now);
+  rebuild_catalogue(writes, self, now, world.rng);
+  EXPECT_EQ(shown(), "1?");
+  EXPECT_EQ(basis().restored, now);
+  list(rights_of(writes, subject).at(0).key, {item(1, ItemState::withdrawn), item(2, ItemState::withdrawal, 1), item(3)}, true);
+  EXPECT_EQ(shown(), "1w 2 3");
+  EXPECT_FALSE(basis().restored);
+  EXPECT_EQ(basis().records[2].supplier.value().cost, FetchCost::look);
+  const std::vector<Written> written = written_for(writes, subject);
+  EXPECT_TRUE(WrittenIndex(written).successor_of(htxm(1))->record.withdraws);
+}
+
+TEST_F(ReaderRows, an_own_record_is_missed_although_the_cursor_is_still_good) {
+  const RightKey key = add_authorship(writes, self.licence.licence, subject);
+  list(key, {}, true);
+  add_written(writes, self.licence.licence, subject, htxm(1), {{}, {}, {}, {}, false, RecordPlace{1, 1}}, ItemState::current);
+  EXPECT_TRUE(list(key, {}));
+  say_lost(key, {htxm(1)});
+  EXPECT_EQ(shown(), "1?");
+}
+
+TEST_F(ReaderRows, the_tables_and_hospitals_of_an_earlier_release_give_rows) {
+  const Policy policy = world.policy({{1, 1}, {1, 2}, {2, 1}});
+  writes.put(doctor_grants, policy.id, {{{}, world.grant(policy), {{{"a"}, {"b"}, {"c"}}}}, now});
+  FetchedFile erased = file_of(3);
+  erased.place = {1, 2};
+  writes.put(doctor_grant_histories, policy.id, {1, {}, {}, {{file_of(1), file_of(2), erased}}});
+  writes.put(known_statuses, {storing, htxm(1)}, {{terms_of(1), RecordState::withdrawn, {}}, now});
+  writes.put(known_statuses, {storing, htxm(2)}, {{terms_of(2), RecordState::current, {}}, now});
+  writes.put(known_erasures, {storing, htxm(3)}, Byte{1});
+  rebuild_catalogue(writes, self, now, world.rng);
+  EXPECT_EQ(shown(), "1+w 2+");
+  EXPECT_FALSE(writes.has_under(known_statuses, {}));
+
+  const std::vector<Right> rights = rights_of(writes, subject);
+  take_statuses(writes, rights[0].key, std::array{StatedStatus{terms_of(1), RecordState::current, {}}}, records_to_confirm(writes, rights));
+  EXPECT_EQ(shown(), "1+w 2+?");
+  EndedRights ended;
+  ended.erased.items = {htxm(2)};
+  take_endings(writes, rights, ended);
+  EXPECT_EQ(shown(), "1+w");
+  ended.revoked.items = {policy_hash(policy)};
+  take_endings(writes, rights, ended);
+  EXPECT_EQ(shown(), "");
+}
+
+}  // namespace
+}  // namespace caduceus::roles::agent
