@@ -321,7 +321,9 @@ Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, 
 }
 
 Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInput& input) {
-  TRY(const roles::EmergencyCase opened, case_named(session, input.of_case));
+  TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
+  // A hospital gives marks only under a hand-over that it remembers, and a restore may have lost that.
+  if (opened.origin.value) TRY_VOID(list_case(session, opened, {}));
   TRY(const PlacesByHospital wanted, choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
   TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));

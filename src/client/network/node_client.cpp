@@ -287,6 +287,8 @@ Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, 
     upgraded_.erase(hospital);
     return failure("{0}: {1}", {to_string(hospital), answer.error()});
   }
+  // The connection may be a new one, to a hospital that was upgraded meanwhile.
+  if (const unsigned shown = client->protocol().value_or(0); shown >= 3 && is_reached(hospital)) upgraded_[hospital] = shown;
   return std::move(answer->response);
 }
 

@@ -17,6 +17,8 @@ bool belongs_in_note(const Resource& resource) {
 
 bool only_adds(const Entry& entry) {
   if (entry.kind == Kind::context) return true;
+  // A resource with a server's address supersedes whatever had that address.
+  if (entry.lineage.address.find("://") != std::string::npos) return false;
   return (entry.kind == Kind::allergy || entry.kind == Kind::document) && entry.status == Status::current && entry.lineage.replaces.empty();
 }
 

@@ -69,6 +69,7 @@ TEST_F(ProfessionsTest, ANurseAddsNotesAndAllergiesAndNothingElse) {
       note + R"(,"relatesTo":[{"code":"replaces","target":{"reference":"DocumentReference/1"}}]})",
       allergy + R"(,"verificationStatus":{"coding":[{"code":"refuted"}]}})",
       allergy + R"(,"clinicalStatus":{"coding":[{"code":"resolved"}]}})",
+      allergy + R"(,"id":"1","meta":{"source":"https://ehr.example"}})",
       "{",
   };
   for (const std::string& text : refused) EXPECT_EQ(deliver(text), reject(Reject::profession_limit)) << text;
