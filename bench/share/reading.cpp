@@ -13,7 +13,7 @@ Result<roles::GrantId> give(DoctorSession& doctor, const Patient& patient, std::
   roles::ReceivedGrant received{{{}, patient.grant(doctor.self().identity(), record, doctor.random()), {{{"record"}}}}, doctor.now()};
   const roles::GrantId id = received.content.grant.policy.id;
   roles::WriteSet step = doctor.step();
-  step.put(roles::doctor_grants, id, received);
+  CHECK(roles::keep_grant(step, received.content, received.received).has_value());
   TRY_VOID(doctor.write(step));
   return id;
 }

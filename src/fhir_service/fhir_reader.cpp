@@ -68,10 +68,6 @@ class FhirReader {
     return all;
   }
 
-  FhirResult<void> bring() {
-    return chart_.bring([](const ReadableRecord& /*record*/) { return true; });
-  }
-
   // Returns what the records of the patients in view hold, but for their Patients.
   std::vector<ServedResource> recorded() {
     std::vector<ServedResource> all;
@@ -148,7 +144,7 @@ class FhirReader {
     }
     chart_.look_at(scope);
     if (type == "Patient" && !search.includes.empty()) chart_.look_at(matching_patients(search.filters));
-    if (needs_records) TRY_VOID(bring());
+    if (needs_records) TRY_VOID(chart_.bring());
     std::vector<ServedResource> all;
     if (!search.includes.empty()) types.insert({"Patient", "DocumentReference"});
     for (const std::string& one : types) append(all, own(one));
@@ -159,7 +155,7 @@ class FhirReader {
   FhirResult<HttpResponse> everything() {
     TRY(FhirSearch search, begin_search({}));
     if (request_.parameter("_count").empty() && search.count > 0) search.count = std::numeric_limits<std::size_t>::max();
-    TRY_VOID(bring());
+    TRY_VOID(chart_.bring());
     std::vector<ServedResource> all = recorded();
     for (const char* type : {"Patient", "DocumentReference", "Provenance", "Consent"}) append(all, own(type));
     FhirJson issues = chart_.issues();
@@ -219,7 +215,7 @@ class FhirReader {
   FhirResult<HttpResponse> read_record(const std::string& type, const std::string& id, const std::string& version) {
     chart_.look_at(scope_of_id(chart_.view(), "DocumentReference", id));
     if (chart_.find(id) == nullptr) return tl::unexpected(not_found(request_));
-    TRY_VOID(chart_.bring([&](const ReadableRecord& one) { return one.id == id; }));
+    TRY_VOID(chart_.bring(id));
     const ReadableRecord* const record = chart_.find(id);
     if (record == nullptr) return tl::unexpected(not_found(request_));
     if (!version.empty()) {
@@ -297,9 +293,9 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
 
 // Patient/$summary: what a doctor wants to know first, out of all of her records that he may read.
 FhirResult<HttpResponse> summary_response(DoctorSession& session, FhirChart& chart, const std::string& patient) {
-  const auto is_hers = [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; };
-  TRY_VOID(chart.bring(is_hers));
-  const DoctorChart made = chart.chart_of(patient);
+  TRY_VOID(chart.bring());
+  const auto kept = chart.chart_of(patient);
+  const DoctorChart& made = *kept;
   const auto record_at = [&](std::size_t source) -> fhir::IpsRecord {
     const ReadableRecord& one = made.records[source];
     const std::string writer = one.is_own ? chart.view().doctor.name.value : one.writer ? one.writer->name.value : "";

@@ -14,6 +14,8 @@ struct DoctorChart {
   std::vector<ReadableRecord> records;  // the chart's sources, in their order
   clinical::Chart chart;
   std::map<std::string, std::shared_ptr<const clinical::RecordEntries>> read{};  // by file and its time of change
+  Identity patient{};
+  roles::agent::ChartBasis basis{};  // without its records
 
   // Returns a record's JSON; empty if its file is gone or was changed.
   [[nodiscard]] std::string json_of(std::size_t source) const;
@@ -22,19 +24,13 @@ struct DoctorChart {
 // Describes all that a chart takes from a record, without reading its file.
 [[nodiscard]] std::string cache_key(const ReadableRecord& one);
 
-// Returns what a chart of these records says about its coverage outside an emergency.
-[[nodiscard]] std::vector<clinical::Coverage> consent_coverage(std::span<const ReadableRecord> records, Language language);
-
 // Files that an `earlier` chart has read are not read again. REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
                                    std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);
-// Covers all that the doctor may read of a patient now.
-[[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient);
-// Covers every record that the emergency names, and counts those that have not been fetched.
-[[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles::EmergencyCase& opened);
-// The same of these records, beside the case's entries that are not among them.
-[[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
-                                   Language language, Time now);
+// Covers all that the doctor may read of a patient now, for commands, pages and FHIR. It says what the hospitals of this
+// emergency have listed, or else those of the newest one.
+[[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
+                                                          const std::optional<TransactionHash>& emergency = {});
 
 // The input of the operations that show a chart, or a part of one.
 struct ChartScopeInput : OfflineInput {
@@ -42,18 +38,32 @@ struct ChartScopeInput : OfflineInput {
   std::string of_case;
 
   void declare(const Command& command);
-  // Unless it is offline, asks the hospitals first whether records or rights have ended. Errors: as check_may_read().
+  // Unless it is offline, refreshes the chart first. Errors: as check_may_read().
   [[nodiscard]] Result<std::shared_ptr<const DoctorChart>> read(DoctorSession& session, Report& report) const;
 };
 
+struct ChartHospital {
+  std::string hospital;
+  std::optional<Time> as_of;
+  bool is_behind = false;  // it has not answered lately, or its grant has not arrived
+  std::vector<std::string> follows;  // topics
+  std::optional<Time> cutoff;
+  CADUCEUS_KEYS(ChartHospital, hospital, as_of, is_behind, follows, cutoff);
+};
 struct DoctorSummary {
   Flattened<ChartSummary> chart;
   std::uint64_t read = 0;  // FHIR records that it sums up
   std::uint64_t other = 0;  // records that have to be read by themselves
   std::uint64_t own = 0;  // of those that it sums up, the doctor wrote so many
-  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own);
+  std::vector<ChartHospital> hospitals{};
+  std::string following{};  // the gap that says which topics and hospitals it follows; may be empty
+  std::uint64_t retrievable = 0;  // records that `doctor refresh --documents` would fetch
+  std::uint64_t version = 0;  // for `doctor seen`
+  std::vector<std::string> new_records{};  // that came or changed since the last look
+  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own, hospitals, following, retrievable, version, new_records);
 };
 // Returns the chart for programs, and adds it to the report for people.
-[[nodiscard]] DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent extent = ChartExtent::whole);
+[[nodiscard]] DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, Report& report,
+                                      ChartExtent extent = ChartExtent::whole);
 
 }  // namespace caduceus

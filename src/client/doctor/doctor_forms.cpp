@@ -1,8 +1,9 @@
 // caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
-#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
 #include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/patient_names.h"
@@ -18,10 +19,13 @@ constexpr std::size_t longest_field = 1024, longest_note = 200'000;  // bytes
 struct FormInput {
   CardInput patient;
   std::string time;
+  bool is_sensitive = false;
 
   void declare(const Command& command) {
     patient.declare(command);
     command.add_option("--time", time, "The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC");
+    command.add_flag("--sensitive", is_sensitive,
+                     "Label the record as sensitive, so that a consent includes it only if the patient chooses it");
   }
 };
 struct NoteFormInput : FormInput {
@@ -105,7 +109,8 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   TRY(const roles::Card card, input.patient.read(session));
   const Identity& patient = card.patient.identity;
   Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
-  const std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
+  std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
+  if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
   if (const fhir::Examined found = fhir::examine_resource(resource); !found.issues.empty())
     return session.fail(Phrase::form_invalid, {found.issues.front().diagnostics});
   const std::string record = fhir::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
@@ -159,6 +164,8 @@ Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormI
   const auto make = [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); };
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY(const auto written, sign_form(session, input, session.say(Phrase::form_order), make));
+  std::vector<std::string> unanswered;  // The chart names these hospitals.
+  refresh_chart(session, patient, unanswered);
   const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
   Reported<Prescribed> report(Prescribed{written.output, {}});
   static_cast<Report&>(report) = static_cast<const Report&>(written);
@@ -191,9 +198,11 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
 
 // What only a lost record has ended is still current for other doctors.
 std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, const Identity& patient) {
-  for (const std::string& trouble : refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX))) session.tell(trouble);
+  std::vector<std::string> troubles;
+  refresh_chart(session, patient, troubles);
+  for (const std::string& trouble : troubles) session.tell(trouble);
   std::vector<ReadableRecord> records = readable_records(session, patient);
-  std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.is_unconfirmed; });
+  std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.source.is_unconfirmed; });
   return std::make_shared<const DoctorChart>(chart_of(std::move(records), session.language(), session.now(), {}));
 }
 
@@ -210,7 +219,11 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     TRY(line, line_to_end(session, chart->chart, kind, entry));
   }
   if (line == nullptr) return session.fail(Phrase::form_no_line);
-  return sign_form(session, input, session.say(title),
+  // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
+  const auto is_labelled = [&](std::size_t i) { return clinical::has_security_label(chart->json_of(chart->chart.entries[i].source)); };
+  const FormInput form{input.patient, input.time,
+                       input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled))};
+  return sign_form(session, form, session.say(title),
                    [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
 }
 

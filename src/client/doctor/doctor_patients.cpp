@@ -2,10 +2,14 @@
 #include "client/doctor/doctor_patients.h"
 
 #include "client/doctor/card_input.h"
+#include "client/doctor/care_team.h"
+#include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/known_patient.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/chart_looks.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus {
@@ -16,7 +20,9 @@ struct MetPatient {
   std::optional<std::string> name;
   std::string birth_date;  // empty if it is not known
   std::uint64_t records = 0;  // that the doctor wrote
-  CADUCEUS_KEYS(MetPatient, patient, name, birth_date, records);
+  bool changed = false;  // the chart, since the last look
+  std::optional<Time> team_until{};  // the end of the patient's grant to the care team
+  CADUCEUS_KEYS(MetPatient, patient, name, birth_date, records, changed, team_until);
 };
 struct MetPatients {
   std::vector<MetPatient> patients;
@@ -26,23 +32,31 @@ struct MetPatients {
 MetPatient met_patient(const roles::WriteSet& view, const Identity& patient) {
   const std::string born = clinical::first_of({view.get(roles::patient_labels, patient).value_or(roles::PatientLabel{}).birth_date.value,
                                                view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value});
-  return {to_string(patient), shown_name(view, patient), born, roles::written_for(view, patient).size()};
+  return {to_string(patient), shown_name(view, patient), born, roles::written_for(view, patient).size(),
+          roles::agent::has_changed_since_look(view, patient)};
 }
 
 std::vector<std::string> patient_columns(const Session& session, const MetPatient& one) {
+  const std::string marks = clinical::Formatter(session.language())
+                                .clauses({one.changed ? session.say(Phrase::chart_changed) : "",
+                                          one.team_until ? session.say(Phrase::team_patient_until, {to_text(*one.team_until)}) : ""});
   return {one_line(one.name.value_or(session.say(Phrase::nameless_patient))), one.patient,
-          session.say(Phrase::records_written) + ": " + std::to_string(one.records)};
+          session.say(Phrase::records_written) + ": " + std::to_string(one.records) + (marks.empty() ? "" : "  " + marks)};
 }
 
 Result<Reported<MetPatients>> list_patients(DoctorSession& session, const OfflineInput& input) {
   Reported<MetPatients> report;
   input.deliver_first(session, report);
+  if (!input.is_offline) refresh_all(session, report.troubles);
   const roles::WriteSet view = session.step();
   std::vector<std::vector<std::string>> rows;
-  view.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
-    rows.push_back(patient_columns(session, report.output.patients.emplace_back(met_patient(view, patient))));
-    return true;
-  });
+  std::map<Identity, Time> all = team_patients_at(view, session.now());
+  for (const Identity& patient : roles::met_among(view, {})) all.try_emplace(patient);
+  for (const auto& [patient, until] : all) {
+    MetPatient& row = report.output.patients.emplace_back(met_patient(view, patient));
+    if (until != Time(0)) row.team_until = until;
+    rows.push_back(patient_columns(session, row));
+  }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
@@ -91,8 +105,8 @@ void label_by_chart(DoctorSession& session, const Identity& patient, const clini
 }
 
 void add_patient_list(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(
-      operation(Effect::reads, "patients", "List the patients whose cards you have seen", "doctor patients --dir dr-lee", list_patients));
+  table.push_back(operation(Effect::reads, "patients", "List the patients whose cards you have seen, and those of your care team",
+                            "doctor patients --dir dr-lee", list_patients));
   table.push_back(operation(Effect::writes, "meet", "Add a patient to your list from their card",
                             "doctor meet --dir dr-lee --patient card --name 'Ann Lee'", meet_patient));
 }

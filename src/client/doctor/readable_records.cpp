@@ -7,21 +7,13 @@
 #include "client/doctor/emr_import.h"
 #include "client/doctor/received_content.h"
 #include "core/crypto/hash.h"
-#include "core/roles/doctor/doctor_cases.h"
-#include "core/roles/doctor/doctor_deliveries.h"
-#include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_index.h"
 #include "host/fhir/file.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
-
-using Key = std::tuple<Identity, Identity, RecordPlace>;  // patient, hospital
-
-std::string id_of(const Key& key) { return std::apply(roles::served_record_id, key); }
 
 bool is_as_fetched(const roles::FetchedFile& file, ByteView bytes) {
   RecordHasher hasher(file.salt, static_cast<std::uint32_t>(bytes.size()));
@@ -39,207 +31,61 @@ void index_copy(roles::WriteSet& step, const TransactionHash& htxm, const std::f
   if (ending != copy_ending(step, htxm)) step.put(roles::copy_endings, htxm, {Bytes(ending.begin(), ending.end())});
 }
 
-class Shelf {
- public:
-  Shelf(const roles::WriteSet& view, const ReaderTerms& terms) : view_(view), terms_(terms) {}
-
-  void add_written() {
-    if (patients().empty() || !roles::has_patient_index(view_)) copies_ = written_copies(terms_.written);
-    for (const Identity& patient : roles::met_among(view_, patients())) add_written(patient);
+// A page can show only the agent's own copies, so those go before the files that the doctor saved.
+void add_existing_files(ReadableRecord& record, std::vector<roles::agent::Copy> copies) {
+  std::ranges::stable_partition(copies, [](const roles::agent::Copy& one) {
+    return std::filesystem::path(one.file.file.value).parent_path().parent_path().filename() == received_folder;
+  });
+  if (!record.file.empty()) record.files.push_back(record.file);
+  for (const roles::agent::Copy& one : copies) {
+    const std::filesystem::path& file = record.files.emplace_back(one.file.file.value);
+    if (std::error_code ignored; !record.file.empty() || !std::filesystem::exists(file, ignored)) continue;
+    record.file = file;
+    record.fetched = one.file;
   }
+}
 
-  void add_granted() {
-    std::vector<roles::ReceivedGrant> grants = roles::grants_from(view_, patients());
-    for (const roles::ReceivedGrant& one : grants) {
-      if (!is_in_force(one.content.grant.policy)) ended_.push_back(one.content.grant.policy);
-    }
-    std::erase_if(grants, [&](const roles::ReceivedGrant& one) { return !is_in_force(one.content.grant.policy); });
-    if (grants.empty()) return;
-    const Time first = std::ranges::min(grants, {}, &roles::ReceivedGrant::received).received;
-    std::set<std::pair<std::string, RecordPlace>> asked;  // by which grant for which record
-    for (const auto& [when, access] : roles::accesses_to(view_, patients(), first)) {
-      for (const RecordPlace& place : access.records.items) asked.emplace(access.right.value, place);
-    }
-    for (const roles::ReceivedGrant& grant : grants) add_granted(grant, asked);
-  }
+ReadableRecord record_without_file(const roles::agent::ReadableRow& readable) {
+  const roles::agent::Row& row = readable.row;
+  ReadableRecord record;
+  record.source = readable.source();
+  record.id = readable.is_own ? record.source.id : roles::served_record_id(row.key.patient, row.key.hospital, row.key.place);
+  record.patient = row.key.patient;
+  record.hospital = row.key.hospital;
+  if (readable.is_delivered) record.place = row.key.place;
+  record.title = row.title.value;
+  record.since = row.since;
+  record.htxm = row.htxm;
+  record.fetch_by = readable.supplier;
+  record.is_own = readable.is_own;
+  record.is_fhir = row.is_fhir;
+  record.size = row.size;
+  record.status = record.source.status;
+  record.corrected_by = row.corrected_by;
+  record.writer = row.writer;
+  record.written = row.written;
+  if (readable.is_own && !row.earlier.items.empty()) record.replaces = to_hex(row.earlier.items.front());
+  record.change = row.change;
+  return record;
+}
 
-  void add_emergencies() {
-    const Time first(terms_.now.value() - std::min(terms_.now.value(), roles::case_life));
-    std::map<Key, std::string> titles = titles_in_cases();
-    for (const auto& [when, access] : roles::accesses_to(view_, patients(), first)) {
-      if (access.kind != roles::AccessKind::emergency || !terms_.token.is_for(access.patient)) continue;
-      for (const auto& [key, title] : titles) {
-        if (std::get<0>(key) == access.patient && std::get<1>(key) == access.hospital) in_use_.emplace(key, title);
-      }
-      for (const roles::FetchedFile& file : access.files.items) {
-        ReadableRecord& record = at({access.patient, access.hospital, file.place}, when);
-        if (record.title.empty()) record.title = titles[{access.patient, access.hospital, file.place}];
-        // The newest copy is the one that a web app has just fetched, and can show.
-        if (std::error_code ignored; record.fetched && std::filesystem::exists(file.file.value, ignored)) record.file.clear();
-        take_file(record, file);
-      }
-    }
-  }
-
-  // A fetch leaves out what is here already. So a copy outlasts its grant while a right that has been used covers it.
-  void add_copies_of_ended_grants() {
-    for (const Policy& policy : ended_) {
-      const roles::GrantHistory history = view_.get(roles::doctor_grant_histories, policy.id).value_or(roles::GrantHistory{});
-      for (const roles::FetchedFile& file : history.files.items) {
-        const auto covered = in_use_.find({policy.patient, policy.hospital, file.place});
-        if (std::error_code ignored; covered == in_use_.end() || !std::filesystem::exists(file.file.value, ignored)) continue;
-        ReadableRecord& record = at(covered->first, policy.not_before);
-        if (record.title.empty()) record.title = covered->second;
-        if (record.files.empty()) take_file(record, file);
-      }
-    }
-  }
-
-  std::vector<ReadableRecord> finish() && {
-    std::erase_if(all_, [&](const ReadableRecord& one) { return erased_.contains(one.id) || (one.htxm && is_erased(one, *one.htxm)); });
-    const bool has_restored = view_.has_under(roles::restored_records, {});
-    for (ReadableRecord& record : all_) {
-      take_status(record);
-      record.is_unconfirmed = record.htxm && view_.get(roles::unconfirmed_records, {record.hospital, *record.htxm});
-      const bool is_restored = has_restored && record.is_own && view_.get(roles::restored_records, {record.hospital, *record.htxm});
-      if ((record.is_unconfirmed || is_restored) && record.status == clinical::RecordStatus::current)
-        record.status = clinical::RecordStatus::unknown;
-      record.key = terms_.key;
-    }
-    std::ranges::stable_sort(all_, {}, [](const ReadableRecord& one) { return std::pair(one.since, one.id); });
-    return std::move(all_);
-  }
-
- private:
-  [[nodiscard]] std::span<const Identity> patients() const { return terms_.token.patients.items; }
-
-  [[nodiscard]] bool is_in_force(const Policy& policy) const {
-    const bool is_time = policy.not_before <= terms_.now && terms_.now < policy.expires;
-    return is_time && terms_.token.is_for(policy.patient) &&
-           roles::standing_of(view_, policy, terms_.now).state != roles::GrantState::revoked;
-  }
-
-  // Finds the record of this place, or adds one.
-  ReadableRecord& at(const Key& key, Time since) {
-    const auto [known, is_new] = places_.emplace(key, all_.size());
-    if (is_new) {
-      ReadableRecord& record = all_.emplace_back();
-      record.id = id_of(key);
-      std::tie(record.patient, record.hospital) = std::tie(std::get<0>(key), std::get<1>(key));
-      record.place = std::get<2>(key);
-      record.since = since;
-    }
-    return all_[known->second];
-  }
-
-  void add_written(const Identity& patient) {
-    const std::vector<roles::Written> all = roles::written_for(view_, patient);
-    const roles::WrittenIndex index(all);
-    for (const roles::Written& one : all) {
-      ReadableRecord record;
-      record.id = to_hex(one.htxm);
-      record.patient = patient;
-      record.hospital = terms_.hospital;
-      record.place = one.record.place;
-      record.title = one.record.title.value;
-      record.since = one.record.written;
-      record.htxm = one.htxm;
-      record.is_own = true;
-      record.file = copies_ ? (*copies_)[record.id] : written_copy(view_, terms_.written, one.htxm);
-      if (!record.file.empty()) record.files.push_back(record.file);
-      record.written = one.record.written;
-      record.is_withdrawal = one.record.withdraws;
-      record.status = clinical::RecordStatus::current;
-      if (const roles::Written* const later = index.successor_of(one.htxm)) {
-        record.status = later->record.withdraws ? clinical::RecordStatus::withdrawn : clinical::RecordStatus::corrected;
-        if (!later->record.withdraws) record.corrected_by = later->htxm;
-      }
-      if (one.record.replaces) record.replaces = to_hex(*one.record.replaces);
-      if (record.place) places_.emplace(Key{patient, terms_.hospital, *record.place}, all_.size());
-      all_.push_back(std::move(record));
-    }
-  }
-
-  void add_granted(const roles::ReceivedGrant& grant, const std::set<std::pair<std::string, RecordPlace>>& asked) {
-    const Policy& policy = grant.content.grant.policy;
-    const roles::GrantHistory history = view_.get(roles::doctor_grant_histories, policy.id).value_or(roles::GrantHistory{});
-    const bool has_uses = roles::standing_of(view_, policy, terms_.now).uses_left > 0;
-    // A wallet backdates a policy by the request window, to allow for slow clocks.
-    const Time given = policy.not_before + request_window;
-    for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
-      const RecordPlace& place = policy.records.items[i];
-      ReadableRecord& record = at({policy.patient, policy.hospital, place}, grant.received);
-      record.first_granted = record.is_granted ? std::min(record.first_granted, given) : given;
-      record.is_granted = true;
-      if (!history.files.items.empty()) in_use_.emplace(Key{policy.patient, policy.hospital, place}, record.title);
-      if (record.title.empty()) record.title = grant.content.titles.items.at(i).value;
-      const auto file = std::ranges::find(history.files.items, place, &roles::FetchedFile::place);
-      const bool came = file != history.files.items.end();
-      if (came) take_file(record, *file);
-      // The chart names what was asked for in vain: it may be an allergy.
-      if (!came && asked.contains({to_hex(policy.id), place})) record.keywords = {record.title};
-      // What was asked for and did not come is not asked for by itself again: each answer is a use, and she sees it.
-      if (has_uses && (came || !asked.contains({to_hex(policy.id), place}))) record.fetch_by = policy.id;
-    }
-  }
-
-  void take_status(ReadableRecord& record) const {
-    if (record.fetched && record.fetched->on_chain) record.writer = record.fetched->on_chain->doctor;
-    const auto known = record.htxm ? view_.get(roles::known_statuses, {record.hospital, *record.htxm}) : std::nullopt;
-    if (!known) return;
-    const roles::StatedStatus& stated = known->status;
-    record.status_as_of = known->as_of;
-    record.writer = record.writer.value_or(stated.terms.doctor);
-    record.written = stated.terms.written;
-    // An author knows of a correction that the hospital does not have yet.
-    if (record.is_own && !has_ended(stated.state)) return;
-    record.status = chart_status(stated.state);
-    record.corrected_by = stated.corrected_by;
-    record.is_withdrawal = stated.state == roles::RecordState::withdrawal;
-  }
-
-  [[nodiscard]] bool is_erased(const ReadableRecord& record, const TransactionHash& htxm) const {
-    return view_.get(roles::known_erasures, {record.hospital, htxm}).has_value();
-  }
-
-  void take_file(ReadableRecord& record, const roles::FetchedFile& file) {
-    if (is_erased(record, file.htxm)) erased_.insert(record.id);
-    record.files.emplace_back(file.file.value);
-    std::error_code ignored;
-    if (!record.file.empty() || !std::filesystem::exists(file.file.value, ignored)) return;
-    record.file = file.file.value;
-    record.fetched = file;
-    record.htxm = file.htxm;
-  }
-
-  [[nodiscard]] std::map<Key, std::string> titles_in_cases() const {
-    std::map<Key, std::string> all;
-    view_.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, const roles::EmergencyCase& one) {
-      if (!terms_.token.is_for(one.patient)) return true;
-      for (const IndexEntry& entry : one.entries.items) all.emplace(Key{one.patient, entry.hospital, entry.place}, roles::title_of(entry));
-      return true;
-    });
-    return all;
-  }
-
-  const roles::WriteSet& view_;
-  const ReaderTerms& terms_;
-  std::optional<std::map<std::string, std::filesystem::path>> copies_;  // nothing: each is looked up
-  std::vector<ReadableRecord> all_;
-  std::map<Key, std::size_t> places_;
-  std::set<std::string> erased_;  // ids
-  std::vector<Policy> ended_;
-  std::map<Key, std::string> in_use_;  // the titles of the records that a used right covers
-};
-
-std::vector<ReadableRecord> shelved_records(const roles::WriteSet& view, const ReaderTerms& terms, bool with_written) {
+std::vector<ReadableRecord> records_of_patients(const roles::WriteSet& view, const ReaderTerms& terms, const std::set<Identity>& patients) {
   if (!roles::check_may_read(view, terms.licensed_until, terms.now)) return {};
-  Shelf shelf(view, terms);
-  if (with_written) shelf.add_written();
-  shelf.add_granted();
-  shelf.add_emergencies();
-  shelf.add_copies_of_ended_grants();
-  return std::move(shelf).finish();
+  std::vector<ReadableRecord> all;
+  for (const Identity& patient : patients)
+    std::ranges::move(readable_records(view, terms, roles::agent::chart_basis(view, terms.hospital, patient, terms.now)),
+                      std::back_inserter(all));
+  if (patients.size() > 1) std::ranges::stable_sort(all, {}, &ReadableRecord::since);
+  return all;
+}
+
+std::set<Identity> patients_under_rights(const roles::WriteSet& view, const ReaderTerms& terms) {
+  std::set<Identity> all;
+  for (const roles::agent::Right& right : roles::agent::rights_of(view, std::nullopt)) {
+    if (right.kind != roles::agent::RightKind::authorship && right.is_in_force(terms.now) && terms.token.is_for(right.key.patient))
+      all.insert(right.key.patient);
+  }
+  return all;
 }
 
 }  // namespace
@@ -269,6 +115,17 @@ Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, cons
   return encrypt_copy(file, folder / (to_hex(htxm) + file.extension().string()), session.copies_key());
 }
 
+Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
+                        const std::filesystem::path& file) {
+  const std::filesystem::path folder = written_folder(session);
+  TRY_VOID(make_folder(folder));
+  index_copy(step, htxm, file);
+  std::error_code error;
+  std::filesystem::rename(file, folder / (to_hex(htxm) + file.extension().string()), error);
+  if (error) return failure("cannot write {0}: {1}", {folder.string(), Failure(error.message())});
+  return {};
+}
+
 void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng) {
   roles::complete_patient_index(step, rng);
   for (const auto& [id, file] : written_copies(written)) {
@@ -280,15 +137,32 @@ std::string record_id(const std::vector<ReadableRecord>& readable, const Identit
                       const RecordPlace& place) {
   const auto found = std::ranges::find_if(
       readable, [&](const ReadableRecord& one) { return one.patient == patient && one.hospital == hospital && one.place == place; });
-  return found == readable.end() ? id_of({patient, hospital, place}) : found->id;
+  return found == readable.end() ? roles::served_record_id(patient, hospital, place) : found->id;
 }
 
 std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms) {
-  return shelved_records(view, terms, true);
+  std::set<Identity> patients(terms.token.patients.items.begin(), terms.token.patients.items.end());
+  if (patients.empty()) {
+    patients = patients_under_rights(view, terms);
+    std::ranges::move(roles::met_among(view, {}), std::inserter(patients, patients.end()));
+  }
+  return records_of_patients(view, terms, patients);
+}
+
+std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms, const roles::agent::ChartBasis& basis) {
+  auto unindexed = roles::has_patient_index(view) ? std::nullopt : std::optional(written_copies(terms.written));
+  std::vector<ReadableRecord> all;
+  for (const roles::agent::ReadableRow& one : basis.records) {
+    ReadableRecord& record = all.emplace_back(record_without_file(one));
+    record.key = terms.key;
+    if (one.is_own) record.file = unindexed ? (*unindexed)[record.id] : written_copy(view, terms.written, one.row.htxm.value());
+    add_existing_files(record, one.row.copies.items);
+  }
+  return all;
 }
 
 std::vector<ReadableRecord> records_under_rights(const roles::WriteSet& view, const ReaderTerms& terms) {
-  return shelved_records(view, terms, false);
+  return records_of_patients(view, terms, patients_under_rights(view, terms));
 }
 
 std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient) {
@@ -316,8 +190,6 @@ Result<void> check_may_read(const DoctorSession& session) {
   const auto may = roles::check_may_read(session.step(), session.self().licence.licence.expires, session.now());
   return may ? Result<void>() : session.refused(session.say(Phrase::nothing_is_shown), may.error());
 }
-
-std::string ReadableRecord::name() const { return hospital.name.value + ":" + (place ? to_text(*place) : id.substr(0, 8)); }
 
 std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
 

@@ -28,6 +28,8 @@ struct AllergyForm {
 // Ends a medicine, problem, pregnancy or allergy. REQUIRES: the line is_endable(), and an allergy has a reason.
 [[nodiscard]] std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
                                           const std::string& reason);
+// Adds the security label "restricted" to one of those resources.
+[[nodiscard]] std::string labelled_as_sensitive(const std::string& resource);
 
 // Returns the record that holds one of these, under a UUID made of its digest.
 // It has no Patient, which would vouch for a name that the doctor only read.

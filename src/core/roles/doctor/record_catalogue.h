@@ -136,6 +136,7 @@ struct Row {
   Text<0, 8192> title{};
   Many<Text<1, 64>> keywords{};  // from an emergency
   bool is_fhir = false;
+  std::uint64_t size = 0;
   bool was_granted = false;
   Many<Cover> covers{};
   Many<Copy> copies{};  // the newest first
@@ -151,7 +152,7 @@ struct Row {
 
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.since, self.htxm, self.state, self.writer, self.written, self.earlier, self.corrected_by, self.title,
-                 self.keywords, self.is_fhir, self.was_granted, self.covers, self.copies, self.change);
+                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change);
   }
 };
 

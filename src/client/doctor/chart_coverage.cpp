@@ -1,0 +1,94 @@
+#include "client/doctor/chart_coverage.h"
+
+#include <set>
+
+#include "client/operation/chart_report.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/topics.h"
+
+namespace caduceus {
+namespace {
+
+std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
+  Time cutoff(UINT64_MAX);
+  clinical::Texts frozen;
+  std::set<Identity> following;
+  for (const auto& [hospital, one] : basis.hospitals) {
+    if (one.topics != 0) following.insert(hospital);
+    if (!one.cutoff) continue;
+    cutoff = std::min(cutoff, *one.cutoff);
+    frozen.push_back(name(hospital));
+  }
+  if (frozen.empty()) return std::nullopt;
+  const clinical::Seconds seconds = seconds_at(cutoff);
+  const auto later = std::ranges::count_if(basis.records, [&](const roles::agent::ReadableRow& one) {
+    return seconds_at(one.row.written) > seconds && !following.contains(one.row.key.hospital);
+  });
+  const std::string text = later == 0 ? say(language, Phrase::chart_cutoff, {to_text(cutoff)})
+                                      : say(language, Phrase::chart_cutoff_except, {to_text(cutoff), std::to_string(later)});
+  const clinical::Formatter format(language);
+  return clinical::Coverage{following.empty() ? text : format.labelled(format.list(frozen), text), true, seconds};
+}
+
+void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::agent::HospitalBasis& one, const std::string& name,
+                           bool is_emergency, Language language) {
+  if (one.lacks_grant) all.push_back({say(language, Phrase::chart_lacks_grant, {name}), true});
+  if (one.unreadable > 0) all.push_back({say(language, Phrase::chart_held_unreadable, {name, std::to_string(one.unreadable)}), true});
+  const bool is_said_by_case = is_emergency && !one.is_granted;
+  if (!one.has_answered()) {
+    if (one.is_behind && !is_said_by_case) all.push_back({say(language, Phrase::list_no_answer, {name}), true});
+  } else if (one.is_behind || !is_said_by_case) {
+    all.push_back({say(language, one.is_behind ? Phrase::chart_behind : Phrase::chart_as_of, {name, to_text(one.as_of)}), one.is_behind});
+  }
+}
+
+}  // namespace
+
+std::string following_in_words(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
+  const clinical::Formatter format(language);
+  std::map<clinical::Topics, clinical::Texts> by_topics;
+  for (const auto& [hospital, one] : basis.hospitals) {
+    if (one.topics != 0 && !one.is_listed_in_emergency) by_topics[one.topics].push_back(name(hospital));
+  }
+  clinical::Texts parts;
+  for (const auto& [topics, hospitals] : by_topics) {
+    clinical::Texts names;
+    for (const clinical::Topic topic : clinical::topics_in(topics)) names.push_back(topic_name(format, topic));
+    parts.push_back(say(language, Phrase::chart_topics_at, {format.list(names), format.list(hospitals)}));
+  }
+  return parts.empty() ? "" : say(language, Phrase::chart_follows, {format.clauses(parts)});
+}
+
+std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
+  std::vector<clinical::Coverage> all;
+  if (auto cutoff = earliest_cutoff(basis, language, name)) all.push_back(*std::move(cutoff));
+  if (std::string text = following_in_words(basis, language, name); !text.empty()) all.push_back({std::move(text), true});
+  for (const auto& [hospital, one] : basis.hospitals)
+    add_hospital_coverage(all, one, name(hospital), basis.emergency.has_value(), language);
+  if (!basis.emergency) all.push_back({say(language, Phrase::chart_by_consent), false});
+  if (basis.lacks_ended) all.push_back({say(language, Phrase::chart_lacks_ended), true});
+  if (basis.lacks_gone) all.push_back({say(language, Phrase::chart_lacks_gone), true});
+  if (basis.lacks_team_grant) all.push_back({say(language, Phrase::chart_lacks_team_grant), true});
+  if (basis.restored) all.push_back({say(language, Phrase::chart_restored, {to_text(*basis.restored)}), true});
+  return all;
+}
+
+void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
+  std::set<std::string> names;
+  for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) {
+    chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));
+    names.insert(shown_text(chart.entries[i].name, 80));
+  }
+  if (names.empty()) return;
+  const std::string listed = clinical::Formatter(chart.language).clauses({names.begin(), names.end()});
+  chart.coverage.push_back({say(chart.language, Phrase::chart_outdated, {listed}), true});
+}
+
+std::vector<std::string> followed_topics(std::uint16_t topics) {
+  std::vector<std::string> keys;
+  for (const clinical::Topic topic : clinical::topics_in(topics))
+    keys.emplace_back(clinical::topic_keys.at(static_cast<std::size_t>(topic)));
+  return keys;
+}
+
+}  // namespace caduceus

@@ -1,0 +1,52 @@
+#include "client/doctor/chart_coverage.h"
+
+#include <gtest/gtest.h>
+
+#include "client/doctor/doctor_chart.h"
+#include "client/operation/results_report.h"
+
+namespace caduceus {
+namespace {
+
+struct ChartCoverage : testing::Test {
+  // Returns noon UTC on a day of March 2026.
+  static Time march(std::uint64_t day) { return Time(1'772'366'400'000 + ((day - 1) * 86'400'000)); }
+  roles::agent::HospitalBasis& at(const std::string& name) { return basis.hospitals[{Role::hospital, {name}, 1}]; }
+  [[nodiscard]] std::vector<clinical::Coverage> said(Language language = Language::english) const {
+    return coverage_of(basis, language, [](const Identity& hospital) { return hospital.name.value; });
+  }
+
+  roles::agent::ChartBasis basis;
+};
+
+TEST_F(ChartCoverage, the_earliest_cutoff_decides_and_counts_later_records) {
+  at("h1").cutoff = march(8);
+  at("h2").cutoff = march(3);
+  for (const std::uint64_t day : {3U, 8U, 19U}) basis.records.emplace_back().row.written = march(day);
+  EXPECT_EQ(said().at(0).text, "Records after 2026-03-03 12:00:00 UTC are not included, except for 2 in this chart.");
+}
+
+TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
+  at("h1") = {.as_of = march(9), .topics = 1};
+  at("h2") = {.as_of = march(4), .is_behind = true, .cutoff = march(3)};
+  const auto all = said();
+  EXPECT_EQ(all.at(0).text, "h2: Records after 2026-03-03 12:00:00 UTC are not included.");
+  EXPECT_TRUE(all.at(1).is_gap && all.at(1).text.starts_with("This chart follows allergies at h1."));
+  EXPECT_TRUE(!all.at(2).is_gap && all.at(2).text == "h1: as of 2026-03-09 12:00:00 UTC.");
+  EXPECT_TRUE(all.at(3).is_gap && all.at(3).text.starts_with("h2 has not confirmed its records since 2026-03-04"));
+}
+
+TEST_F(ChartCoverage, the_cutoff_is_the_first_gap_in_the_language_of_its_reader) {
+  at("h1").cutoff = march(5);
+  const DoctorChart made = chart_of(std::vector<ReadableRecord>(), Language::chinese, march(20), said(Language::chinese));
+  const clinical::ChartPresenter presenter(made.chart);
+  const ChartSummary summary = chart_summary(presenter);
+  EXPECT_EQ(summary.gaps.at(0), "不含 2026-03-05 12:00:00 UTC 之后的病历。");
+  EXPECT_EQ(summary.cutoff.value().text, summary.gaps.at(0));
+  EXPECT_EQ(summary.cutoff.value().time, march(5));
+  Reported<ChartResults> report;
+  EXPECT_EQ(say_results(presenter, "", report).cutoff.value().time, march(5));
+}
+
+}  // namespace
+}  // namespace caduceus
