@@ -54,6 +54,15 @@ clinical::Texts missing_records(const clinical::Chart& chart) {
 
 using ServedEntries = std::map<std::pair<std::size_t, std::size_t>, ServedResource>;  // by record and position
 
+void warn_of_doubted_entries(const clinical::Chart& chart, const ServedEntries& served, FhirJson& issues) {
+  for (const auto& [i, doubt] : clinical::ChartPresenter(chart).doubted_entries()) {
+    const auto found = served.find({chart.entries[i].source, chart.entries[i].position});
+    if (found == served.end()) continue;
+    const std::string text = found->second.type + "/" + found->second.id + ": " + one_line(doubt);
+    issues.push_back(issue_of(Severity::warning, {200, "business-rule", text, {}, {}}));
+  }
+}
+
 ServedEntries served_entries(const DoctorChart& made, const std::string& patient, const std::string& base) {
   ServedEntries all;
   for (std::size_t i = 0; i < made.records.size(); ++i) {
@@ -203,6 +212,7 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   }
   if (versions == Versions::newest) {
     for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
+    warn_of_doubted_entries(chart, served, issues_);
     for (const std::size_t i : outdated_entries(chart)) {
       const auto found = served_as(i);
       if (found == served.end() || !chart.entries[i].is_whole_resource) continue;

@@ -154,6 +154,13 @@ TEST(context, the_end_of_a_stay_moves_its_orders_and_diagnoses) {
   EXPECT_THAT(case_summary("a11"), ElementsAre("past_problems: Acute appendicitis (during the stay of 2012-06-01)"));
 }
 
+TEST(context, a_reader_of_bare_resources_is_told_what_speaks_against_them) {
+  for (const auto& [name, doubt] : Facts{{"a10", "during the stay"}, {"a20", "replaces this one"}, {"a02", "cream (stopped)"}}) {
+    const Chart chart = case_chart(name);
+    EXPECT_THAT(ChartPresenter(chart).doubted_entries(), ElementsAre(testing::Pair(testing::_, HasSubstr(doubt))));
+  }
+}
+
 TEST(context, a_stay_is_followed_across_records) {
   const auto stay = [](const std::string& state, const std::string& more = "'period':{'start':'2021-03-01'}") {
     return resource("Encounter", "'identifier':[{'value':'V1'}],'class':{'code':'IMP'},'status':'" + state + "'," + more);

@@ -6,6 +6,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
+#include "core/clinical/stops.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -343,6 +344,24 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
                                  : format_.say("Do not rely on this: some records are unread or missing."_t));
   }
   return finished(format_, std::move(shown), reactions);
+}
+
+std::map<std::size_t, std::string> ChartPresenter::doubted_entries() const {
+  std::map<std::size_t, std::string> all;
+  const auto add = [&](std::size_t i, const std::string& text) {
+    all[i] = format_.say("May not be current, whatever its status: {0}"_t, {text});
+  };
+  for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+    const Entry& entry = chart_.entries[i];
+    if (entry.changed_by && !entry.is_ended_by_tag && chart_.fates[i] <= Fate::merged) add(i, shown_entry(format_, entry).text);
+  }
+  for (const Section section : {Section::medicines, Section::problems}) {
+    for (const Line& line : chart_.lines(section)) {
+      if (std::ranges::any_of(line.conflicts, [&](std::size_t i) { return is_ending(chart_.entries[i]); }))
+        add(line.entry, shown(line).text);
+    }
+  }
+  return all;
 }
 
 std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& record) const {

@@ -77,6 +77,9 @@ class ChartPresenter {
   // Says whether a denial, such as "No known allergy", may stand without a warning.
   [[nodiscard]] bool is_denial_safe() const { return is_complete() && !is_allergy_mentioned_; }
 
+  // Returns a sentence for each medicine or problem that calls itself current, but that a stay, list or other entry speaks
+  // against, by its index. It is for readers who get the resources without the chart.
+  [[nodiscard]] std::map<std::size_t, std::string> doubted_entries() const;
   // Returns what other records have since made of one record's resources, by their positions in it.
   [[nodiscard]] std::map<std::size_t, Remark> remarks_on(const std::string& record) const;
 

@@ -95,6 +95,7 @@ class ResultContext {
       at(i).line_number = number++;
       inherit_time(at(i), at(parent));
       inherit_time(at(root), at(i));
+      if (parent != root && !at(parent).notes.empty()) at(i).report_remarks = excerpt(at(parent).notes.front());
       if (std::ranges::none_of(at(i).links, is_specimen)) {
         take_specimen(at(i), specimen);
         if (has_one_specimen && !specimen) add_subject(at(i), excerpt(at(root).specimen));
@@ -111,7 +112,8 @@ class ResultContext {
     Entry& result = at(i);
     std::string organism;
     auto parent = parents_.find(i);
-    const bool is_in_panel = parent != parents_.end() && parent->second != result.report && !result.is_measurement;
+    const bool is_in_panel =
+        parent != parents_.end() && parent->second != result.report && !result.is_measurement && !is_blood_group(result);
     const std::string panel = is_in_panel ? excerpt(at(parent->second).name) : "";
     for (int depth = 0; depth < deepest && parent != parents_.end() && organism.empty(); ++depth) {
       organism = finding_in(at(parent->second));
@@ -181,7 +183,7 @@ void assemble_report(Chart& chart, Entry& report, ReportLines lines) {
     Entry& line = chart.entries[i];
     const bool is_finding = line.kind == Kind::result && !line.is_measurement && !line.value.empty();
     if (is_finding && wording_key(line.name) != wording) line.type_name = title;
-    line.report_remarks = format.clauses({std::ranges::count(line.labels, status) == 0 ? status : "", remarks});
+    line.report_remarks = format.clauses({std::ranges::count(line.labels, status) == 0 ? status : "", remarks, line.report_remarks});
   }
   std::erase_if(lines, [&](std::size_t i) { return !is_line_of_text(chart.entries[i]); });
   if (lines.size() > 1 && report.status == Status::current && report.kind >= Kind::result) join_text_lines(chart, report, lines);

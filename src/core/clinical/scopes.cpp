@@ -141,6 +141,8 @@ void show_prior_order(Chart& chart, std::size_t later, Entry& prior) {
 
 // A supply that was handed over after the stop is still being taken, for all that the chart knows.
 void end_with_order(Chart& chart, Entry& dispense, std::size_t order) {
+  if (const auto stay = chart.entries[order].changed_by; stay && chart.entries[*stay].kind == Kind::encounter)
+    apply_stay(chart, dispense, *stay, dispense.tenure != Tenure::lasting);
   const std::size_t by = chart.entries[order].is_ended_by_tag ? *chart.entries[order].changed_by : order;
   const Entry& stop = chart.entries[by];
   if (stop.status != Status::stopped || dispense.status != Status::current || dispense.changed_by) return;
