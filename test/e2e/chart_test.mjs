@@ -66,7 +66,7 @@ async function showsTheGapByFhir() {
     const token = await agent.token('the ward', 'read');
     const { id } = (await agent.must(200, 'Patient', { token })).body.entry[0].resource;
     for (const path of [`Patient/${id}/$summary`, `Patient/${id}/$everything`, `AllergyIntolerance?patient=${id}`])
-      assert.match((await agent.must(200, path, { token })).text, /h2 has not listed its records/, path);
+      assert.match((await agent.must(200, path, { token })).text, /has not listed its records/, path);
   } finally {
     await agent.stop();
   }
@@ -94,10 +94,10 @@ async function isCompleteWhileTheWalletIsClosed(wrong) {
 
   await net.daemon('h2').stop();
   const without = await reader('emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);
-  await net.start('h2');
   assert.notEqual(without.hospitals.find((one) => one.hospital === 'h2').state, 'answered');
   assert.equal((await reader('chart', '--case', without.case, '--offline')).summary.is_complete, false);
   await showsTheGapByFhir();
+  await net.start('h2');
   await until('h2 lists the record', async () =>
     (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer),
   );

@@ -91,16 +91,18 @@ async function restoresPinAndOwnRecords() {
   await author('backup', '--out', net.path('doctor.backup'));
   const latex = (await author('written', ...card)).records.at(-1);
   await author('withdraw', ...card, '--record', latex.place, '--reason', 'of another patient');
+  await author('allergy', ...card, '--substance', 'Iodine');
 
   const [lostSinceBackup, ...otherWarnings] = (await restore('dr-chen', 'doctor.backup')).warnings;
   assert.match(lostSinceBackup, /Records that you wrote between the backup and then may be missing/);
   assert.deepEqual(otherWarnings, []);
   assert.match(JSON.stringify(await chart()), /not confirmed as current: 2/);
-  await author('sync');
-  assert.deepEqual(await allergiesByFhir('dr-chen'), ['Penicillin']);
+  assert((await chart()).gaps.includes(lostSinceBackup));
+  assert((await author('written', ...card)).records.find((one) => one.htxm === latex.htxm).withdrawn_by);
+  assert.deepEqual((await allergiesByFhir('dr-chen')).sort(), ['Iodine', 'Penicillin']);
   const checked = await chart();
-  assert(checked.gaps.includes(lostSinceBackup) && !checked.is_complete);
-  assert.equal(checked.allergies.map((one) => one.name).join(), 'Penicillin');
+  assert.deepEqual(checked.gaps, []);
+  assert.deepEqual(checked.allergies.map((one) => one.name).sort(), ['Iodine', 'Penicillin']);
   assert.doesNotMatch(JSON.stringify(checked), /not confirmed as current/);
   await author('emergency', 'open', ...card, '--scan', net.path('scan'), '--reason', '1', ...net.withPin);
 }

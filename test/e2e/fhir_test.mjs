@@ -145,8 +145,9 @@ async function cutoff(agent, { id, token }) {
       const said = issue.filter(({ diagnostics }) => diagnostics === sentence).map(({ severity, code }) => `${severity} ${code}`);
       expect(said.join() === 'warning incomplete', `${path} lacks "${sentence}": ${JSON.stringify(issue)}`);
     }
-    const [{ resource: { text } }] = await entries(`Patient/${id}/$summary`);
-    expect(text.div.includes(sentence), text.div);
+    const [{ resource: { text, section } }] = await entries(`Patient/${id}/$summary`);
+    const allergies = section.find(({ code }) => code.coding?.[0].code === '48765-2');
+    for (const { div } of [text, allergies.text]) expect(div.includes(sentence), div);
   }
 }
 

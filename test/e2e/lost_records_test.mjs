@@ -87,11 +87,11 @@ await runAndReset(net, async () => {
   await until('h2 has caught up', async () => (await hospital('status')).votes_again === 0);
   await patient('sync');
   expectChart(await patient('summary'), ['Digoxin?', 'Insulin?', 'Lithium?', 'Warfarin'], 3);
-  // The hospital has also lost its log of this fetch, so it would announce no correction of either record.
-  expectChart(await heldChart(), ['Digoxin?', 'Warfarin?'], 2);
+  // The hospital has also lost its log of this fetch, and still answers by the grant.
+  expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
   const who = 'dr-lee';
   await fetchGrant(net, await share(net, { who, patient: 'pat-a', hospital: 'h2', records: ['1.1', '3.1'] }), { who });
-  assert.match((await heldChart(who)).gaps.join(), /Unread records mention: .*Insulin/);
+  assert.match((await heldChart(who)).patient.warnings.join(), /no longer provides some unread records \(1\)/);
   expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2, /unread records \((\d+)\)\. The list may be outdated/);
 
   token = await newToken();
@@ -103,9 +103,9 @@ await runAndReset(net, async () => {
   await fetchOverAnotherPatientsFile();
   expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
 
-  // A doctor who skips a version is not told to ask for it.
+  // The grant brings each later version.
   await prescribe(token, 'Warfarin', 'on-hold');
-  assert.match((await heldChart()).patient.warnings.join(), /Missing or outdated here: Warfarin/);
+  assert.equal((await heldChart()).paused_medicines[0].name, 'Warfarin');
   await prescribe(token, 'Warfarin', 'stopped');
   await catchUp();
   const newest = (await patient('records')).records.at(-1).place;

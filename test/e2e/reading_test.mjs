@@ -43,6 +43,7 @@ const readAll = async (opened, out) => {
 async function inAnEmergency(erased) {
   const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
   expect(opened.entries.length === 4, JSON.stringify(opened));
+  await net.of('h2', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'a test');
   const first = await readAll(opened, 'first');
   expect(first.status === 1 && first.err.includes('(record_erased)'), first.err);
   expect(names(first.json.missing) === `h2:${erased.place}` && first.json.missing[0].reason === 'record_erased', JSON.stringify(first.json.missing));
@@ -85,7 +86,6 @@ async function main() {
   }
   // The patient gives no grant for a record that she knows to be erased.
   const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: there.map(({ place }) => place), who: doctor, uses: 2 });
-  await net.of('h2', 'hospital', 'erase', '--record', there[2].htxm, '--reason', 'a test');
   await inAnEmergency(there[2]);
   await byAGrant(grant, there[2]);
   await net.down();

@@ -59,7 +59,7 @@ const idsOf = (answers) => answers.map((one) => `${one.kind} ${one.id}`);
 
 test("a yes is new until it is read, and a no until it is put away", () => {
   assert.deepEqual(idsOf(newAnswers([grant()], [question({ state: "granted" })], [], now)), ["yes g"]);
-  for (const old of [{ uses_left: 2 }, { state: "expired" }, { state: "revoked" }, { state: "not_yet" }]) {
+  for (const old of [{ uses_left: 2 }, { state: "expired" }, { state: "revoked" }, { state: "not_yet" }, { spends_uses: false, seen: true }, { team: "h1" }]) {
     assert.deepEqual(newAnswers([grant(old)], [], [], now), [], JSON.stringify(old));
   }
   assert.deepEqual(idsOf(newAnswers([], [question()], [], now)), ["no q"]);

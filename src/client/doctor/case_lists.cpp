@@ -20,6 +20,8 @@ Result<std::vector<std::string>> list_case(DoctorSession& session, roles::Emerge
   const TransactionHash htxu = opened.htxu();
   std::vector<roles::agent::Right> rights = roles::agent::rights_of(session.step(), opened.patient);
   std::erase_if(rights, [&](const roles::agent::Right& one) { return one.subject != htxu; });
+  // The reads that follow must not wait behind a round that tries these.
+  for (const Identity& hospital : options.unreachable) session.silent_since[hospital] = session.now();
   TRY(const ListingOutcome outcome, list_rights(session, std::move(rights), options));
   opened = session.step().get(roles::doctor_cases, htxu).value();
   std::vector<std::string> troubles;

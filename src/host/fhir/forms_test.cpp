@@ -147,6 +147,14 @@ TEST(bundle_labels, a_restricting_one_stays_on_each_record) {
   }
 }
 
+TEST(forms, the_sensitive_tick_is_a_valid_label_that_proposals_honour) {
+  const std::string plain = fhir::note_resource({"p", "Dr Wu", "2026-11-30T14:05:00Z"}, "Note", "Low mood.");
+  const std::string labelled = fhir::labelled_as_sensitive(plain);
+  EXPECT_FALSE(has_security_label(plain));
+  EXPECT_TRUE(has_security_label(labelled));
+  EXPECT_TRUE(fhir::examine_resource(labelled).issues.empty());
+}
+
 TEST(forms, a_suspicion_that_ends_stays_a_suspicion) {
   const Written suspected = condition(coded("code", "59282003", "Embolism") + status("verificationStatus", "provisional"));
   const Chart chart = chart_with_ids({suspected, ending_of({suspected}, Section::problems)});

@@ -183,9 +183,10 @@ class Document {
     }
     Json code = kind.code.empty() ? Json{{"text", title}} : coded("http://loinc.org", std::string(kind.code), std::string(kind.display));
     // Many viewers show only the sections.
-    if (!none.empty() && !presenter_.gaps().empty()) {
+    for (const clinical::Coverage& one : input_.chart.coverage) {
+      if (none.empty() || !one.is_gap) continue;
       if (said.empty()) said.push_back(none);
-      said.push_back(clinical::joined(presenter_.gaps(), " "));
+      said.push_back(one.text);
     }
     Json section{{"title", title}, {"code", std::move(code)}, {"text", narrative_of(said, none)}};
     if (!references.empty()) {

@@ -8,12 +8,13 @@ import { say, tell } from "../words/doctor.ts";
 import { call } from "./operations.ts";
 import { join, nameOf, read } from "./reading.tsx";
 
-export const isUnread = (grant: DoctorGrantRow) => grant.state === "in_force" && grant.uses_left === grant.uses;
+export const isUnread = (grant: DoctorGrantRow) => grant.state === "in_force" && grant.uses_left === grant.uses && (grant.spends_uses || !grant.seen);
 
 // Asks the hospital, which uses the grant once. What lies in the folder already costs nothing.
 async function fetchRecords(grant: DoctorGrantRow, records: string[]): Promise<ReceivedRows> {
+  const some = records.length < grant.records.length ? records : undefined;
   try {
-    return (await call("fetch", { grant: grant.grant, out: `grant-${grant.grant.slice(0, 16)}`, records })).report;
+    return (await call("fetch", { grant: grant.grant, out: `grant-${grant.grant.slice(0, 16)}`, records: some })).report;
   } catch (error) {
     const why = (error as Error).message;
     const titleOf = (place: string) => grant.titles[grant.records.indexOf(place)] ?? "";
@@ -42,6 +43,8 @@ export function GrantCard({ of }: { of: DoctorGrantRow }) {
       <p>
         <bdi>{of.purpose}</bdi> · {stateOf(of)}
       </p>
+      {of.state === "in_force" && of.follows.length > 0 && <p>{say("keeps_up_to_date")}</p>}
+      {of.team && <p>{say("given_to_team")}</p>}
       <GivenBy of={of.given_by} />
     </Card>
   );
@@ -49,7 +52,7 @@ export function GrantCard({ of }: { of: DoctorGrantRow }) {
 
 function stateOf(grant: DoctorGrantRow): string {
   const time = formatTime(grant.expires);
-  if (grant.state === "in_force") return say("in_force", { time, left: grant.uses_left });
+  if (grant.state === "in_force") return grant.spends_uses ? say("in_force", { time, left: grant.uses_left }) : say("in_force_freely", { time });
   if (grant.state === "expired" || grant.state === "used_up") return say(grant.state, { time });
   return say(grant.state);
 }

@@ -23,7 +23,7 @@ export type Answer =
 // Returns what she granted and he has not read, and what she denied and he has not put away; the newest first.
 export function newAnswers(grants: readonly DoctorGrantRow[], questions: readonly DoctorRequestRow[], seen: readonly string[], now: number): Answer[] {
   const askedAt = new Map(questions.map((one) => [one.question, one.asked]));
-  const unread = grants.filter(isUnread);
+  const unread = grants.filter((one) => isUnread(one) && !one.team);
   const yes = [...new Map(unread.map((one) => [one.patient, one])).values()].map((grant): Answer => {
     const grants = unread.filter((one) => one.patient === grant.patient);
     return { kind: "yes", id: grant.grant, grant, grants, asked: askedAt.get(grant.question) };
@@ -105,6 +105,7 @@ function Yes({ of: { grant, grants, asked } }: { of: Answer & { kind: "yes" } })
       }
     >
       <p>{tell("may_read", { records, hospital, time: formatTime(grant.expires) })}</p>
+      {grants.some((one) => one.follows.length > 0) && <p>{say("keeps_up_to_date")}</p>}
     </Card>
   );
 }
@@ -142,7 +143,7 @@ function Patients({ all }: { all: readonly MetPatient[] }) {
   if (all.length === 0) return <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>;
   const found = all
     .filter((one) => isFound(one, text))
-    .sort((a, b) => patientName(a.name).localeCompare(patientName(b.name)));
+    .sort((a, b) => Number(b.changed) - Number(a.changed) || patientName(a.name).localeCompare(patientName(b.name)));
   return (
     <>
       {all.length > manyPatients && <TextField label={say("find_patient")} type="search" value={text} onValue={setText} />}
@@ -157,6 +158,8 @@ function PatientRow({ of }: { of: MetPatient }) {
   return (
     <a class="row" href={addressOf("patients", of.patient)}>
       <strong dir="auto">{patientName(of.name)}</strong>
+      {of.changed && <span class="label warning">{sayChart("has_changed")}</span>}
+      {of.team_until && <span class="label">{say("care_team_until", { time: formatTime(of.team_until) })}</span>}
       {hasDraft && <span class="label warning">{sayChart("has_draft")}</span>}
       <span class="quiet">
         {[of.birth_date && sayChart("born", { day: formatDay(of.birth_date) }), of.records > 0 && say("you_wrote", { n: of.records })].filter(Boolean).join(" · ")}

@@ -8,6 +8,7 @@ import { say } from "../words/doctor.ts";
 import { Notified, Requests } from "./ask.tsx";
 import { CardButtons } from "./card.tsx";
 import { ChartPage } from "./chart/page.tsx";
+import { useRefresh } from "./chart/news.tsx";
 import { scopeOf } from "./chart/scope.ts";
 import { GrantCard, isUnread, readGrants } from "./grant.tsx";
 import { usePatient } from "./names.tsx";
@@ -15,6 +16,7 @@ import { call, useReport } from "./operations.ts";
 import { Missing, useReading } from "./reading.tsx";
 
 export function PatientPage({ patient, path }: { patient: string; path: Path }) {
+  useRefresh(patient);
   const isFirstTab = (path[0] ?? "summary") === "summary";
   const { current, questions } = useGrants(patient);
   const scopes = new Set(current.flatMap((grant) => questions.find((one) => one.question === grant.question)?.scope ?? []));
@@ -36,7 +38,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
   const { isKnown, lacksName } = usePatient(patient);
   const { current, ended, questions, passedOn, isLoaded } = useGrants(patient);
   const { reading, isBusy, error, progress } = useReading(patient);
-  const unread = current.filter(isUnread);
+  const unread = current.filter((one) => one.spends_uses && one.records.length > 0 && isUnread(one));
   const open = current.filter((one) => one.state === "in_force");
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
   const [waiting] = questions.filter((one) => one.state === "waits" && one.until > Date.now()).sort((a, b) => b.asked - a.asked);

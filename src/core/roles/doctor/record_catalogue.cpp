@@ -209,7 +209,8 @@ void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile>
     if (file.on_chain) row.writer = file.on_chain->doctor;
     Cover& cover = row.cover(key.id);
     cover.was_missed = false;
-    if (cover.standing != Standing::listed && cover.standing != Standing::gone) {
+    if (cover.standing == Standing::omitted) cover.standing = Standing::listed;
+    if (cover.standing == Standing::expected || cover.standing == Standing::lost) {
       cover.standing = Standing::expected;
       right->listing.expects_records = true;
     }

@@ -21,11 +21,12 @@ export function localInstant(now: Date): string {
 function send({ patient: known, form, fields }: Draft) {
   const { time, title, reaction, reason, days, text = "", substance = "", medicine = "", dosage = "", entry = "" } = fields;
   const criticality = (["high", "low"] as const).find((one) => one === fields.criticality);
-  if (form === "note") return call(form, { known, time, text, title });
-  if (form === "allergy") return call(form, { known, time, substance, reaction, criticality, suspected: !!fields.suspected });
-  if (form === "prescribe") return call(form, { known, time, medicine, dosage, reason, days: days ? Number(days) : undefined });
-  if (form === "resolve") return call(form, { known, time, entry, reason, allergy: fields.ends === "allergies" });
-  return call(form, { known, time, entry, reason });
+  const common = { known, time, sensitive: !!fields.sensitive };
+  if (form === "note") return call(form, { ...common, text, title });
+  if (form === "allergy") return call(form, { ...common, substance, reaction, criticality, suspected: !!fields.suspected });
+  if (form === "prescribe") return call(form, { ...common, medicine, dosage, reason, days: days ? Number(days) : undefined });
+  if (form === "resolve") return call(form, { ...common, entry, reason, allergy: fields.ends === "allergies" });
+  return call(form, { ...common, entry, reason });
 }
 
 // The draft keeps the time of the first attempt, so a second one makes the same record and is not written again.
@@ -109,6 +110,12 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
         onSend={() => (isKnown ? sign(draft) : Promise.reject(new Error(say("needs_card"))))}
       >
         <FormFields form={form} fields={draft.fields} change={change} chart={chart} />
+        <Tick
+          label={say("sensitive")}
+          hint={say("sensitive_hint")}
+          isTicked={!!draft.fields.sensitive}
+          onTick={(is) => change({ sensitive: is ? "yes" : undefined })}
+        />
         <p class="hint">{tell("signing_means", { name: chart?.patient.name || name })}</p>
       </Form>
       {kept?.state === "failed" ? (

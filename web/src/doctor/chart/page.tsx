@@ -13,10 +13,12 @@ import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { Ask } from "../ask.tsx";
 import { usePatient } from "../names.tsx";
-import { useReport } from "../operations.ts";
+import { call, useReport } from "../operations.ts";
+import { useReading } from "../reading.tsx";
 import { Write } from "../write.tsx";
 import { openForm } from "./drafts.ts";
 import { Drafts, FormPanel } from "./forms.tsx";
+import { useNewRecords } from "./news.tsx";
 import { Results } from "./results.tsx";
 import type { Scope } from "./scope.ts";
 import { Sources } from "./source.tsx";
@@ -33,10 +35,12 @@ interface Input {
 
 const tabs = ["summary", "results", "timeline", "all", "access"] as const;
 
-export function ChartPage({ scope, path: [tab = "summary", ...rest], basis, news, access }: Input) {
-  const { report, error } = useReport("chart", { ...scope.input, brief: true });
+export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basis, news, access }: Input) {
+  const { report, error } = useReport("chart", { ...given.input, brief: true });
   const chart = error ? undefined : report?.summary;
-  const { patient } = scope;
+  const { patient } = given;
+  const { isBusy } = useReading("case" in given.input ? given.input.case : patient);
+  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy) };
   const { isKnown } = usePatient(patient);
   const content = () => {
     if (tab === "access") return access;
@@ -52,6 +56,7 @@ export function ChartPage({ scope, path: [tab = "summary", ...rest], basis, news
     <div class="page patient-chart">
       <Banner of={chart} scope={scope} />
       {chart && (chart.read > 0 || !chart.is_complete) && <Completeness of={chart} basis={basis} />}
+      {chart && <Freshness of={chart} scope={scope} />}
       <Troubles of={{ error }} />
       {news}
       <div class="toolbar no-print">
@@ -89,11 +94,45 @@ export function ChartPage({ scope, path: [tab = "summary", ...rest], basis, news
   );
 }
 
+// The program's sentences beside it on paper are in UTC.
+const nowInUtc = () => `${new Date().toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+// Says for each hospital of a consent how recent the chart is, and what is new or can still be retrieved.
+function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
+  const hospitals = chart.hospitals
+    .filter((one) => one.follows.length > 0 || one.cutoff !== null)
+    .map(({ hospital, as_of, follows }) => {
+      const known = { hospital: hospitalName(hospital), time: formatTime(as_of ?? 0) };
+      return say(as_of === null ? "hospital_silent" : follows.length > 0 ? "hospital_follows" : "hospital_fixed", known);
+    });
+  const retrieve = async () => {
+    const { troubles } = await call("refresh", { known: scope.patient, documents: true });
+    if (troubles.length > 0) throw new Error(troubles.join("\n"));
+  };
+  const changed = scope.newRecords?.size ?? 0;
+  return (
+    <>
+      {hospitals.length > 0 && (
+        <p class="hint no-print" dir="auto">
+          {hospitals.join(" · ")}
+        </p>
+      )}
+      {(changed > 0 || chart.retrievable > 0) && (
+        <div class="actions no-print">
+          {changed > 0 && <strong role="status">{say("new_since_look", { n: changed })}</strong>}
+          {chart.retrievable > 0 && <Button onPress={retrieve}>{say("retrieve_shared", { n: chart.retrievable })}</Button>}
+        </div>
+      )}
+    </>
+  );
+}
+
 function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
   const listed = usePatient(scope.patient);
   const name = chart?.patient.name || listed.name;
   const born = chart?.patient.birth_date || listed.born;
   const cutoff = chart?.cutoff?.text;
+  const limits = [cutoff, chart?.following].filter(Boolean).join(" ");
   const banner = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     scrollBack();
@@ -109,14 +148,14 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     const headSheets = () =>
       document.documentElement.style.setProperty(
         "--sheet",
-        JSON.stringify([name, born || scope.patient, say("printed", { time: formatTime(Date.now()) }), cutoff].filter(Boolean).join(" · ")),
+        JSON.stringify([name, born || scope.patient, say("printed", { time: nowInUtc() }), limits].filter(Boolean).join(" · ")),
       );
     addEventListener("beforeprint", headSheets);
     return () => {
       removeEventListener("beforeprint", headSheets);
       document.documentElement.style.removeProperty("--sheet");
     };
-  }, [name, born, cutoff, say("chart")]);
+  }, [name, born, limits, say("chart")]);
   // What an open emergency brought is in the chart by consent, too.
   const cases = useReport("emergency-cases", { offline: true }).report?.cases;
   const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);

@@ -6,6 +6,7 @@ export interface Scope {
   input: ({ case: string } | { known: string }) & { offline: true }; // for the agent's operations
   address: (...below: Path) => string;
   source: (record: string) => string; // the address of a record
+  newRecords?: ReadonlySet<string>; // since the last look
 }
 
 export function scopeOf(patient: string, emergency?: string): Scope {

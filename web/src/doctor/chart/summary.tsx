@@ -11,6 +11,7 @@ import { Unread } from "../../records/unread.tsx";
 import { say } from "../../words/chart.ts";
 import { RecordTitle } from "../names.tsx";
 import { openForm } from "./drafts.ts";
+import { NewMark } from "./news.tsx";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
@@ -51,7 +52,7 @@ function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
         keyOf={(one) => one.record}
         each={(one) => (
           <a href={scope.source(one.record)}>
-            <RecordTitle text={one.text} /> <OriginMark origin={one.origin} />
+            <RecordTitle text={one.text} /> <OriginMark origin={one.origin} /> <NewMark record={one.record} scope={scope} />
           </a>
         )}
       />
@@ -98,6 +99,7 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
             <li key={line.id || undefined} class={line.tone}>
               <Guard>
                 <ChartLine of={line} sourceAddress={scope.source} />
+                <NewMark record={line.record} scope={scope} />
                 {line.id && key !== "not_understood" && mayPrescribe() && <EndButton of={line} section={key} patient={scope.patient} />}
               </Guard>
             </li>

@@ -9,6 +9,7 @@ import { StatusLabel } from "../../records/status.tsx";
 import { useKept } from "../../route.ts";
 import { say } from "../../words/chart.ts";
 import { useReport } from "../operations.ts";
+import { NewMark } from "./news.tsx";
 import type { Scope } from "./scope.ts";
 
 const own = "/own"; // no hospital has this name
@@ -84,7 +85,7 @@ function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
       </span>
       <span>
         <bdi class="headline">{titleOf(record)}</bdi>
-        <StatusLabel status={record.status} /> <OriginMark origin={record.origin} />{" "}
+        <StatusLabel status={record.status} /> <OriginMark origin={record.origin} /> <NewMark record={record.record} scope={scope} />
         {record.is_own && <span class="label">{say(record.is_delivered ? "yours" : "waits_for_hospital")}</span>}{" "}
         {record.content === "not_fetched" && <span class="label warning">{say("not_fetched")}</span>}
         {record.excerpts.map((one) => (
