@@ -1,0 +1,131 @@
+// Says who may see which of one patient's records. It is the oracle of consent_story.h, and uses nothing of the product.
+// Records, hospitals and readers are numbers. Time counts steps.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace caduceus::sim::consent {
+
+using Id = std::size_t;
+constexpr Id hospital_count = 2, reader_count = 3;
+[[nodiscard]] constexpr Id employer_of(Id reader) { return reader % hospital_count; }
+// A grant is for a reader, or for this number.
+[[nodiscard]] constexpr Id team_of(Id hospital) { return reader_count + hospital; }
+
+enum class Topic : std::uint8_t { allergies, medicines, problems, results };
+constexpr Id topic_count = 4;
+
+struct Record {
+  Id hospital = 0;
+  std::optional<Id> author{};  // none: the hospital's system
+  Topic topic{};
+  Id subject = 0;  // which substance, problem or test
+  std::uint64_t time = 0;
+  bool is_labelled = false;
+  bool is_imported = false;
+  bool withdraws = false;
+  std::optional<Id> replaces{};
+  std::optional<Id> stops{};
+  std::optional<Id> resends{};  // a lost record with the same bytes
+  bool is_erased = false;
+  bool is_lost = false;
+  std::optional<std::uint64_t> hidden_at{};  // of a first version, as is the next one
+  std::set<Id> taken_back_from{};
+
+  [[nodiscard]] bool has_content() const { return !is_erased && !withdraws; }
+  [[nodiscard]] bool has_label() const { return is_labelled && has_content(); }
+};
+
+struct Permit {
+  Id holder = 0;
+  Id hospital = 0;
+  std::uint64_t time = 0;
+  std::uint64_t until = 0;
+  bool is_list = false;
+  std::set<Topic> follows{};
+  std::set<Id> old{};  // what the patient had when they chose
+  std::set<Id> chosen{};  // or released
+  std::set<Id> unticked{};  // with their earlier versions
+  bool is_revoked = false;
+};
+
+struct Model {
+  std::uint64_t now = 0;
+  std::vector<Record> records{};
+  std::vector<Permit> grants{};
+  std::set<Id> in_emergency{};  // readers
+
+  [[nodiscard]] Id first_version(Id r) const { return records[r].replaces ? first_version(*records[r].replaces) : r; }
+  [[nodiscard]] const Record& first(Id r) const { return records[first_version(r)]; }
+  [[nodiscard]] bool is_replaced(Id r, bool by_lost) const {
+    return std::ranges::any_of(records, [&](const Record& one) { return one.replaces == r && one.is_lost == by_lost; });
+  }
+  [[nodiscard]] bool is_current(Id r) const { return records[r].has_content() && !records[r].is_lost && !is_replaced(r, false); }
+
+  [[nodiscard]] bool holds(Id reader, const Permit& grant) const {
+    return !grant.is_revoked && now < grant.until && (grant.holder == reader || grant.holder == team_of(employer_of(reader)));
+  }
+  [[nodiscard]] bool is_taken_back(const Permit& grant, Id r) const { return first(r).taken_back_from.contains(grant.holder); }
+  [[nodiscard]] bool is_chosen(const Permit& grant, Id r) const { return grant.chosen.contains(r) && !is_taken_back(grant, r); }
+
+  // A grant covers the later versions of its records, unless they gain a label or the patient has hidden them since.
+  [[nodiscard]] bool is_next_version(const Permit& grant, Id r) const {
+    const Record& one = records[r];
+    if (!one.replaces || grant.old.contains(r) || !covers(grant, *one.replaces)) return false;
+    return (!one.has_label() || records[*one.replaces].has_label()) && first(r).hidden_at <= grant.time;
+  }
+
+  [[nodiscard]] bool repeats_withheld_problem(const Permit& grant, Id r) const {
+    const auto states_it = [&](Id other) {
+      const Record& one = records[other];
+      return one.topic == Topic::problems && one.subject == records[r].subject && one.hospital == grant.hospital && one.has_content() &&
+             !one.is_lost;
+    };
+    if (!states_it(r) || std::ranges::any_of(grant.chosen, [&](Id one) { return states_it(one) && is_chosen(grant, one); })) return false;
+    for (Id earlier = 0; earlier < r; ++earlier) {
+      if (states_it(earlier) && is_withheld(grant, earlier)) return true;
+    }
+    return false;
+  }
+
+  // A hospital can judge only its own records.
+  [[nodiscard]] bool is_withheld(const Permit& grant, std::optional<Id> r) const {
+    if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_next_version(grant, *r)) return false;
+    const Record& one = records[*r];
+    const auto is_refused = [&](Id which) { return is_taken_back(grant, which) || first(which).hidden_at; };
+    if (one.has_label() || is_refused(*r) || grant.unticked.contains(*r) || is_withheld(grant, one.replaces)) return true;
+    if (!one.has_content()) return false;
+    if (one.resends && (grant.unticked.contains(*one.resends) || (!grant.old.contains(*r) && is_refused(*one.resends)))) return true;
+    return is_withheld(grant, one.stops) || repeats_withheld_problem(grant, *r);
+  }
+
+  [[nodiscard]] bool covers(const Permit& grant, Id r) const {
+    const Record& one = records[r];
+    if (one.hospital != grant.hospital || is_taken_back(grant, r)) return false;
+    if (grant.chosen.contains(r)) return true;
+    if (grant.is_list || grant.old.contains(r)) return false;
+    if (is_next_version(grant, r)) return true;
+    if (grant.follows.empty() || !one.has_content() || is_withheld(grant, r)) return false;
+    // A correction stays out with the version before it, unless erasure has left nothing of that to judge.
+    for (auto earlier = one.replaces; earlier; earlier = records[*earlier].replaces) {
+      if (!records[*earlier].is_erased || grant.old.contains(*earlier)) return false;
+    }
+    if (one.stops && covers(grant, *one.stops)) return true;
+    return grant.follows.contains(one.topic) && !one.is_imported && one.time > grant.time;
+  }
+
+  // Nobody can judge a lost record's content any more, so a copy of it is ended only by the patient's choices.
+  [[nodiscard]] bool may_see(Id reader, Id r) const {
+    if (records[r].author == reader || (in_emergency.contains(reader) && !first(r).hidden_at)) return true;
+    return std::ranges::any_of(grants, [&](const Permit& grant) {
+      if (!holds(reader, grant) || grant.hospital != records[r].hospital) return false;
+      return records[r].is_lost ? !is_taken_back(grant, r) : covers(grant, r);
+    });
+  }
+};
+
+}  // namespace caduceus::sim::consent

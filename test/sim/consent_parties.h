@@ -1,0 +1,115 @@
+// Steps the product's wallet, hospitals and agents for consent_story.h, each over tables in memory. Grants, their messages, the
+// journal of endings and log entries have real cryptography. Readers' requests are taken as verified, and answers are not sealed.
+#pragma once
+
+#include <memory>
+
+#include "core/roles/doctor/chart_basis.h"
+#include "core/roles/patient/consents.h"
+#include "core/roles/patient/patient_access_list.h"
+#include "core/trie/trie_update.h"
+#include "test/sim/consent_model.h"
+
+namespace caduceus::sim::consent {
+
+constexpr std::uint64_t steps_per_day = 96;
+
+struct Read {
+  Id reader = 0;
+  Id record = 0;
+  Time time{};
+
+  friend auto operator<=>(const Read&, const Read&) = default;
+};
+
+// What a reader has after a refresh.
+struct ReaderChart {
+  std::set<Id> named{};  // by the pages of this refresh, other than as erased
+  std::set<Id> shown{};  // whose entries the chart has
+  std::set<Id> unconfirmed{};
+  std::set<Id> current_medicines{};
+  std::set<Id> outdated{};
+  std::set<Id> silent_hospitals{};
+  std::set<Id> cut_off_hospitals{};
+  bool lacks_records = false;  // that it once had
+  std::size_t round_trips = 0;  // at the slowest hospital
+};
+
+class Parties {
+ public:
+  // The model gives the time, and what each event is. REQUIRES: it outlives the parties.
+  Parties(const Model& model, std::uint64_t seed, std::string_view bug);
+
+  [[nodiscard]] bool is_up(Id hospital) const { return !down_.contains(hospital); }
+  void switch_power(Id hospital);
+  void store_newest_record();
+  void erase(Id record);
+  void back_up(Id hospital);
+  void restore(Id hospital);
+  // Asks for a record under a grant that has been shown, whether or not it is listed.
+  [[nodiscard]] bool would_serve(Id grant, Id record) const;
+
+  // Each of the patient's steps ends when the hospitals that are up have acknowledged it.
+  void open_wallet();
+  // Gives the model's newest grants as one consent.
+  void give_grants();
+  void revoke(Id grant);
+  void take_back(Id holder, Id record);
+  void release(Id grant, Id record);
+  void hide(Id record, bool is_hidden);
+
+  void open_emergency(Id reader);
+  void restore_reader(Id reader);
+  [[nodiscard]] ReaderChart refresh(Id reader);
+
+  // Returns the reads that were served, without those of which a restore has left no trace outside SUP.
+  [[nodiscard]] std::set<Read> served_reads() const;
+  // Has the wallet read all logs. Returns each read in its history, and whether it accuses a hospital of exceeding a grant.
+  [[nodiscard]] std::map<Read, bool> access_history();
+
+ private:
+  using Disk = std::unique_ptr<roles::MemoryTables>;
+  struct Served {
+    std::vector<Read> reads{};
+    std::optional<roles::AccessReport> report{};
+  };
+  struct Hospital {
+    Disk disk{};
+    Disk backup{};
+    TrieDraft sup{PatriciaTrie()};
+    std::vector<Served> served{};
+    std::size_t served_at_backup = 0;
+  };
+  struct Stored {
+    std::string json{};
+    roles::RecordNotice notice{};
+    roles::RecordNote note{};
+    TransactionHash htxm{};
+  };
+
+  [[nodiscard]] Time now() const;
+  [[nodiscard]] std::string json_of(Id record) const;
+  [[nodiscard]] Id record_at(const Identity& hospital, const RecordPlace& place) const;
+  [[nodiscard]] roles::patient::RecordName name_of(Id record) const;
+  void write_journal(Id hospital);
+  void tell_choices();
+  void deliver(const roles::patient::GrantView& grant);
+  [[nodiscard]] Checked<roles::CataloguePage> answer(Id reader, const roles::agent::Right& right, const roles::CatalogueQuery& query);
+  void list(Id reader, const roles::agent::RightKey& key, ReaderChart& found);
+  void fetch(Id reader, const roles::agent::Right& right, const RecordPlaces& places);
+  void read_chart(const roles::agent::ChartBasis& basis, ReaderChart& found) const;
+
+  const Model& model_;
+  SeededRng rng_;
+  std::string_view bug_;
+  Disk wallet_;
+  std::array<Disk, reader_count> agents_;
+  std::array<Hospital, hospital_count> hospitals_;
+  std::set<Id> down_;
+  std::vector<Stored> records_;
+  std::vector<roles::patient::GrantView> grants_;
+  std::map<Bytes32, Id> grants_by_policy_;
+  std::set<Read> reported_;
+};
+
+}  // namespace caduceus::sim::consent

@@ -1,0 +1,335 @@
+#include "test/sim/consent_story.h"
+
+#include "test/sim/consent_parties.h"
+
+namespace caduceus::sim::consent {
+namespace {
+
+std::string listed(const auto& numbers) {
+  std::string text;
+  for (const auto one : numbers) text += (text.empty() ? "" : ",") + std::to_string(static_cast<Id>(one));
+  return "{" + text + "}";
+}
+std::string field(const std::string& name, std::optional<Id> value) { return value ? " " + name + "=" + std::to_string(*value) : ""; }
+
+class Story {
+ public:
+  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, seed, bug) {}
+
+  StoryReport play() && {
+    constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
+    const std::vector<Event> events = draw_mix();
+    for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) (this->*events[below(events.size())])();
+    if (report_.why.empty()) finish();
+    return std::move(report_);
+  }
+
+ private:
+  using Event = void (Story::*)();
+
+  // Each seed omits some kinds of event, so that the others meet more often.
+  std::vector<Event> draw_mix() {
+    std::vector<Event> all;
+    for (const auto& [event, weight] : {std::pair<Event, Id>{&Story::write, 9}, {&Story::replace, 5}, {&Story::grant, 2}, {&Story::look, 8}})
+      all.insert(all.end(), weight, event);
+    for (const Event event : {&Story::stop, &Story::stop, &Story::erase, &Story::resend, &Story::revoke, &Story::take_back, &Story::release,
+                              &Story::hide, &Story::emergency, &Story::outage, &Story::back_up, &Story::restore, &Story::restore_reader})
+      all.insert(all.end(), below(3), event);
+    return all;
+  }
+
+  Id below(Id limit) { return rng_.below(limit); }
+  bool one_in(Id times) { return below(times) == 0; }
+  Record& at(Id r) { return model_.records[r]; }
+  void log(const std::string& text) { report_.events.push_back(std::to_string(model_.now) + ": " + text); }
+  void expect(bool holds, const std::string& promise, Id subject) {
+    ++report_.checked[promise];
+    if (!holds && report_.why.empty()) report_.why = "broken for " + std::to_string(subject) + ": " + promise;
+  }
+
+  // Draws a fitting record or grant at a hospital that is up.
+  std::optional<Id> pick(const auto& among, const auto& fits) {
+    std::vector<Id> all;
+    for (Id i = 0; i < among.size(); ++i) {
+      if (parties_.is_up(among[i].hospital) && fits(i)) all.push_back(i);
+    }
+    return all.empty() ? std::nullopt : std::optional(all[below(all.size())]);
+  }
+  std::optional<Id> open_grant() {
+    return pick(model_.grants, [&](Id g) { return !model_.grants[g].is_revoked && model_.now < model_.grants[g].until; });
+  }
+
+  void store(Record one) {
+    if (!parties_.is_up(one.hospital)) return;
+    one.time = model_.now;
+    log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
+        field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) + field(one.withdraws ? "withdraws" : "corrects", one.replaces) +
+        field("stops", one.stops) + field("resends", one.resends) + (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
+    model_.records.push_back(std::move(one));
+    parties_.store_newest_record();
+  }
+  Record fresh(Topic topic, Id subject) {
+    const Id writer = below(5 * reader_count);
+    return {employer_of(writer), writer < reader_count ? std::optional(writer) : std::nullopt, topic, subject, 0, one_in(5)};
+  }
+  Record like(Id r) { return {at(r).hospital, at(r).author, at(r).topic, at(r).subject, 0, at(r).is_labelled, at(r).is_imported}; }
+  // Says whether a record of the same subject has this field.
+  bool has_any(Id r, std::optional<Id> Record::* link) {
+    return std::ranges::any_of(model_.records, [&](const Record& one) { return one.subject == at(r).subject && (one.*link).has_value(); });
+  }
+
+  void write() {
+    constexpr Id problems = 2;  // so that diagnoses repeat
+    const Topic topic = one_in(4) ? Topic::medicines : static_cast<Topic>(below(topic_count));
+    Record one = fresh(topic, topic == Topic::problems ? below(problems) : problems + model_.records.size());
+    one.is_imported = !one.author && one_in(8);
+    store(one);
+  }
+  void replace() {
+    const auto r = pick(model_.records, [&](Id one) { return model_.is_current(one); });
+    if (!r) return;
+    Record next = like(*r);
+    next.replaces = r;
+    next.withdraws = at(*r).stops || one_in(4);
+    if (one_in(4)) next.is_labelled = !next.is_labelled;
+    store(next);
+  }
+  void stop() {
+    const auto r = pick(model_.records, [&](Id one) {
+      return model_.is_current(one) && at(one).topic == Topic::medicines && !has_any(one, &Record::stops);
+    });
+    if (!r) return;
+    Record next = fresh(Topic::medicines, at(*r).subject);
+    next.stops = r;
+    store(next);
+  }
+  void resend() {
+    const auto r = pick(model_.records, [&](Id one) {
+      return at(one).is_lost && at(one).has_content() && !at(one).replaces && !has_any(one, &Record::resends) && !has_any(one, &Record::stops);
+    });
+    if (!r) return;
+    Record again = like(*r);
+    again.resends = r;
+    store(again);
+  }
+  void erase() {
+    const auto r = pick(model_.records, [&](Id one) { return !at(one).is_lost && !at(one).is_erased; });
+    if (!r) return;
+    log("erase" + field("record", r));
+    at(*r).is_erased = true;
+    parties_.erase(*r);
+  }
+
+  // The app is closed unless the patient does something.
+  void open_wallet() {
+    parties_.open_wallet();
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (at(r).is_lost || !parties_.is_up(at(r).hospital) || !known_.insert(r).second) continue;
+      if (at(r).has_content()) offered_.insert(r);
+      if (at(r).replaces) offered_.erase(*at(r).replaces);
+    }
+    std::erase_if(offered_, [&](Id r) { return at(r).is_erased; });
+  }
+  void choose(Permit& permit, Id r) {
+    permit.chosen.insert(r);
+    at(model_.first_version(r)).taken_back_from.erase(permit.holder);
+  }
+  void choose_records(Permit& permit, const std::set<Topic>& topics) {
+    for (const Id r : offered_) {
+      if (at(r).hospital != permit.hospital) continue;
+      const bool is_proposed = topics.contains(at(r).topic) && !at(r).is_labelled && !model_.first(r).hidden_at;
+      const bool can_tell = (parties_.is_up(permit.hospital) && !at(r).is_lost) || !model_.is_taken_back(permit, r);
+      if (can_tell && is_proposed != one_in(4)) {
+        choose(permit, r);
+      } else if (topics.contains(at(r).topic)) {
+        for (std::optional<Id> version = r; version; version = at(*version).replaces) permit.unticked.insert(*version);
+      }
+    }
+  }
+  void grant() {
+    open_wallet();
+    const Id holder = below(team_of(hospital_count)), before = model_.grants.size();
+    const Permit terms{holder, 0, model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6), {}, known_};
+    std::set<Topic> topics;
+    for (Id draw = 0; draw < topic_count; ++draw) topics.insert(static_cast<Topic>(below(topic_count)));
+    for (Id h = 0; h < hospital_count; ++h) {
+      Permit permit = terms;
+      permit.hospital = h;
+      if (!permit.is_list && !one_in(4)) permit.follows = topics;
+      choose_records(permit, topics);
+      if (permit.chosen.empty() && permit.follows.empty()) continue;
+      log("grant " + std::to_string(model_.grants.size()) + field("holder", holder) + field("hospital", h) + field("until", permit.until) +
+          (permit.is_list ? " list" : " follows=" + listed(permit.follows)) + " chosen=" + listed(permit.chosen) + " unticked=" + listed(permit.unticked));
+      model_.grants.push_back(std::move(permit));
+    }
+    if (model_.grants.size() > before) parties_.give_grants();
+  }
+  void revoke() {
+    const auto g = open_grant();
+    if (!g) return;
+    log("revoke" + field("grant", g));
+    model_.grants[*g].is_revoked = true;
+    parties_.revoke(*g);
+  }
+  // A choice about a record that was sent again would also be one about the lost original, so only the original is drawn.
+  std::optional<Id> offered_record(const auto& fits) {
+    open_wallet();
+    return pick(model_.records, [&](Id r) { return offered_.contains(r) && !model_.first(r).resends && fits(r); });
+  }
+  void take_back() {
+    const auto g = open_grant();
+    const auto r = offered_record([&](Id one) { return g && model_.covers(model_.grants[*g], one); });
+    if (!g || !r) return;
+    const Id holder = model_.grants[*g].holder;
+    log("take back" + field("holder", holder) + field("record", r));
+    at(model_.first_version(*r)).taken_back_from.insert(holder);
+    parties_.take_back(holder, *r);
+  }
+  void release() {
+    const auto g = open_grant();
+    if (!g || model_.grants[*g].is_list) return;
+    Permit& permit = model_.grants[*g];
+    const auto r = offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
+    if (!r) return;
+    log("release" + field("grant", g) + field("record", r));
+    choose(permit, *r);
+    parties_.release(*g, *r);
+  }
+  void hide() {
+    const auto r = offered_record([&](Id one) { return !at(one).is_lost || !model_.first(one).hidden_at; });
+    if (!r) return;
+    auto& hidden_at = at(model_.first_version(*r)).hidden_at;
+    hidden_at = hidden_at ? std::nullopt : std::optional(model_.now);
+    log((hidden_at ? "hide" : "stop hiding") + field("record", r));
+    parties_.hide(*r, hidden_at.has_value());
+  }
+
+  // An emergency shows nearly everything, so only one reader has any.
+  void emergency() {
+    log("emergency of reader 0");
+    model_.in_emergency.insert(0);
+    parties_.open_emergency(0);
+  }
+  void outage() {
+    const Id h = !parties_.is_up(0) || (parties_.is_up(1) && one_in(2)) ? 0 : 1;
+    parties_.switch_power(h);
+    log((parties_.is_up(h) ? "start" : "stop") + field("hospital", h));
+  }
+  void back_up() {
+    const Id h = below(hospital_count);
+    log("back up" + field("hospital", h));
+    backed_up_.at(h) = model_.records.size();
+    parties_.back_up(h);
+  }
+  void restore() {
+    const Id h = below(hospital_count);
+    log("restore" + field("hospital", h));
+    for (Id r = backed_up_.at(h); r < model_.records.size(); ++r) at(r).is_lost = at(r).is_lost || at(r).hospital == h;
+    parties_.restore(h);
+  }
+  void restore_reader() {
+    const Id reader = below(reader_count);
+    log("restore" + field("reader", reader));
+    model_.in_emergency.erase(reader);
+    had_.at(reader).clear();
+    parties_.restore_reader(reader);
+  }
+
+  void look() { check_reader(below(reader_count)); }
+  void check_reader(Id reader) {
+    const ReaderChart chart = parties_.refresh(reader);
+    log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
+    for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      check_record(reader, chart, r);
+      if (at(r).topic == Topic::medicines && !at(r).stops && chart.shown.contains(r)) check_medicine(reader, chart, r);
+    }
+    for (Id g = 0; g < model_.grants.size(); ++g) {
+      if (model_.holds(reader, model_.grants[g])) check_grant(reader, chart, g);
+    }
+    had_.at(reader) = chart.shown;
+    if (!one_in(8)) return;
+    const ReaderChart again = parties_.refresh(reader);
+    expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip", reader);
+  }
+
+  void check_record(Id reader, const ReaderChart& chart, Id r) {
+    const bool is_shown = chart.shown.contains(r), had = had_.at(reader).contains(r), may_see = model_.may_see(reader, r);
+    const bool has_ended = !at(r).has_content() || model_.is_replaced(r, false), may_have_ended = has_ended || model_.is_replaced(r, true);
+    if (!parties_.is_up(at(r).hospital)) {
+      if (is_shown) expect(had && chart.silent_hospitals.contains(at(r).hospital), "an outage leaves earlier copies, with a gap", r);
+    } else if (!may_see || has_ended) {
+      expect(!is_shown, has_ended ? "an ended record is not shown" : "a record is shown only under a right", r);
+    } else if (at(r).is_lost) {
+      if (is_shown) expect(chart.unconfirmed.contains(r), "a lost record has a warning", r);
+    } else if (!may_have_ended) {
+      expect(is_shown && !chart.unconfirmed.contains(r), "a reader has every current record that they may see", r);
+    }
+    if (had && !is_shown && !may_have_ended) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+  }
+
+  [[nodiscard]] bool follows(Id reader, Id hospital) const {
+    return std::ranges::any_of(model_.grants, [&](const Permit& one) {
+      return model_.holds(reader, one) && one.hospital == hospital && !one.follows.empty();
+    });
+  }
+
+  void check_medicine(Id reader, const ReaderChart& chart, Id r) {
+    const auto is_it = [&](Id other) { return at(other).subject == at(r).subject; };
+    const bool is_current = std::ranges::any_of(chart.current_medicines, is_it);
+    if (std::ranges::none_of(chart.shown, [&](Id other) { return is_it(other) && at(other).stops; }))
+      expect(is_current, "a medicine without a stop is current", r);
+    for (Id s = 0; s < model_.records.size(); ++s) {
+      std::optional<Id> version = r;
+      while (version && version != at(s).stops) version = at(*version).replaces;
+      if (!version) continue;
+      const bool heads_line = chart.current_medicines.contains(r);
+      if (chart.shown.contains(s)) {
+        expect(!heads_line, "a stop ends every later version of its medicine", r);
+      } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) && follows(reader, at(s).hospital)) {
+        expect(chart.outdated.contains(r), "a medicine whose stop is held back may be outdated", r);
+      }
+    }
+  }
+
+  void check_grant(Id reader, const ReaderChart& chart, Id g) {
+    const Permit& permit = model_.grants[g];
+    if (!parties_.is_up(permit.hospital)) return expect(chart.silent_hospitals.contains(permit.hospital), "a silent hospital is a gap", g);
+    if (!follows(reader, permit.hospital) && !model_.in_emergency.contains(reader))
+      expect(chart.cut_off_hospitals.contains(permit.hospital), "a grant that does not follow has a cutoff", g);
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (at(r).hospital != permit.hospital || at(r).is_lost || at(r).is_erased) continue;
+      const bool is_covered = model_.covers(permit, r);
+      expect(parties_.would_serve(g, r) == is_covered, is_covered ? "a covered record is served" : "no other record is served", r);
+    }
+  }
+
+  void finish() {
+    if (!parties_.is_up(0) || !parties_.is_up(1)) outage();
+    for (Id reader = 0; reader < reader_count; ++reader) check_reader(reader);
+    // An emergency ends after a day, and leaves no gap.
+    model_.now += steps_per_day;
+    had_.at(0).clear();
+    if (model_.in_emergency.erase(0) > 0) check_reader(0);
+    open_wallet();
+    const std::map<Read, bool> history = parties_.access_history();
+    const std::set<Read> served = parties_.served_reads();
+    for (const Read& read : served) expect(history.contains(read), "the patient's history has every read", read.record);
+    for (const auto& [read, accuses] : history) expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
+  }
+
+  SeededRng rng_;
+  Model model_;
+  Parties parties_;
+  StoryReport report_;
+  std::set<Id> known_;  // to the wallet
+  std::set<Id> offered_;  // current, as far as the wallet knows
+  std::array<Id, hospital_count> backed_up_{};  // how many records there were
+  std::array<std::set<Id>, reader_count> had_;  // at the last look
+};
+
+}  // namespace
+
+StoryReport play_story(std::uint64_t seed, std::string_view bug) { return Story(seed, bug).play(); }
+
+}  // namespace caduceus::sim::consent
