@@ -51,7 +51,7 @@ add_library(core STATIC)
 target_link_libraries(core PUBLIC port)
 wallet_unit(core foundations
   core/base/ bytes codec declassify identity result rng secret shown_text
-  core/crypto/ aead aggregate_equation aggregate_signature answer certificateless_signature ed25519 emergency fuzzy_extractor
+  core/crypto/ aead aggregate_equation aggregate_signature answer catalogue_grant certificateless_signature ed25519 emergency fuzzy_extractor
     generator_table grant group hash key_agreement keystore multi_signature one_time_string registration scalar sealing_key vault
   core/door/ session x509
   core/trie/ merkle_tree patricia_trie rlp trie_node trie_proof trie_update)
@@ -62,7 +62,7 @@ wallet_unit(core chains
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
-    replica
+    replica author_request grant_messages profession
     front_desk representation
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
@@ -70,10 +70,12 @@ wallet_unit(core chains
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
+  core/clinical/ folding frozen_folding
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
-    person presentation record_heading record_view
-    base64 mentions plain_names search proposal resources result_entries terminology topics value versions)
+    allergens elements line_groups links names ranges reports scopes stops summary
+    original person presentation record_heading record_view
+    base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
@@ -95,10 +97,10 @@ wallet_unit(linked client
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module shut_out system words
-  host/fhir/ ips json_text references
+  browser/ connection folder module shut_out system unicode words
+  host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
-  browser/ fhir_definitions)
+  browser/ current_reading fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
   # Function names would be most of the file that wasm-opt reads.

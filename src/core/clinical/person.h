@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/clinical/dates.h"
+#include "core/clinical/folding.h"
 #include "core/clinical/resources.h"
 
 namespace caduceus::clinical {
@@ -36,6 +37,10 @@ struct Person {
 [[nodiscard]] Person person_of(const Value& patient);
 // Says what the modifier elements of a Patient resource state: a death, or a register entry that is no longer in use.
 [[nodiscard]] Texts warnings_about(const Formatter& format, const Value& patient);
+// Returns the date of a Patient's death, "?" for a death without one, or else an empty text.
+[[nodiscard]] std::string death_of(const Value& patient);
+// Returns the age at that death, or else today.
+[[nodiscard]] std::string age_until(const Formatter& format, const std::string& birth_date, const std::string& death, Seconds now);
 // Reads a reference to a patient who is not in the record: "Patient/7", "Patient?identifier=system|value", or "system|value" beside it.
 [[nodiscard]] Person person_behind(const std::string& reference, const std::string& identifier);
 // Returns everybody whom the record's resources are about, each once.
@@ -51,9 +56,6 @@ struct Person {
 // Returns a name in a form that is the same however case, accents, spaces and the order of its words were typed. It is
 // empty if the name has no letter. Lookup handles are made of it, so it must never change.
 [[nodiscard]] std::u32string name_key(std::string_view name);
-
-// Returns any text without case, accents and full-width forms, for searching.
-[[nodiscard]] std::u32string folded_text(std::string_view text);
 
 // Returns the spellings, at least one, of a system that a hospital has named: "http://h.example/mrn|urn:oid:1.2.3|HOSP".
 [[nodiscard]] Texts spellings_of(std::string_view named_system);

@@ -43,8 +43,15 @@ struct EndingRepeater {
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
+  void operator()(const ProfessionSet& ending) const { restore_profession(step, ending); }
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
+
+  // The choice was within the limit when it was made. The records may have moved to a new name since.
+  void operator()(const ChoiceMade& ending) const {
+    for (const Identity& name : {ending.patient, present_name(step, ending.patient)})
+      static_cast<void>(keep_exclusion(step, name, ending.choice));
+  }
 
   void operator()(const AgreementReplaced& ending) const {
     const auto visit = active_visit_of(step, ending.patient);
