@@ -160,7 +160,8 @@ Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormI
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY(const auto written, sign_form(session, input, session.say(Phrase::form_order), make));
   const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
-  Reported<Prescribed> report(Prescribed{written.output, {}});
+  const std::string unknown = clinical::Formatter(session.language()).say("Allergies not known: the chart cannot be read now."_t);
+  Reported<Prescribed> report(Prescribed{written.output, {unknown}});
   static_cast<Report&>(report) = static_cast<const Report&>(written);
   if (chart) report.output.before_prescribing = clinical::ChartPresenter(chart->chart).before_prescribing();
   for (const std::string& text : report.output.before_prescribing) report.say("! " + one_line(text));

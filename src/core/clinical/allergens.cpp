@@ -36,17 +36,21 @@ class Allergens {
     for (const std::string& key : merge_keys(chart_, medicine)) {
       if (const auto one = by_code_.find(key); one != by_code_.end()) found.insert(one->second);
     }
-    const std::string text = lower_case(medicine.name + "\n" + joined(medicine.synonyms, "\n") + "\n" + medicine.ingredients);
-    const auto is_letter = [&](std::size_t i) { return i < text.size() && text[i] >= 'a' && text[i] <= 'z'; };
+    const std::u32string text = folded_text(medicine.name + "\n" + joined(medicine.synonyms, "\n") + "\n" + medicine.ingredients);
+    // Alphabets end before Thai, from which on scripts have no spaces.
+    const auto is_letter = [&](std::size_t i) {
+      return i < text.size() && ((text[i] >= U'a' && text[i] <= U'z') || (text[i] >= 0xdf && text[i] < 0xe00));
+    };
     const auto is_boundary = [&](std::size_t i) { return i == 0 || !is_letter(i - 1) || !is_letter(i); };
     for (std::size_t at = 0; at < text.size(); ++at) {
       if (!is_boundary(at)) continue;
       for (const std::size_t size : sizes_) {
-        const auto one = is_boundary(at + size) ? by_name_.find(std::string_view(text).substr(at, size)) : by_name_.end();
+        const auto one = is_boundary(at + size) ? by_name_.find(std::u32string_view(text).substr(at, size)) : by_name_.end();
         if (one != by_name_.end()) found.insert(one->second);
       }
     }
     Texts names;
+    names.reserve(found.size());
     for (const std::size_t i : found) names.push_back(without_tag(excerpt(chart_.entries[i].name)));
     return names;
   }
@@ -61,10 +65,10 @@ class Allergens {
     Texts names = allergy.synonyms;
     names.push_back(allergy.name.substr(0, allergy.name.find(" / ")));
     for (const std::string& name : names) {
-      const std::string substance = substance_in(name);
-      if (substance.size() < shortest || substance.size() > longest) continue;
+      const std::u32string substance = folded_text(substance_in(name));
+      if (substance_in(name).size() < shortest || substance.empty() || substance.size() > longest) continue;
       // "Penicillins" names penicillin.
-      for (const std::size_t size : {substance.size(), substance.size() - (substance.ends_with('s') ? 1U : 0U)}) {
+      for (const std::size_t size : {substance.size(), substance.size() - (substance.ends_with(U's') ? 1U : 0U)}) {
         by_name_.emplace(substance.substr(0, size), i);
         sizes_.insert(size);
       }
@@ -72,7 +76,8 @@ class Allergens {
   }
 
   const Chart& chart_;
-  std::map<std::string, std::size_t, std::less<>> by_code_, by_name_;
+  std::map<std::string, std::size_t> by_code_;
+  std::map<std::u32string, std::size_t, std::less<>> by_name_;
   std::set<std::size_t> sizes_;  // of the names
 };
 

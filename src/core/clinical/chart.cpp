@@ -52,10 +52,14 @@ void label_strangers(Chart& chart) {
     bool& so_far = is_strange.emplace(entry.source, true).first->second;
     so_far = so_far && compare(chart.patient, *entry.person, {}) == Match::other_birth_date;
   }
+  std::map<std::string, std::string> deaths;  // as each hospital last stated it
   const std::string label = Formatter(chart.language).say("its record names another person"_t);
   for (Entry& entry : chart.entries) {
-    if (entry.person && !is_strange[entry.source] && entry.until.size() >= chart.died.size()) chart.died = entry.until;
+    if (entry.person && !is_strange[entry.source] && !entry.until.empty()) deaths[chart.sources[entry.source].hospital] = entry.until;
     if (is_strange[entry.source]) entry.labels.push_back(label);
+  }
+  for (const auto& [hospital, death] : deaths) {
+    if (death != "-" && death.size() > chart.died.size()) chart.died = death;
   }
 }
 
@@ -122,7 +126,7 @@ RecordEntries record_entries(std::string_view json, Language language, Seconds n
     const Value& resource = *record.all()[i].value;
     if (resource["resourceType"].raw() != "Patient" || !read.entries[i].is_whole_resource) continue;
     read.entries[i].person = person_of(resource);
-    read.entries[i].until = death_of(resource);
+    read.entries[i].until = resource["deceasedBoolean"].raw() == "false" ? "-" : death_of(resource);
     for (std::string& warning : warnings_about(format, resource)) read.patient_warnings.push_back(std::move(warning));
   }
   return read;
@@ -196,6 +200,7 @@ Facts record_numbers(const Chart& chart) {
     }
   }
   Facts all;
+  all.reserve(numbers.size());
   for (const auto& [hospital, number] : numbers) all.push_back({hospital, number});
   return all;
 }

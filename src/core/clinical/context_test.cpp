@@ -57,6 +57,8 @@ TEST(context, the_items_of_one_order_are_no_versions_of_each_other) {
     return observation(order + "'code':{'text':'Culture'},'status':'final','id':'" + value + "','valueString':'" + value + "'");
   };
   EXPECT_THAT(charted({item("Tablets", "active"), item("Cream", "stopped")}), Contains(StartsWith("medicines: Tablets")));
+  EXPECT_THAT(charted({item("", "active"), item("Tablets", "active"), item("Cream", "stopped")}),
+              Contains(StartsWith("medicines: Tablets")));
   EXPECT_THAT(charted({culture("MRSA"), culture("Sterile")}), Contains("results: Culture: MRSA"));
 }
 
@@ -90,6 +92,7 @@ std::string report_line(const std::string& id, const std::string& name, const st
 }
 std::string report_with(const std::string& title, const std::string& day, const Texts& ids) {
   Texts lines;
+  lines.reserve(ids.size());
   for (const std::string& id : ids) lines.push_back("{'reference':'Observation/" + id + "'}");
   return resource("DiagnosticReport", "'status':'final','code':{'text':'" + title + "'},'effectiveDateTime':'" + day + "','result':[" +
                                           joined(lines, ",") + "]");
@@ -224,6 +227,7 @@ TEST(context, a_medicine_with_an_allergys_code_or_whole_name_is_marked) {
   };
   EXPECT_TRUE(is_marked("Allergy to penicillins", "Oral penicillin V"));
   EXPECT_TRUE(is_marked("青霉素过敏", "注射用青霉素钠"));
+  EXPECT_TRUE(is_marked("Érythromycine", "érythromycine 500 mg"));
   EXPECT_FALSE(is_marked("Diclofenac sodium", "Sodium chloride 0.9%"));
   EXPECT_FALSE(is_marked("Iron", "Spironolactone"));
 }
@@ -241,6 +245,7 @@ TEST(context, the_summary_has_the_past_and_what_was_right_stays) {
   const Chart pregnant = case_chart("a13"), dead = case_chart("d1"), newborn = case_chart("n1");
   EXPECT_TRUE(is_endable(pregnant, pregnant.lines(Section::pregnancy).at(0)));
   EXPECT_THAT(ChartPresenter(dead).patient_line(), HasSubstr("died aged 75 years"));
+  EXPECT_EQ(chart_from({resource("Patient", "'deceasedBoolean':true"), resource("Patient", "'deceasedBoolean':false")}).died, "");
   EXPECT_THAT(ChartPresenter(newborn).patient_line(), HasSubstr("9 days"));
 }
 

@@ -75,7 +75,7 @@ void EntryReader::read_allergen() {
   name_by(coded);
   if (has_code(extension_of(risk, "exposureRisk")["valueCodeableConcept"], {"no-known-reaction-risk"}))
     become(Status::refuted, format_.say("no known risk of a reaction"_t));
-  entry_.is_unassessed = is_unassessed(coded);
+  entry_.is_unassessed = is_unassessed(coded) && resource_["reaction"].is_null() && resource_["criticality"].raw() != "high";
   entry_.is_denial = is_denial(coded) || entry_.is_unassessed;
   if (entry_.is_unassessed) entry_.labels.push_back(format_.say("allergies not assessed"_t));
   if (entry_.is_denial || !entry_.is_named) return;

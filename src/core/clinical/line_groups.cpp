@@ -26,6 +26,7 @@ std::vector<Group> grouped_by(const Group& entries, const Texts& keys) {
 // Entries that do not state a thing stay with the others if these agree on it.
 std::vector<Group> split_by(const Chart& chart, const Group& entries, std::string (*stated)(const Entry&)) {
   Texts keys;
+  keys.reserve(entries.size());
   for (const std::size_t i : entries) keys.push_back(stated(chart.entries[i]));
   std::set<std::string_view> distinct(keys.begin(), keys.end());
   distinct.erase("");
@@ -38,11 +39,9 @@ bool lacks_result(const Entry& entry) {
   return entry.status == Status::cancelled || (entry.value.empty() && entry.notes.empty() && !stands_out(entry));
 }
 
-// Dated measurements form a series, and so do routine answers such as on smoking. Other results share a line only if they read alike.
+// Dated measurements form a series. Other results share a line only if they read alike.
 std::string result_key(const Entry& result) {
-  const bool is_routine = result.kind == Kind::vital_sign && result.measures.empty() && !stands_out(result);
   if (!result.time.empty() && result.is_measurement) return test_key(result);
-  if (!result.time.empty() && is_routine) return "\n" + wording_key(result.name);
   return wording_key(result.name) + "\n" + result.type_name + "\n" + result.value + "\n" + joined(result.notes, "\n") + "\n" +
          std::to_string(static_cast<int>(result.flag)) + (stands_out(result) ? joined(result.labels, "\n") : "");
 }

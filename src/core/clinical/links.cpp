@@ -87,7 +87,9 @@ std::vector<Link> links_of(const Resources& record, const Resource& from, const 
   add(origin, resource["derivedFrom"]);
   add(prior, resource["priorPrescription"]);
   add(prescription, resource["authorizingPrescription"]);
-  for (const Value& one : resource["diagnosis"].list()) add(diagnosis, one["condition"]);
+  for (const Value& one : resource["diagnosis"].list()) {
+    if (!has_code(one["use"], {"CM"})) add(diagnosis, one["condition"]);  // A comorbidity outlasts the stay.
+  }
   for (const Value& one : resource["entry"].list()) add(item, one["item"], format.name(one["flag"]));
   for (const Value& one : resource["section"].list()) {
     if (is_medicine_list(one["code"])) add(item, one["entry"]);

@@ -94,7 +94,7 @@ std::optional<Flag> side_of(const Measure& value, const RangeLimits& limits) {
   const bool is_above = limits.high && value.amount > *limits.high, is_below = limits.low && value.amount < *limits.low;
   if (!may_be_less && (is_above || (excludes_limit && value.amount == limits.high))) return Flag::high;
   if (!may_be_more && (is_below || (excludes_limit && value.amount == limits.low))) return Flag::low;
-  const bool is_open = is_above || is_below || (may_be_less && limits.low > 0) || (may_be_more && limits.high);
+  const bool is_open = is_above || is_below || (may_be_less && limits.low > 0.0) || (may_be_more && limits.high);
   return is_open ? std::nullopt : std::optional(Flag::none);
 }
 

@@ -89,7 +89,9 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
   entry.flag = stated_flag(interpretation);
   if (entry.flag == Flag::none && (stated.empty() || !std::ranges::all_of(stated, says_normal))) entry.flag = compared.flag;
   if (entry.flag == Flag::none && !stated.empty()) {
-    entry.assessment = std::ranges::all_of(stated, is_reassuring) ? Assessment::normal : Assessment::doubtful;
+    entry.assessment =
+        std::ranges::all_of(stated, is_reassuring) && compared.flag == Flag::none ? Assessment::normal : Assessment::doubtful;
+    if (compared.flag != Flag::none) entry.labels.push_back(format_.say("called normal, but outside its range"_t));
   } else if (entry.flag == Flag::none && !entry.range.empty()) {
     entry.assessment = compared.assessment;
     if (stands_out(entry)) entry.labels.push_back(format_.say("not compared: check its range"_t));

@@ -24,7 +24,9 @@ void list_stays(Chart& chart) {
   std::set<std::string> seen;
   std::erase_if(chart.stays, [&](std::size_t i) {
     const Entry& stay = chart.entries[i];
-    return !seen.insert(chart.sources[stay.source].hospital + stay.name + stay.time + stay.until).second;
+    return !seen.insert(chart.sources[stay.source].hospital + stay.name + stay.time + stay.until +
+                        (stay.status == Status::cancelled ? "!" : ""))
+                .second;
   });
   std::ranges::stable_sort(chart.stays, std::greater(), [&](std::size_t i) { return chart.time_of(chart.entries[i]); });
 }
@@ -56,8 +58,8 @@ void apply_stays(Chart& chart) {
   std::map<std::size_t, std::size_t> diagnosed_at;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     for (const Link& link : chart.entries[i].links) {
-      if (link.role == Link::Role::diagnosis && link.entry && chart.entries[i].kind == Kind::encounter)
-        diagnosed_at[*link.entry] = chart.newest[i];
+      if (link.role == Link::Role::diagnosis && link.entry && chart.entries[i].kind == Kind::encounter && chart.newest[i] == i)
+        diagnosed_at[*link.entry] = i;
     }
   }
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {

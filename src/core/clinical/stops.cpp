@@ -24,8 +24,10 @@ Texts identities_of(const Chart& chart, const Entry& entry, const Texts& records
   const std::string hospital = holder.substr(0, holder.find('#'));  // A wallet adds the version of the hospital's keys.
   const std::string what = "\n" + wording_key(entry.name) + "\n" + entry.route;
   const Lineage& lineage = entry.lineage;
+  const std::string local = "\n" + first_of({lineage.id, what + "\n" + entry.time});
   Texts all;
-  for (const std::string& record : records) all.push_back(record + "\n" + first_of({lineage.id, what + "\n" + entry.time}));
+  all.reserve(records.size() + 1 + lineage.identifiers.size());
+  for (const std::string& record : records) all.push_back(record + local);
   if (!server_of(entry).empty()) all.push_back(hospital + "\n" + lineage.address);
   for (const std::string& one : lineage.identifiers) all.push_back((hospital + "\n").append(one).append(what));
   // A relapse, or a further reaction, is news to whoever ended the entry.

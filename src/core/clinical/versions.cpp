@@ -322,12 +322,21 @@ class Versions {
                                                               std::tie(at(b).lineage.id, at(b).name, at(b).value, at(b).doses);
         return at(a).source == at(b).source && !is_revision(at(a)) && !is_revision(at(b)) && !is_copy;
       };
-      const auto are_apart = [&](std::size_t a, std::size_t b) { return is_filed_apart(at(a), at(b)); };
-      if (std::ranges::adjacent_find(all, are_siblings) != all.end()) continue;
-      if (key.starts_with('#') && std::ranges::adjacent_find(all, are_apart) != all.end()) continue;
-      for (const std::size_t i : all) {
-        if (!is_other_item(at(all.front()), at(i))) link(all.front(), i);
-      }
+      if (std::ranges::adjacent_find(all, are_siblings) == all.end()) link_holders(all, key.starts_with('#'));
+    }
+  }
+  // Several servers or items may share a key. An entry joins the one resource that it fits, if there is only one.
+  void link_holders(const std::vector<std::size_t>& holders, bool is_local) {
+    constexpr std::size_t most_resources = 64;
+    std::vector<std::size_t> resources;  // of each, the last entry with an id
+    for (const std::size_t i : holders) {
+      const auto fits = [&](std::size_t one) { return !is_other_item(at(one), at(i)) && !(is_local && is_filed_apart(at(one), at(i))); };
+      const auto count = std::ranges::count_if(resources, fits);
+      if (count == 0 && resources.size() < most_resources) resources.push_back(i);
+      if (count != 1) continue;
+      std::size_t& last = *std::ranges::find_if(resources, fits);
+      link(last, i);
+      if (!at(i).lineage.id.empty() || at(last).lineage.id.empty()) last = i;
     }
   }
 
