@@ -32,7 +32,9 @@ const shows = (line, entry) =>
 
 function measure(file, counts) {
   const stated = statedEntries(readFileSync(file, "utf8"));
-  const { summary, failed } = JSON.parse(spawnSync(program, ["emr", "chart", file, "--json"], { encoding: "utf8", maxBuffer: 1 << 30 }).stdout);
+  const { summary, failed } = JSON.parse(
+    spawnSync(program, ["emr", "chart", file, "--json"], { encoding: "utf8", maxBuffer: 1 << 30 }).stdout,
+  );
   for (const [kind, keys] of Object.entries(sections)) {
     const lines = keys.flatMap((key) => summary[key]);
     const read = lines.filter((line) => !isUnread(line)).map(described);

@@ -3,7 +3,9 @@
 
 const entities = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 const unescaped = (text) =>
-  text.replace(/&(#?\w+);/g, (all, name) => (name[0] === "#" ? String.fromCodePoint(Number(`0${name.slice(1)}`)) : (entities[name] ?? all)));
+  text.replace(/&(#?\w+);/g, (all, name) =>
+    name[0] === "#" ? String.fromCodePoint(Number(`0${name.slice(1)}`)) : (entities[name] ?? all),
+  );
 
 function xmlTree(text) {
   const open = [{ tag: "", at: {}, children: [] }];
@@ -27,23 +29,34 @@ const isNumber = (text) => /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text ?? "");
 function named(thing) {
   const code = child(thing, "code");
   const all = code ? [code, ...code.children] : [];
-  return { codes: all.map((one) => one.at.code), names: [...all.flatMap((one) => [one.at.displayName, one.words]), child(thing, "name")?.words] };
+  return {
+    codes: all.map((one) => one.at.code),
+    names: [...all.flatMap((one) => [one.at.displayName, one.words]), child(thing, "name")?.words],
+  };
 }
 
 function* cdaEntries(node, outer) {
   const code = child(node, "code")?.at.code;
   const section = node.tag === "section" ? (code ?? outer) : outer;
-  if (section === "10157-6" || child(node, "subject") || node.at.negationInd === "true" || child(node, "statusCode")?.at.code === "nullified") return;
+  if (
+    section === "10157-6" ||
+    child(node, "subject") ||
+    node.at.negationInd === "true" ||
+    child(node, "statusCode")?.at.code === "nullified"
+  )
+    return;
   if (node.tag === "substanceAdministration") {
     const product = child(node, "consumable", "manufacturedProduct")?.children.find((one) => one.tag.startsWith("manufactured"));
     const isVaccine = section === "11369-6" || /IMMUNIZ/.test(code) || child(product, "code")?.at.codeSystem?.endsWith(".12.292");
     const otherwise = section === "44939-7" ? "allergies" : "medicines"; // the section of adverse reactions
     yield { kind: isVaccine ? "vaccinations" : otherwise, ...named(product) };
   }
-  if (node.tag === "participant" && section === "48765-2") yield { kind: "allergies", ...named(child(node, "participantRole", "playingEntity")) };
+  if (node.tag === "participant" && section === "48765-2")
+    yield { kind: "allergies", ...named(child(node, "participantRole", "playingEntity")) };
   const value = node.tag === "observation" && node.at.moodCode === "EVN" ? child(node, "value") : undefined;
   const isAgeAtOnset = code === "445518008" || code === "397659008";
-  if (value?.at["xsi:type"] === "PQ" && isNumber(value.at.value) && !isAgeAtOnset) yield { kind: "results", ...named(node), value: value.at.value };
+  if (value?.at["xsi:type"] === "PQ" && isNumber(value.at.value) && !isAgeAtOnset)
+    yield { kind: "results", ...named(node), value: value.at.value };
   for (const one of node.children) yield* cdaEntries(one, section);
 }
 
@@ -57,8 +70,10 @@ function* messageEntries(text) {
     if (segment === "AL1" || segment === "IAM") yield { kind: "allergies", ...coded(3) };
     if (segment === "RXE" || segment === "RXD") yield { kind: "medicines", ...coded(2) };
     if (segment === "RXO" && !text.includes("RXE|")) yield { kind: "medicines", ...coded(1) };
-    if (segment === "RXA" && fields[21] !== "D" && coded(5).codes[0] !== "998") yield { kind: /VXU|\^CVX/.test(text) ? "vaccinations" : "medicines", ...coded(5) };
-    if (segment === "OBX" && fields[2] === "NM" && isNumber(fields[5]) && !/[DW]/.test(fields[11] ?? "")) yield { kind: "results", ...coded(3), value: fields[5] };
+    if (segment === "RXA" && fields[21] !== "D" && coded(5).codes[0] !== "998")
+      yield { kind: /VXU|\^CVX/.test(text) ? "vaccinations" : "medicines", ...coded(5) };
+    if (segment === "OBX" && fields[2] === "NM" && isNumber(fields[5]) && !/[DW]/.test(fields[11] ?? ""))
+      yield { kind: "results", ...coded(3), value: fields[5] };
   }
 }
 
