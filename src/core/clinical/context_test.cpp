@@ -47,6 +47,19 @@ TEST(context, an_identifier_counts_only_with_its_issuer) {
   EXPECT_THAT(after_stop(on("pharmacy"), on("oncology")), ElementsAre("Warfarin"));
 }
 
+TEST(context, the_items_of_one_order_are_no_versions_of_each_other) {
+  const std::string order = "'identifier':[{'system':'urn:orders','value':'1'}],";
+  const auto item = [&](const std::string& name, const std::string& state) {
+    return resource("MedicationRequest",
+                    order + coded("medicationCodeableConcept", "5492", name) + "'id':'" + name + "','status':'" + state + "'");
+  };
+  const auto culture = [&](const std::string& value) {
+    return observation(order + "'code':{'text':'Culture'},'status':'final','id':'" + value + "','valueString':'" + value + "'");
+  };
+  EXPECT_THAT(charted({item("Tablets", "active"), item("Cream", "stopped")}), Contains(StartsWith("medicines: Tablets")));
+  EXPECT_THAT(charted({culture("MRSA"), culture("Sterile")}), Contains("results: Culture: MRSA"));
+}
+
 TEST(context, results_in_words_keep_their_lines) {
   EXPECT_THAT(case_summary("a03"), ElementsAre("results: Lyme serology: Negative", "results: Heparin-PF4 antibody: Positive (abnormal)"));
   EXPECT_THAT(case_summary("a06"),
@@ -139,6 +152,13 @@ TEST(context, the_end_of_a_stay_moves_its_orders_and_diagnoses) {
   EXPECT_THAT(all_texts(case_chart("a10")),
               ElementsAre(StartsWith("past_medicines: Heparin infusion (during the stay of 2019-03-01 – 2019-03-06)")));
   EXPECT_THAT(case_summary("a11"), ElementsAre("past_problems: Acute appendicitis (during the stay of 2012-06-01)"));
+}
+
+TEST(context, a_reader_of_bare_resources_is_told_what_speaks_against_them) {
+  for (const auto& [name, doubt] : Facts{{"a10", "during the stay"}, {"a20", "replaces this one"}, {"a02", "cream (stopped)"}}) {
+    const Chart chart = case_chart(name);
+    EXPECT_THAT(ChartPresenter(chart).doubted_entries(), ElementsAre(testing::Pair(testing::_, HasSubstr(doubt))));
+  }
 }
 
 TEST(context, a_stay_is_followed_across_records) {

@@ -6,6 +6,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
+#include "core/clinical/stops.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -295,7 +296,8 @@ Texts ChartPresenter::before_prescribing() const {
 
 std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other) const {
   const Source& source = chart_.sources[other.source];
-  const bool is_unlike = head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name);
+  const bool is_unlike = (head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name)) ||
+                         (!head.route.empty() && !other.route.empty() && head.route != other.route);
   const bool is_further = source.hospital == chart_.sources[head.source].hospital && (other.status == head.status || is_unlike);
   const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
   return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
@@ -344,6 +346,24 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   return finished(format_, std::move(shown), reactions);
 }
 
+std::map<std::size_t, std::string> ChartPresenter::doubted_entries() const {
+  std::map<std::size_t, std::string> all;
+  const auto add = [&](std::size_t i, const std::string& text) {
+    all[i] = format_.say("May not be current, whatever its status: {0}"_t, {text});
+  };
+  for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+    const Entry& entry = chart_.entries[i];
+    if (entry.changed_by && !entry.is_ended_by_tag && chart_.fates[i] <= Fate::merged) add(i, shown_entry(format_, entry).text);
+  }
+  for (const Section section : {Section::medicines, Section::problems}) {
+    for (const Line& line : chart_.lines(section)) {
+      if (std::ranges::any_of(line.conflicts, [&](std::size_t i) { return is_ending(chart_.entries[i]); }))
+        add(line.entry, shown(line).text);
+    }
+  }
+  return all;
+}
+
 std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& record) const {
   std::map<std::size_t, Remark> all;
   const auto is_here = [&](std::size_t i) {
@@ -361,7 +381,7 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     if (chart_.fates[i] == Fate::outweighed) add(i, format_.say("Do not rely on this: other entries say otherwise. See the summary."_t));
     const Entry& entry = chart_.entries[i];
     if (entry.is_ended_by_tag) add_later(i, *entry.changed_by);
-    if (entry.changed_by) add(i, format_.say("In the chart: {0}"_t, {shown_entry(format_, entry).text}));
+    if (entry.changed_by && entry.status == Status::past) add(i, format_.say("In the chart: {0}"_t, {shown_entry(format_, entry).text}));
   }
   return all;
 }
