@@ -1,7 +1,6 @@
 #include "core/clinical/original.h"
 
 #include <charconv>
-#include <memory>
 
 #include "core/clinical/base64.h"
 #include "core/clinical/value.h"
@@ -13,7 +12,7 @@ bool has_older_derivation(std::string_view record) {
   if (!record.starts_with(derived_beginning)) return false;
   record.remove_prefix(derived_beginning.size());
   int version = 1;
-  if (record.starts_with(key)) std::from_chars(std::to_address(record.begin() + key.size()), std::to_address(record.end()), version);
+  if (record.starts_with(key)) std::from_chars(record.data() + key.size(), record.data() + record.size(), version);
   return version < derivation_version;
 }
 

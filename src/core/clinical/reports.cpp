@@ -150,9 +150,12 @@ void join_text_lines(Chart& chart, Entry& report, const ReportLines& lines) {
   const Formatter format(chart.language);
   std::string text, heading = report.name;
   std::set<std::string> cautions(report.cautions.begin(), report.cautions.end());
+  const auto age = [&](std::size_t i) { return std::pair(chart.entries[i].lineage.asserted, i); };
+  const std::size_t newest_source = chart.entries[std::ranges::max(lines, {}, age)].source;
   for (const std::size_t i : lines) {
     Entry& line = chart.entries[i];
     Texts labels = line.labels;
+    if (line.is_derived && line.source != newest_source) labels.push_back(format.say("from an earlier version of the report"_t));
     std::erase_if(labels, [&](const std::string& one) { return !report.labels.empty() && one == report.labels.front(); });
     const std::string name = format.list({line.name, line.specimen == report.specimen ? "" : line.specimen});
     if (!text.empty()) text += name == heading || text.ends_with('.') || text.ends_with("。") ? " " : format.say("; "_t);

@@ -153,12 +153,35 @@ void end_with_order(Chart& chart, Entry& dispense, std::size_t order) {
   dispense.labels.push_back(Formatter(chart.language).say("its prescription was stopped"_t));
 }
 
+// HL7 v2 senders quote each other's order numbers, also without the namespace. Such a stop ends nothing, and is shown.
+void warn_of_unmatched_stops(Chart& chart) {
+  const auto number_of_order = [&](std::size_t i) {
+    const Entry& entry = chart.entries[i];
+    if (!entry.is_derived || entry.kind != Kind::medicine || chart.fates[i] != Fate::shown || entry.lineage.identifiers.empty())
+      return std::string();
+    const std::string& first = entry.lineage.identifiers.front();
+    const std::size_t at = std::min(first.find("placer/"), first.find("filler/"));
+    return at == std::string::npos ? std::string() : chart.sources[entry.source].hospital + "\n" + first.substr(at);
+  };
+  std::set<std::string> stopped;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (chart.entries[i].is_nameless && chart.entries[i].status != Status::current) stopped.insert(number_of_order(i));
+  }
+  stopped.erase("");
+  for (std::size_t i = 0; i < chart.entries.size() && !stopped.empty(); ++i) {
+    if (chart.entries[i].status == Status::current && stopped.contains(number_of_order(i)))
+      chart.entries[i].cautions.push_back(
+          Formatter(chart.language).say("An order with the same number was ended or paused. It may be another system's."_t));
+  }
+}
+
 }  // namespace
 
 void apply_scopes(Chart& chart) {
   list_stays(chart);
   apply_stays(chart);
   apply_lists(chart);
+  warn_of_unmatched_stops(chart);
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     Entry& entry = chart.entries[i];
     if (entry.kind != Kind::medicine || chart.fates[i] != Fate::shown) continue;

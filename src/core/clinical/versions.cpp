@@ -274,6 +274,12 @@ bool is_of_other_specimen(const Entry& withdrawal, const Entry& report) {
   return withdrawal.is_derived && is_timed(withdrawal) && is_timed(report) && seconds_of(withdrawal.time) != seconds_of(report.time);
 }
 
+// A message or a document may repeat an allergy without its reactions, and does not take them back by that.
+bool is_thinner_repeat(const Entry& newest, const Entry& earlier) {
+  const bool omits_risk = newest.criticality == Criticality::not_stated && earlier.criticality == Criticality::high;
+  return newest.is_derived && newest.status == Status::current && (omits_risk || newest.reactions.size() < earlier.reactions.size());
+}
+
 class Versions {
  public:
   explicit Versions(Chart& chart) : chart_(chart), parents_(chart.entries.size()) { std::iota(parents_.begin(), parents_.end(), 0); }
@@ -443,7 +449,8 @@ class Versions {
       const bool is_in_force = at(i).status == Status::current;
       const auto [place, is_last] = by_hospital.try_emplace(hospital_of(i), LaterVersions{&at(i), {}});
       const bool contradicts = is_last && is_in_force != (newest.status == Status::current);
-      const bool is_open_allergy = newest.kind == Kind::allergy && !is_covered(at(i), place->second) && is_in_force;
+      const bool is_open_allergy =
+          newest.kind == Kind::allergy && (!is_covered(at(i), place->second) || is_thinner_repeat(newest, at(i))) && is_in_force;
       if (i != group.front() && !contradicts && !is_open_allergy) chart_.fates[i] = Fate::superseded;
       if (is_stub(newest) && !is_stub(at(i))) take_name(group.front(), at(i));
     }

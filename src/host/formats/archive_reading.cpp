@@ -3,6 +3,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/base64.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/file.h"
 #include "host/fhir/labels.h"
@@ -28,6 +29,16 @@ Json media_labels(const std::string& metadata) {
   return labels;
 }
 
+// Only FHIR can have a label, so any other file becomes an attachment.
+std::string as_fhir_record(const fhir::Emr& record) {
+  const auto& bytes = std::get<Bytes>(record.content);
+  if (record.media_type == "application/fhir+json") return std::string(as_text(bytes));
+  const std::string title = clinical::first_of({record.title, "Document"});
+  Json file{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", title}};
+  file["content"][0]["attachment"] = {{"contentType", record.media_type}, {"title", title}, {"data", to_base64(bytes)}};
+  return RecordBundle::of(file.dump(-1, ' ', false, Json::error_handler_t::replace)).text();
+}
+
 class ArchiveReader {
  public:
   ArchiveReader(fhir::Emr whole, const ReadOptions& options, Expansion& expansion)
@@ -47,8 +58,9 @@ class ArchiveReader {
   Reading finish() && {
     std::vector<fhir::Emr>& records = reading_.imported.records;
     for (fhir::Emr& one : records) {
-      if (one.media_type != "application/fhir+json") continue;
-      const std::string text = fhir::with_labels_of(labels_, as_text(std::get<Bytes>(one.content)));
+      if (labels_ == fhir::wrapper_labels("{}")) break;
+      const std::string text = fhir::with_labels_of(labels_, as_fhir_record(one));
+      one.media_type = "application/fhir+json";
       one.content = Bytes(text.begin(), text.end());
     }
     if (study_) {

@@ -117,7 +117,8 @@ void SectionReader::read_advice(Node advice, const Setting& setting) {
     return;
   }
   leave_unread(advice);
-  for (const Node one : is_final&& code == "CHANGE" ? acts_below(advice) : std::vector<Node>()) {
+  if (!is_final || code != "CHANGE") return;
+  for (const Node one : acts_below(advice)) {
     if (is_named(one, "organizer") || !product_of(document_, one).empty()) read_act(one, setting);
   }
 }

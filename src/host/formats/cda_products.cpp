@@ -147,6 +147,10 @@ Concept product_of(Document& document, Node act) {
   Concept what = document.concept_of(material.child("code"));
   if (!what.has_specific_code()) what.codings.clear();
   if (what.name().empty() || what.is_placeholder()) what.text = document.words_of(material.child("name"));
+  // A reference may lead to words such as "see the PDF", by which different products would become one.
+  if (const std::string name = document.words_of(material.child("name"));
+      what.codings.empty() && lower_case(what.text).find(lower_case(name)) == std::string::npos)
+    what.text = joined({what.text, name}, " / ");
   if (!what.name().empty()) return what;
   Texts ingredients;
   for (const Node one : material.children("ingredient")) {

@@ -62,7 +62,7 @@ v2::KnownZones stored_zones(const RecordBundle& stored) {
 std::multiset<std::string> stated_results(const RecordBundle& bundle) {
   std::multiset<std::string> all;
   if (std::ranges::count(bundle.entries, "DiagnosticReport", entry_type) == 0 &&
-      std::ranges::none_of(bundle.entries, &std::string::empty, &RecordEntry::url))
+      std::ranges::count(bundle.entries, "", &RecordEntry::url) == 0)
     return all;
   for (const RecordEntry& entry : bundle.entries) {
     const std::string_view resource = entry.resource();

@@ -13,8 +13,10 @@ namespace {
 std::array<std::string, 4> descriptions_of(const RecordEntry& entry) {
   const clinical::Value resource = clinical::Value::parse(entry.resource());
   std::string thing = resource["resourceType"].raw(), when;
+  // Later readers add further names behind a slash.
   for (const std::string_view name : {"code", "medicationCodeableConcept", "vaccineCode"})
-    thing.append("\n").append(clinical::first_of({resource[name]["coding"]["code"].raw(), resource[name]["text"].raw()}));
+    thing.append("\n").append(clinical::first_of(
+        {resource[name]["coding"]["code"].raw(), resource[name]["text"].raw().substr(0, resource[name]["text"].raw().find(" / "))}));
   for (const std::string_view name : {"effectiveDateTime", "onsetDateTime", "occurrenceDateTime"}) when += resource[name].raw();
   when.append(resource["effectivePeriod"]["start"].raw()).append("\n").append(resource["effectivePeriod"]["end"].raw());
   const clinical::Value& dose = resource["dosage"]["doseAndRate"];

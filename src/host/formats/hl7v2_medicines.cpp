@@ -152,16 +152,17 @@ Json order_numbers(const Translation& to, const Segment& orc) {
   return all;
 }
 
-// Only an inpatient order ends with its stay, so any sign that the patient takes the medicine home rules that out.
-std::string order_category(const Translation& to, const Segment& orc, Segments from) {
+// Only an inpatient order ends with its stay. Unless the sender says so, that is no medicine that could be taken home.
+std::string order_category(const Translation& to, Segments order, Segments from) {
+  const Segment &orc = first_named(order, "ORC"), &rx = from.front();
   if (!orc[29].empty()) return translated(orc[29].code(), {{"I", "inpatient"}, {"O", "outpatient"}});
-  const Segment& rx = from.front();
-  const std::size_t supply = rx.name() == "RXE" ? 10 : 11;
-  const auto has = [&](std::size_t field) { return rx.name() != "ORC" && !clinical::is_among(rx[field].code(), {"", "0"}); };
-  const bool is_intravenous = first_named(from, "RXR")[1].code().starts_with("IV");
-  const bool is_at_discharge = !to.visit.end.empty() && clinical::first_of({to.time(orc[9]), to.sent}) >= to.visit.end.substr(0, 10);
-  if (has(supply + 2) || (!is_intravenous && (has(supply) || is_at_discharge))) return {};
-  return to.visit.kind == "IMP" || (to.visit.kind == "EMER" && is_intravenous) ? "inpatient" : "";
+  const std::vector<Schedule> schedules = schedules_in(order, rx.name() == "RXE" ? rx[1].otherwise(orc[7]) : orc[7]);
+  const bool has_end = std::ranges::any_of(schedules, [](const Schedule& one) { return !one.end.empty() || !one.duration.empty(); });
+  const bool has_refills = !clinical::is_among(rx[rx.name() == "RXE" ? 12 : 13].code(), {"", "0"});
+  const bool is_once =
+      schedules.size() == 1 && clinical::lower_case(schedules[0].pattern.code()) == "once" && schedules[0].priority.code() != "PRN";
+  const bool is_of_ward = is_once || first_named(from, "RXR")[1].code().starts_with("IV");
+  return clinical::is_among(to.visit.kind, {"IMP", "EMER"}) && is_of_ward && !has_end && !has_refills ? "inpatient" : "";
 }
 
 void translate_prescription(Translation& to, Segments order, Segments from) {
@@ -171,13 +172,22 @@ void translate_prescription(Translation& to, Segments order, Segments from) {
                {"statusReason", concept_of(orc[16])},
                {"intent", "order"},
                {"identifier", order_numbers(to, orc)},
-               {"category", list_of(standard_concept("medicationrequest-category", order_category(to, orc, from)))},
+               {"category", list_of(standard_concept("medicationrequest-category", order_category(to, order, from)))},
                {"encounter", to.visit.reference},
                {"medicationCodeableConcept", product_of(from)},
                {"authoredOn", clinical::first_of({to.time(orc[9]), to.sent})},
                {"requester", {{"display", clinician_in(orc[12])}}},
                {"note", list_of("text", to.take_notes(from))}};
-  if (from.front().name() != "ORC") add_dosages(to, request, order, from);
+  if (from.front().name() == "ORC") {
+    request["note"].push_back(Json{{"text", clinical::joined({to.sender, orc[1].code(), orc[2].code(), orc[3].code()}, " ")}});
+  } else {
+    add_dosages(to, request, order, from);
+    // Without a namespace, only the product shows that another system quotes the placer's number.
+    const Field product = from.front()[from.front().name() == "RXE" ? 2 : 1];
+    if (!orc[2][1].empty() && issuer_of(orc[2]).empty() && !product.empty())
+      request["identifier"].push_back(
+          issued_identifier("order/" + orc[2].code() + "/" + clinical::first_of({product.code(), product.code(2)}), to.facility()));
+  }
   to.add(from.front(), std::move(request));
 }
 

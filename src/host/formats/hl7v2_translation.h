@@ -19,7 +19,7 @@ using Segments = std::span<const Segment>;
 // The visit or stay that a message belongs to. All parts are empty without one.
 struct Visit {
   Json reference{};
-  std::string number{}, kind{}, end{};
+  std::string number{}, kind{};
 };
 
 struct Translation {
@@ -39,6 +39,7 @@ struct Translation {
   std::set<const Segment*> annotated;  // segments whose notes were taken
 
   [[nodiscard]] std::string time(const Field& field) const { return date_time(field, zone, *zones); }
+  [[nodiscard]] std::string facility() const { return sender.substr(sender.rfind('@') + 1); }
   // Adds the resource that a segment states. REQUIRES: `pid` is set, and the segment is of the message.
   Json add(const Segment& segment, Json resource) { return derived.add(std::move(resource), &segment - pid); }
   // Returns the system of the sender's own codes. Codes without a system count within one hospital.

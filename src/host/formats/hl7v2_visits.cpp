@@ -33,7 +33,7 @@ void translate_visit(Translation& to, Segments all) {
   const std::string number = clinical::first_of({pv1[19].code(), to.time(pv1[44])});
   // Every department quotes the number, so the sender is not its issuer. Who numbers the patients numbers their visits.
   const Field authority = pv1[19][4].otherwise((*to.pid)[3][4]);
-  const std::string issuer = clinical::first_of({authority.code(), authority.code(2), to.sender.substr(to.sender.rfind('@') + 1)});
+  const std::string issuer = clinical::first_of({authority.code(), authority.code(2), to.facility()});
   Json visit{{"resourceType", "Encounter"},
              {"meta", {{"lastUpdated", to.sent.size() > 10 ? to.sent : ""}}},
              {"identifier", list_of(number.empty() ? Json() : issued_identifier(number, issuer))},
@@ -44,7 +44,7 @@ void translate_visit(Translation& to, Segments all) {
              {"reasonCode", list_of(concept_of(first_named(all, "PV2")[3]))},
              {"hospitalization", {{"dischargeDisposition", concept_of(pv1[36])}}}};
   if (to.event == "A13" && !happened.empty()) visit["statusHistory"] = list_of({{"status", "finished"}, {"period", {{"end", happened}}}});
-  to.visit = {to.add(pv1, std::move(visit)), number, kind, end};
+  to.visit = {to.add(pv1, std::move(visit)), number, kind};
 }
 
 }  // namespace caduceus::formats::v2

@@ -33,6 +33,8 @@ TEST(interop, an_order_outlasts_a_discharge_that_is_not_its_end) {
   const std::string outpatient = with_text(order, "|||||||20210301100000", "|||||||20210301100000" + std::string(20, '|') + "O");
   const std::string undone = with_text(discharge, "100000+0100||ADT^A03", "110000+0100||ADT^A13");
   for (const Texts& files : std::vector<Texts>{{outpatient, discharge},
+                                               {with_text(order, "IV^Intravenous", "PO"), discharge},
+                                               {with_text(order, "Q1H||||20210301100000", "Q1H||||20210301100000|2030"), discharge},
                                                {with_text(order, "[iU]", "[iU]|||||30||2"), discharge},
                                                {order, with_text(discharge, "V7100", "V7100^^^H2")},
                                                {order, discharge, undone}})
@@ -44,6 +46,27 @@ TEST(interop, an_order_number_counts_only_with_its_issuer) {
   EXPECT_THAT(lines_of_files({order, stop}), Contains(line_like("medicines: Warfarin")));
   EXPECT_THAT(lines_of_files({with_text(order, "^PHARM", ""), with_text(stop, "^ONCO", "")}), Contains(line_like("medicines: Warfarin")));
   EXPECT_THAT(lines_of_files({order, with_text(stop, "^ONCO", "^PHARM")}), ElementsAre(line_like("", "_medicines: Warfarin", "stopped")));
+}
+
+TEST(interop, another_systems_stop_without_a_namespace_needs_the_product) {
+  const std::string order = with_text(sample_file("same-order-number.1.hl7"), "^PHARM", ""),
+                    stop = with_text(sample_file("same-order-number.2.hl7"), "^ONCO", "");
+  EXPECT_THAT(lines_of_files({order, stop}), Contains(line_like("medicines: Warfarin", "same number")));
+  EXPECT_THAT(lines_of_files({order, stop + "RXE||11289^Warfarin^RXNORM"}), ElementsAre(line_like("", "_medicines: Warfarin", "stopped")));
+}
+
+TEST(interop, a_thinner_repeat_keeps_an_allergys_reaction) {
+  const std::string first = patients_message("ADT^A60", "IAM|1||^Penicillin|SV|Anaphylaxis"),
+                    repeat = patients_message("ADT^A60", "IAM|1||^Penicillin");
+  EXPECT_THAT(lines_of_files({first, repeat}), ElementsAre(line_like("allergies: Penicillin", "Anaphylaxis")));
+  EXPECT_THAT(lines_of_files({first, repeat, patients_message("ADT^A60", "IAM|1||^Penicillin|||D")}),
+              ElementsAre(line_like("past_allergies")));
+}
+
+TEST(interop, a_line_that_a_correction_does_not_repeat_is_marked) {
+  const std::string report = sample_file("report-lines.hl7");
+  EXPECT_THAT(lines_of_files({report, report.substr(0, report.find("OBX")) + "OBX|1|TX|CTH^CT head^L|1|Normal.||||||C"}),
+              ElementsAre(line_like("results", "Normal.", "14 mm. (from an earlier version")));
 }
 
 TEST(interop, an_orm_orders_and_stops_a_medicine) {

@@ -98,6 +98,8 @@ TEST(unwrapping, labels_are_inherited) {
   const std::string document = with_text(prescription_bundle("Warfarin"), "transaction", "document");
   const std::string metadata =
       "<Classification classificationScheme='urn:uuid:f4f85eac-e6cb-4883-b524-f2705394840f' nodeRepresentation='NOPAT'/>";
+  EXPECT_THAT(records_of_files({zipped({{"a", "%PDF-1.4"}, {"b", allergy_document()}, {"METADATA.XML", metadata}})}).at(0).json,
+              AllOf(HasSubstr("application/pdf"), HasSubstr("NOPAT")));
   EXPECT_EQ(fhir::with_labels_of(label, labelled), labelled);
   for (const std::string& file : {labelled, in_mdm(labelled), fhir::with_labels_of(label, clinical::bundle({document})),
                                   zipped({{"a", allergy_document()}, {"METADATA.XML", metadata}})})
