@@ -138,14 +138,14 @@ std::string ucum_term(std::string_view term) {
                                                    {"m3", "m3"}});
   if (const auto found = std::ranges::find(others, clinical::lower_case(std::string(term)), &Spelling::first); found != others.end())
     return std::string(found->second);
-  if (clinical::is_among(term, {"h", "d", "mm", "cm"})) return std::string(term);
+  if (clinical::is_among(term, {"h", "d", "mm", "cm", "[pH]"})) return std::string(term);
   for (const std::string_view prefix : {"", "k", "d", "m", "u", "\u00b5", "\u03bc", "n", "p", "f"}) {
     const auto found = term.starts_with(prefix) ? std::ranges::find(metric, term.substr(prefix.size()), &Spelling::first) : metric.end();
     if (found != metric.end()) return std::string(prefix.size() > 1 ? "u" : prefix).append(found->second);
   }
   const std::size_t power = term.find_last_not_of("0123456789") + 1;
   const bool is_power =
-      power < term.size() && clinical::is_among(term.substr(0, power), {"10*", "10^", "10E", "x10*", "x10^", "x10E", "×10^"});
+      power < term.size() && clinical::is_among(term.substr(0, power), {"10*", "10+", "10^", "10E", "x10*", "x10^", "x10E", "×10^"});
   return is_power ? "10*" + std::string(term.substr(power)) : "";
 }
 

@@ -79,7 +79,8 @@ TEST_F(IpsTest, begins_with_composition_and_patient_and_names_the_writers) {
   EXPECT_EQ(second["agent"][0]["who"]["display"], "dr-2");
   EXPECT_EQ(referenced_in(made, second["target"][0]), all[1]["resource"]) << "the newest record gives the Patient";
   EXPECT_EQ(referenced_in(made, second["target"][1]), latex);
-  EXPECT_NE(section(made, "48765-2")["text"]["div"].get<std::string>().find("Latex (undated; dr-2, h2:1.1)"), std::string::npos);
+  EXPECT_NE(section(made, "48765-2")["text"]["div"].get<std::string>().find("Latex (in a record of 2026-11-30; dr-2, h2:1.1)"),
+            std::string::npos);
 }
 
 TEST_F(IpsTest, says_of_an_empty_list_that_nothing_was_found) {

@@ -53,7 +53,15 @@ function FeedDialog({ of: { source, silence_minutes }, close }: { of: FeedRow; c
     <Dialog title={source} onClose={close}>
       {mayChange && (
         <Form send={say("feed_set_limit")} onSend={save}>
-          <TextField label={say("feed_limit")} hint={say("feed_limit_hint")} type="number" min={0} required value={minutes} onValue={setMinutes} />
+          <TextField
+            label={say("feed_limit")}
+            hint={say("feed_limit_hint")}
+            type="number"
+            min={0}
+            required
+            value={minutes}
+            onValue={setMinutes}
+          />
         </Form>
       )}
       <h3>{say("feed_journal")}</h3>
