@@ -127,6 +127,16 @@ Result<void> check_take_back(Wallet& wallet, const roles::WriteSet& after, const
   return {};
 }
 
+// A take-back is for one reader, and the doctor may also be on a care team.
+void warn_of_own_team(const Wallet& wallet, const Identity& reader, Reported<TakenBackRecords>& report) {
+  const auto doctor = reader.role == Role::doctor ? wallet.step().get(pat::correspondents, reader) : std::nullopt;
+  if (!doctor) return;
+  const std::set<std::string> shared = names_shared_with(wallet.step(), doctor->relay);
+  if (std::ranges::none_of(report.output.taken_back, [&](const std::string& one) { return shared.contains(one); })) return;
+  report.troubles.push_back(wallet.say(Failure("Staff of {0} can still read some of these, because you also share them with its care team.",
+                                               {wallet.display_name(doctor->relay)})));
+}
+
 // A hospital of an earlier release would acknowledge a take-back, and ignore it.
 Result<void> require_catalogue(Wallet& wallet, const Identity& hospital) {
   if (pat::has_catalogue(wallet.step(), hospital)) return {};
@@ -157,6 +167,7 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   share_changes(wallet);
   if (!is_confirmed) return failure(clinical::joined(report.troubles, " "));
   check_coverage(wallet, report.troubles);
+  warn_of_own_team(wallet, reader, report);
   report.say(wallet.say(Phrase::you_took_back, {doctor_in_words(wallet, reader), clinical::joined(report.output.taken_back, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
   return report;

@@ -18,6 +18,7 @@ export function SharedRecordsPage({ grant }: { grant: string }) {
   const { report, error, again } = useReport("shared", { grant, offline: true });
   const proposal = useProposal({ all: true });
   const [deciding, setDeciding] = useState<SharedRecordRow>();
+  const [troubles, setTroubles] = useState<string[]>([]);
   const all = proposal.report?.records;
   const positions = new Map(all?.map((one, i) => [one.record, i]));
   const positionOf = (one: SharedRecordRow) => positions.get(one.record) ?? positions.size;
@@ -25,13 +26,15 @@ export function SharedRecordsPage({ grant }: { grant: string }) {
   const rows = [...(report?.records ?? [])].sort(
     (a, b) => Number(a.state === "chosen") - Number(b.state === "chosen") || positionOf(a) - positionOf(b),
   );
-  const close = () => {
+  const close = (said: string[]) => {
+    setTroubles(said);
+    if (said.length > 0) scrollTo(0, 0);
     setDeciding(undefined);
     void again();
   };
   return (
     <Page title={report ? say("shared_with", { doctor: readerName(report) }) : sayPatient("sharing")} up={["sharing"]}>
-      <Troubles of={{ error: error || proposal.error }} />
+      <Troubles of={{ error: error || proposal.error, troubles }} />
       {!(report && all) && !error && !proposal.error && <Loading />}
       {report && all && (
         <>
@@ -78,7 +81,7 @@ interface DecisionInput {
   grant: string;
   all: readonly ProposedRecord[];
   covered: ReadonlySet<string>;
-  onClose: () => void;
+  onClose: (troubles: string[]) => void;
 }
 
 function Decision({ of: row, grant, all, covered, onClose }: DecisionInput) {
@@ -90,12 +93,12 @@ function Decision({ of: row, grant, all, covered, onClose }: DecisionInput) {
     : !!record?.updated_by.some((name) => !covered.has(name));
   const dangers = [...new Set(record?.dangers)].filter((name) => !others.some((one) => one.dangers.includes(name)));
   const send = async () => {
-    await call(takesBack ? "take-back" : "extend", { grant, records: row.record, "without-updates": misleads });
-    onClose();
+    const { troubles } = await call(takesBack ? "take-back" : "extend", { grant, records: row.record, "without-updates": misleads });
+    onClose(troubles);
   };
   const action = say(takesBack ? "take_back" : "share");
   return (
-    <Dialog title={action} onClose={onClose}>
+    <Dialog title={action} onClose={() => onClose([])}>
       <Form send={action} kind={takesBack ? "danger" : undefined} onSend={send}>
         <p>{record ? <RecordWords of={record} /> : <bdi>{row.title}</bdi>}</p>
         {misleads && <Notice tone="warning">{say(takesBack ? "take_back_update" : "share_outdated")}</Notice>}

@@ -36,6 +36,10 @@ export const { say, tell, table } = wordsOf({
     "Every doctor, nurse and pharmacist of this hospital can read what you choose, not only those on your ward. You see the name of each one who does.",
     "该医院的所有医生、护士和药师都能查看您选择的病历，不限于您所在的病区。每位查看者的姓名您都能看到。",
   ],
+  team_lacks: [
+    "The team will not get your records at {hospitals}, whose system is older. Tell the staff, so that a doctor asks you for them.",
+    "{hospitals}的系统版本较旧，诊疗团队收不到您在该院的病历。请告知医护人员，由医生单独向您请求。",
+  ],
   team_hospital: ["Which hospital?", "哪家医院？"],
   team_allow: ["Let the team read {n} {n|record|records}", "允许诊疗团队查看 {n} 份病历"],
 
