@@ -19,7 +19,7 @@ std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& 
 Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital) {
   const std::optional<RecordPlace> cursor = cursor_at(step, hospital).after;
   Withheld withheld;
-  std::vector<std::pair<RecordPlace, TransactionHash>> named;
+  std::vector<TransactionHash> named;
   RecordPlace next{1, 1};
   step.for_each_under(held_records, encode(hospital), [&](const RecordName& name, const HeldRecord& record) {
     const RecordPlace& place = name.place;
@@ -28,11 +28,18 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
       withheld.after = place;
       next = place.index < record.notice.batch_size ? RecordPlace{place.batch, place.index + 1} : RecordPlace{place.batch + 1, 1};
     }
-    if (!choice.chosen.contains(name) && (choice.withheld.contains(name) || !withheld.is_old(place)))
-      named.emplace_back(place, record.htxm());
+    if (!choice.chosen.contains(name) && (choice.withheld.contains(name) || !withheld.is_old(place))) named.push_back(record.htxm());
     return true;
   });
-  for (const auto& [place, htxm] : named) withheld.records.items.push_back({place, held_digest(step, htxm).value_or(RecordDigest{})});
+  // A restore can make an earlier version current again, or have it sent anew.
+  std::map<RecordPlace, TransactionHash> versions;
+  for (const TransactionHash& newest : named) {
+    for (const TransactionHash& htxm : versions_up_to(step, newest)) {
+      const auto name = step.get(records_by_hash, htxm);
+      if (name && name->hospital == hospital && !choice.chosen.contains(*name)) versions.emplace(name->place, htxm);
+    }
+  }
+  for (const auto& [place, htxm] : versions) withheld.records.items.push_back({place, held_digest(step, htxm).value_or(RecordDigest{})});
   return withheld;
 }
 

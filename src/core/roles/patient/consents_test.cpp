@@ -89,6 +89,15 @@ TEST_F(Consents, call_nothing_old_that_the_patient_has_not_seen) {
   EXPECT_EQ(must(draft_grants(view(), choice)).at(0).withheld.after, beyond_the_gap.notice.place);
 }
 
+TEST_F(Consents, withhold_the_earlier_versions_too) {
+  const HeldRecord first = arrives();
+  ConsentChoice choice = choice_of({}, clinical::all_topics);
+  choice.withheld = {arrives(labelled, &first).name()};
+  const Withheld withheld = must(draft_grants(view(), choice)).at(0).withheld;
+  ASSERT_EQ(withheld.records.items.size(), 2U);
+  EXPECT_EQ(withheld.records.items.front().digest, record_digest(as_bytes("{}")));
+}
+
 TEST_F(Consents, follow_by_default_where_nothing_is_kept_private) {
   ConsentChoice choice = choice_of({});
   EXPECT_EQ(hospitals_to_follow(view(), choice), std::set{hospital_id});
@@ -152,7 +161,7 @@ TEST_F(Consents, lose_every_version_of_a_record_until_it_is_chosen_again) {
   EXPECT_EQ(reads(given, second.notice.place), AccessConcern::after_take_back);
   must(give(choice_of({second.name()})));
   EXPECT_EQ(state_of(given, first), SharedState::chosen);
-  EXPECT_EQ(std::ranges::count(exclusions_to_tell(view(), hospital_id), false, &Exclusion::is_excluded), 3);
+  EXPECT_EQ(std::ranges::count(exclusions_to_tell(view(), hospital_id), false, &Exclusion::is_excluded), 4);
 }
 
 TEST_F(Consents, never_crowd_out_an_exclusion_from_emergencies) {

@@ -34,9 +34,21 @@ Bytes32 take_back_subject_of(const WriteSet& step, const Identity& reader, const
   return taken_back_subject(reader, versions_up_to(step, record.htxm()).back());
 }
 
+// Returns the earlier and the later versions, too. After a restore, a hospital may know of only some.
+std::set<TransactionHash> every_version(const WriteSet& step, const HeldRecord& record) {
+  const Revisions revisions = revisions_of(step);
+  const TransactionHash first = versions_up_to(step, record.htxm()).back();
+  std::set<TransactionHash> all{first};
+  step.for_each_under(record_notes, {}, [&](const TransactionHash& htxm, const RecordNote& note) {
+    if (note.replaces && !note.withdraws && revisions.first_version(htxm) == first) all.insert(htxm);
+    return true;
+  });
+  return all;
+}
+
 void note_take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, bool is_set, Time now) {
-  note_choice(step, record, take_back_subject_of(step, reader, record), is_set, now);
-  for (const TransactionHash& version : versions_up_to(step, record.htxm())) {
+  for (const TransactionHash& version : every_version(step, record)) {
+    note_choice(step, record, taken_back_subject(reader, version), is_set, now);
     if (const auto digest = held_digest(step, version)) note_choice(step, record, taken_back_subject(reader, *digest), is_set, now);
   }
 }
@@ -73,10 +85,9 @@ bool is_released(const WriteSet& step, const Bytes32& policy, const HeldRecord& 
 }
 
 void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
-  const std::vector<TransactionHash> versions = versions_up_to(step, record.htxm());
-  choose_exclusion(step, record.name().hospital, versions.back(), is_set, now);
+  choose_exclusion(step, record.name().hospital, versions_up_to(step, record.htxm()).back(), is_set, now);
   if (is_set && !has_room_for_choice(step, record.name().hospital)) return;
-  for (const TransactionHash& version : versions) {
+  for (const TransactionHash& version : every_version(step, record)) {
     if (const auto digest = held_digest(step, version)) note_choice(step, record, excluded_content_subject(*digest), is_set, now);
   }
 }
