@@ -6,6 +6,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/sharing_offers.h"
+#include "core/base/shown_text.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -120,6 +121,28 @@ std::vector<ProposedRecord> whole_proposal(Wallet& wallet, const ProposalScope& 
   return proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
 }
 
+// Says what following will not bring, because of what the patient left out.
+void warn_of_limits(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const pat::ConsentChoice& choice,
+                    std::vector<std::string>& troubles) {
+  std::set<std::string> chosen, withheld, hidden, told;
+  for (const pat::RecordName& one : choice.chosen) chosen.insert(to_string(one));
+  for (const pat::RecordName& one : choice.withheld) withheld.insert(to_string(one));
+  for (const ProposedRecord& row : offered) {
+    if (chosen.contains(row.record)) told.insert(row.problems.begin(), row.problems.end());
+    if (withheld.contains(row.record)) hidden.insert(row.problems.begin(), row.problems.end());
+  }
+  for (const std::string& problem : told) hidden.erase(problem);
+  const std::string problems = one_line(clinical::Formatter(wallet.language()).list(clinical::Texts(hidden.begin(), hidden.end())));
+  if (!hidden.empty())
+    troubles.push_back(wallet.say(
+        Failure("You left out these conditions, so a new record that names one waits for your decision, even an allergy or a stop: {0}.",
+                {problems})));
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    if (!choice.followed.contains(hospital))
+      troubles.push_back(wallet.say(Phrase::offer_hospital, {doctor_in_words(wallet, choice.reader), wallet.display_name(hospital)}));
+  }
+}
+
 Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input, std::vector<std::string>& troubles) {
   // Nobody has seen a proposal yet, so this one may have the newest records.
   const bool is_unseen = input.question.empty() && input.choice.records.empty() && input.choice.seen.empty();
@@ -132,6 +155,7 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   const auto offered = plan.scope.hospital && topics == 0 ? std::vector<ProposedRecord>() : whole_proposal(wallet, plan.scope, troubles);
   TRY_VOID(choose_records(wallet, plan.scope, offered, input.choice, {}, plan.choice, troubles));
   if (input.follows) TRY_VOID(follow_at(wallet, plan.scope, input.hospitals, plan.choice));
+  if (input.follows) warn_of_limits(wallet, offered, plan.choice, troubles);
   if (!input.follows && plan.choice.chosen.empty()) return wallet.fail(Phrase::nothing_chosen);
   return std::move(plan.choice);
 }

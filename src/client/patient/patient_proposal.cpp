@@ -53,12 +53,15 @@ class EarlierChoices {
   EarlierChoices(const roles::WriteSet& step, const PatientSummary& summary) : step_(step), summary_(summary) {}
 
   std::set<std::size_t> withheld_sources(const Identity& reader) {
+    std::map<Time, std::vector<pat::GrantView>> decisions;
     for (pat::HeldGrant& held : pat::grants_of(step_)) {
       if (held.policy.doctor != reader && held.policy.doctor != care_team()) continue;
       const pat::GrantView grant = pat::view_of(step_, std::move(held));
-      if (grant.reader() != reader || grant.lacks_terms()) continue;
-      add_left_out(grant);
-      remove_shared(grant);
+      if (grant.reader() == reader && !grant.lacks_terms()) decisions[grant.held.made].push_back(grant);
+    }
+    for (const auto& [made, given] : decisions) {
+      for (const pat::GrantView& grant : given) add_left_out(grant);
+      for (const pat::GrantView& grant : given) remove_shared(grant);
     }
     std::set<std::size_t> all;
     for (std::size_t i = 0; i < summary_.records.size(); ++i) {
@@ -69,15 +72,13 @@ class EarlierChoices {
 
  private:
   void add_left_out(const pat::GrantView& grant) {
-    const auto request = step_.get(pat::questions, grant.held.question);
-    if (!request || !request->scoped.value) {
-      const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
-      for (const WithheldRecord& one : named.records.items) withheld_.insert(pat::RecordName{grant.hospital(), one.place});
-      return;
-    }
+    const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
+    for (const WithheldRecord& one : named.records.items) withheld_.insert(pat::RecordName{grant.hospital(), one.place});
     // A hospital where everything was left out has no grant, so the proposal is made again.
-    if (!answered_.insert(grant.held.question).second) return;
-    const roles::RequestScope& scope = request->scoped.value->scope;
+    roles::RequestScope scope{grant.topics(), {}, {}};
+    if (scope.topics == 0 && grant.reader().role == Role::hospital) scope.topics = clinical::summary_topics;
+    if (const auto request = step_.get(pat::questions, grant.held.question)) scope = request->scoped.value.value_or(pat::HeldScope{}).scope;
+    if (scope.topics == 0 || !answered_.insert(pat::consent_id(grant.held)).second) return;
     auto& offered = by_scope_[encode(scope)];
     if (offered.empty()) offered = propose(summary_.chart, clinical_scope(scope), {});
     for (std::size_t i = 0; i < offered.size(); ++i) {

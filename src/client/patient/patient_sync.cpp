@@ -212,9 +212,9 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   refresh_own_entries(wallet, asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
+  if (mail) send_revocations(wallet, synced.troubles);
   synced.checked_grants = look_after_consents(wallet, synced.troubles);
   TRY_VOID(mail);
-  send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
   send_error_reports(wallet, synced.troubles);

@@ -129,15 +129,27 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
   if (lacks_accesses || (has_asked && pat::lacks_log_entries_of_other_device(wallet.step()))) fetch_accesses(wallet, synced);
 }
 
+// Each waits for the hospital's journal, so several are under way together.
 Result<void> tell_exclusions(Wallet& wallet, const Identity& hospital) {
+  constexpr std::size_t together = 16;
   const pat::PatientSelf& self = wallet.self();
-  for (const roles::Exclusion& one : pat::exclusions_to_tell(wallet.step(), hospital)) {
-    TRY_VOID(
-        wallet.hospitals().ask<roles::Done>(hospital, roles::sign_exclusion(self.ppub, self.keys.signing, hospital, one, wallet.rng())));
+  const std::vector<roles::Exclusion> untold = pat::exclusions_to_tell(wallet.step(), hospital);
+  for (std::size_t first = 0; first < untold.size(); first += together) {
+    std::vector<RecordsClient::Call> calls;
+    for (std::size_t i = first; i < std::min(untold.size(), first + together); ++i)
+      calls.push_back({hospital, roles::sign_exclusion(self.ppub, self.keys.signing, hospital, untold[i], wallet.rng())});
+    wallet.hospitals().exchange_each(calls);
     roles::WriteSet step = wallet.step();
-    pat::exclusion_is_told(step, hospital, one);
-    pat::confirm_choice(step, one, wall_clock());
+    for (std::size_t i = 0; i < calls.size(); ++i) {
+      if (calls[i].answer<roles::Done>() == nullptr) continue;
+      pat::exclusion_is_told(step, hospital, untold[first + i]);
+      pat::confirm_choice(step, untold[first + i], wall_clock());
+    }
     TRY_VOID(wallet.commit(step));
+    for (const RecordsClient::Call& call : calls) {
+      if (!call.response) return tl::unexpected(call.response.error());
+      if (call.answer<roles::Done>() == nullptr) return RecordsClient::unexpected(hospital, *call.response);
+    }
   }
   return {};
 }

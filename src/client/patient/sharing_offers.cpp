@@ -67,7 +67,7 @@ class OfferFinder {
   }
 
   void add_if_held_back(std::span<const pat::GrantView> all, const pat::RecordName& name, const pat::SharedRecord& known) {
-    if (!known.reason || known.reason == roles::HeldBackReason::withheld) return;
+    if (!known.reason) return;
     add(*std::ranges::find(all, known.grant, [](const pat::GrantView& one) { return one.held.policy.id; }), OfferKind::held_back, name);
   }
 

@@ -19,7 +19,7 @@ export function CareTeamPage() {
   const [team, setTeam] = useHistoryState(`team for ${status?.identity}`, status?.hospitals[0] ?? "");
   const [days, setDays] = useHistoryState("days", "7");
   const { report, error } = useProposal(team ? { all: true, reader: team, topics: ["summary"] } : undefined);
-  const owner = status?.identity ?? "";
+  const owner = `${status?.identity} at ${team}`;
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
   const following = useFollowing({ owner, reader: team, isTeam: true, proposal: report, chosen });
   const [granted, setGranted] = useState<GivenConsent>();

@@ -1,5 +1,5 @@
 // The choice to keep a reader up to date, and what a consent follows.
-import type { FollowingOptions, GivenGrant, RecordProposal } from "../api_types.ts";
+import type { FollowingOptions, GivenGrant, ProposedRecord, RecordProposal } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Notice, Tick, Troubles } from "../parts/index.ts";
@@ -12,13 +12,25 @@ import { allTopics } from "./topic_choice.tsx";
 
 export const topicsAmong = (keys: readonly string[]) => allTopics.filter((one) => keys.includes(one));
 
+// Such a record counts as withheld unless it is chosen.
+const isAtStake = (one: ProposedRecord, topics: readonly string[]) =>
+  one.proposed || one.sensitive || one.topics.some((topic) => topics.includes(topic));
+
 // Returns the hospitals that are ticked at first. Naming one where everything is left out would tell the reader of it.
 export function usualHospitals({ following, records }: RecordProposal, chosen: Chosen): string[] {
   return following.hospitals.filter((hospital) => {
     const there = records.filter((one) => one.hospital === hospital);
-    const isAtStake = there.some((one) => one.proposed || one.sensitive || one.topics.some((topic) => following.topics.includes(topic)));
-    return !following.excluded.includes(hospital) && (!isAtStake || there.some((one) => chosen.has(one.record)));
+    return (
+      !following.excluded.includes(hospital) &&
+      (!there.some((one) => isAtStake(one, following.topics)) || there.some((one) => chosen.has(one.record)))
+    );
   });
+}
+
+function HiddenConditions({ of: { records }, chosen, topics }: { of: RecordProposal; chosen: Chosen; topics: readonly string[] }) {
+  const told = new Set(records.filter((one) => chosen.has(one.record)).flatMap((one) => one.problems));
+  const hidden = new Set(records.filter((one) => isAtStake(one, topics)).flatMap((one) => one.problems.filter((name) => !told.has(name))));
+  return hidden.size > 0 ? <Notice>{tell("hidden", { names: formatList([...hidden]) })}</Notice> : null;
 }
 
 interface Input {
@@ -67,6 +79,7 @@ export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input)
               tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")),
             )}
           </fieldset>
+          {proposal && <HiddenConditions of={proposal} chosen={chosen} topics={topics} />}
         </>
       )}
       <Troubles of={{ troubles: options.warnings }} />

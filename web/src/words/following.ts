@@ -14,6 +14,10 @@ export const { say, tell, table } = wordsOf({
     "The reader learns that you use these hospitals. Each can check only its own records, so a new one may name something that you left out at another.",
     "对方会得知您在这些医院就诊。每家医院只能核对本院的病历，因此新病历可能提到您在其他医院未共享的内容。",
   ],
+  hidden: [
+    "You left out these conditions, so a new record that names one waits for your decision, even an allergy or a stop: {names}.",
+    "您未共享以下健康问题，因此提到它们的新病历（即使是过敏或停药）也要等您决定后才会共享：{names}。",
+  ],
   choose_both: ["Choose at least one topic and one hospital for new records.", "请为新病历至少选择一个类别和一家医院。"],
   old_reader: ["Later records cannot be included until the reader's program is updated.", "对方的程序升级之前，无法共享今后的新病历。"],
   old_hospital: ["Not possible until it updates its system", "该医院升级系统后才能实现"],

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/sort_by.h"
 #include "core/roles/grant_messages.h"
 
 namespace caduceus::roles::patient {
@@ -34,20 +35,27 @@ Bytes32 take_back_subject_of(const WriteSet& step, const Identity& reader, const
   return taken_back_subject(reader, versions_up_to(step, record.htxm()).back());
 }
 
-// Returns the earlier and the later versions, too. After a restore, a hospital may know of only some.
-std::set<TransactionHash> every_version(const WriteSet& step, const HeldRecord& record) {
+// The first version stands for all. A restore loses the newest ones, so a few of those are named, too. Lifting covers every one.
+std::set<TransactionHash> versions_to_name(const WriteSet& step, const HeldRecord& record, bool is_set) {
+  constexpr std::size_t most_newest = 6;
   const Revisions revisions = revisions_of(step);
   const TransactionHash first = versions_up_to(step, record.htxm()).back();
-  std::set<TransactionHash> all{first};
+  std::vector<TransactionHash> later;
   step.for_each_under(record_notes, {}, [&](const TransactionHash& htxm, const RecordNote& note) {
-    if (note.replaces && !note.withdraws && revisions.first_version(htxm) == first) all.insert(htxm);
+    if (note.replaces && !note.withdraws && revisions.first_version(htxm) == first) later.push_back(htxm);
     return true;
   });
-  return all;
+  if (is_set && later.size() > most_newest) {
+    sort_by(
+        later, [&](const TransactionHash& htxm) { return step.get(records_by_hash, htxm).value_or(RecordName{}).place; }, std::greater());
+    later.resize(most_newest);
+  }
+  later.push_back(first);
+  return {later.begin(), later.end()};
 }
 
 void note_take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, bool is_set, Time now) {
-  for (const TransactionHash& version : every_version(step, record)) {
+  for (const TransactionHash& version : versions_to_name(step, record, is_set)) {
     note_choice(step, record, taken_back_subject(reader, version), is_set, now);
     if (const auto digest = held_digest(step, version)) note_choice(step, record, taken_back_subject(reader, *digest), is_set, now);
   }
@@ -87,7 +95,7 @@ bool is_released(const WriteSet& step, const Bytes32& policy, const HeldRecord& 
 void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
   choose_exclusion(step, record.name().hospital, versions_up_to(step, record.htxm()).back(), is_set, now);
   if (is_set && !has_room_for_choice(step, record.name().hospital)) return;
-  for (const TransactionHash& version : every_version(step, record)) {
+  for (const TransactionHash& version : versions_to_name(step, record, is_set)) {
     if (const auto digest = held_digest(step, version)) note_choice(step, record, excluded_content_subject(*digest), is_set, now);
   }
 }
