@@ -118,7 +118,9 @@ export function InviteDoctor() {
   const isAlike = (doctor: string) => doctorsName(listedDoctor(doctor)?.name.en ?? "").replace(/^dr\W+/, "") === name.replace(/^dr\W+/, "");
   const namesake = name && directory.doctors.find((one) => one.hospital === directory.identity && isAlike(one.doctor));
   const [edited, setEdited] = useState<DoctorProfile>();
-  const profile = edited ?? { "full-name": typed === name ? "" : typed };
+  const profile = { "full-name": typed === name ? "" : typed, ...edited };
+  // Choosing a profession first must not stop the full name from following what is typed.
+  const edit = (next: DoctorProfile) => setEdited(next.profession === profile.profession ? next : { ...edited, profession: next.profession });
   const invite = async () => {
     if (!name) throw new Error(say("letters_wanted"));
     setInvitation((await call("invite", { role: "doctor", name, ...profile })).report);
@@ -132,7 +134,7 @@ export function InviteDoctor() {
         <TextField label={say("his_name")} hint={say("his_name_hint")} required value={typed} onValue={setTyped} />
         {name && name !== typed && <p>{tell("will_be_called", { name: <strong>{name}</strong> })}</p>}
         {namesake && <Notice tone="warning">{tell("doctor_exists", { name: doctorName(namesake.doctor) })}</Notice>}
-        <DoctorProfileFields value={profile} onValue={setEdited} />
+        <DoctorProfileFields value={profile} onValue={edit} />
       </Form>
     </Page>
   );
