@@ -24,7 +24,7 @@ const arrows = {
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
   formats: ['base', 'crypto', 'clinical', 'fhir'],
   store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
-  notify: [...runtime, 'roles/hospital'], records: [...runtime, 'roles/hospital', 'notify'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
+  notify: [...runtime, 'roles/hospital'], records: [...runtime, 'roles/hospital', 'notify', 'formats'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
   'client/scan': [...core, 'store', 'picture', ...words], 'client/directory': [...runtime, ...words, 'client/network'],

@@ -165,7 +165,8 @@ caduceus_library(records
           records/record_replicas.cpp
           records/blob_changes.cpp records/blob_guard.cpp records/long_value_mover.cpp records/long_value_reader.cpp
           records/record_renewals.cpp
-  USES hospital_roles notify runtime)
+  USES hospital_roles notify runtime
+  PRIVATE_USES formats)
 
 caduceus_test(records CHEAP_ARGON2
   SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp

@@ -139,7 +139,7 @@ void FactFinder::follow_tags(std::size_t i, const Chart& record) {
   const auto follow = [&](const std::string& handle) {
     const auto target = named(handle);
     const std::string_view number = std::string_view(handle).substr(handle.find('/') + 1);
-    std::uint32_t position = 0;
+    std::uint32_t position = RecordUpdate::no_position;
     std::from_chars(number.data(), number.data() + number.size(), position);
     if (target) facts(i).updates.items.push_back({sequence(*target), position, sequence(i), UpdateKind::tag});
     return target;

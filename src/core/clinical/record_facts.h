@@ -14,6 +14,8 @@ namespace caduceus::clinical {
 
 // Records are named by Source::sequence.
 struct RecordUpdate {
+  static constexpr std::uint32_t no_position = UINT32_MAX;  // The tag has a locator instead.
+
   std::uint64_t record = 0;
   std::uint32_t position = 0;  // of the entry that is updated
   std::uint64_t by = 0;

@@ -80,7 +80,8 @@ ConsentedAccess::ConsentedAccess(RecordContext& context, GrantRequest request, H
       visit_(std::move(visit)),
       licences_(licences),
       read_(roles::prepare_sharing(context.step(), request_)),
-      coverage_(roles::check_covered(context.step(), request_.policy, request_.records.items)) {
+      coverage_(roles::check_in_force(context.step(), request_.policy, view_.now)) {
+  if (coverage_) coverage_ = roles::check_covered(context.step(), request_.policy, request_.records.items);
   if (auto open = roles::terms_of(context.step(), request_.policy)) terms_ = std::move(open->terms);
 }
 

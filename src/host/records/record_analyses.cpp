@@ -1,6 +1,7 @@
 #include "host/records/record_analyses.h"
 
 #include "core/roles/hospital/file_analysis.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 
@@ -26,16 +27,19 @@ void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<role
     TRY(RecordBody body, context_.read_whole(record.body, {}, {}));
     return std::move(body.emr);
   };
-  context_.work([analysis, read](RecordContext::Worker& /*own*/) { return analysis->is_done() || analysis->advance(read).has_value(); },
-                [this, patient, analysis](bool has_advanced) {
-                  if (!has_advanced) return end(patient, false);
-                  if (!analysis->is_done()) return advance(patient, analysis);
-                  roles::WriteSet step = context_.step();
-                  analysis->keep(step);
-                  step.put(roles::changed_files, patient, Byte{1});
-                  context_.write(step, [] {});
-                  end(patient, true);
-                });
+  context_.work(
+      [analysis, read](RecordContext::Worker& /*own*/) {
+        return analysis->is_done() || analysis->advance(read, formats::current_reading).has_value();
+      },
+      [this, patient, analysis](bool has_advanced) {
+        if (!has_advanced) return end(patient, false);
+        if (!analysis->is_done()) return advance(patient, analysis);
+        roles::WriteSet step = context_.step();
+        analysis->keep(step);
+        step.put(roles::changed_files, patient, Byte{1});
+        context_.write(step, [] {});
+        end(patient, true);
+      });
 }
 
 void RecordAnalyses::end(const Identity& patient, bool has_succeeded) {

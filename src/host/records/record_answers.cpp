@@ -220,9 +220,12 @@ Checked<void> RecordAnswers::read_ahead(Asked& asked) const {
 }
 
 RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& request) const {
-  return [this, policy = request.policy, records = request.records, licence = request.licence.licence]() -> Checked<void> {
+  return [this, policy = request.policy, records = request.records, licence = request.licence.licence,
+          checked = std::optional<std::uint64_t>()]() mutable -> Checked<void> {
     TRY_VOID(roles::check_in_force(context_.step(), policy, context_.now()));
-    TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
+    const auto version = context_.step().get(roles::file_versions, policy.patient);
+    if (!version || version != checked) TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
+    checked = version;
     return check_still_licensed(context_, licence);
   };
 }

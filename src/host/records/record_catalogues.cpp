@@ -25,7 +25,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       if (const auto* const grant = query.shown<roles::GrantRight>()) query.link = link_of(grant->request.policy.patient);
       const auto* const emergency = query.shown<roles::EmergencyRight>();
       if (emergency == nullptr) continue;
-      query.seen = emergency_view(context_, call_.caller, emergency->request).value();
+      query.seen = emergency_view(context_, call_.caller, emergency->request);
+      if (!query.seen) return context_.refuse(call_, query.seen.error());
       if (emergency->handover) query.original = context_.chains().sup().emergency_request(emergency->handover->original);
       query.link = link_of(emergency->request.scope.patient);
       if (!query.link) continue;
@@ -47,7 +48,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     const roles::CatalogueQuery* asked = nullptr;
     Link link{};
     std::optional<roles::OpenTerms> terms{};
-    std::optional<EmergencyView> seen{};
+    Checked<EmergencyView> seen{};
     std::optional<CommittedEmergency> original{};
     std::vector<Bytes32> slots{};
     roles::VerifiedEmergency emergency{};

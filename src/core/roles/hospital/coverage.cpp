@@ -72,6 +72,9 @@ class GrantJudge {
       if (Case* const one = numbered(fact_number(withheld.place))) one->is_named = true;
       withheld_digests_.insert(withheld.digest);
     }
+    for (const RecordPlace& place : open_.kept_back.items) {
+      if (Case* const one = numbered(fact_number(place))) one->is_named = true;
+    }
     has_lost_cursor_ = open_.withheld.after && numbered(fact_number(*open_.withheld.after)) == nullptr;
   }
 
@@ -166,7 +169,11 @@ class GrantJudge {
     if (one.withheld) return {false, one.withheld};
     if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
     if (one.facts.clinical.is_unreadable) return {false, unreadable};
-    if (std::ranges::any_of(one.updated, is_covered)) return {true};
+    // Every old diagnosis of an import would update "No known problems".
+    if (std::ranges::any_of(one.updated, is_covered)) {
+      const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, is_covered);
+      return stays ? RecordCover{false, history} : RecordCover{true};
+    }
     if ((one.facts.clinical.topics & open_.terms.topics) == 0) return {};
     return is_history(one) ? RecordCover{false, history} : RecordCover{true};
   }
@@ -195,15 +202,18 @@ class GrantJudge {
   // A wallet dates a grant back, for a hospital whose clock is behind.
   [[nodiscard]] Time made() const { return grant_.policy.not_before + request_window; }
 
+  [[nodiscard]] bool is_bulk(const Case& one) const {
+    const RecordTerms& terms = one.record->terms;
+    return origin_of(terms.doctor) == RecordOrigin::system && (has_lost_cursor_ || step_.get(imported_records, hash_of(terms)));
+  }
+
   [[nodiscard]] bool is_history(const Case& one) const {
     constexpr std::uint64_t late_delivery = 600, day = 86'400, late_record = 30 * day;  // s
     const RecordTerms& terms = one.record->terms;
     const std::uint64_t began = grant_.policy.not_before.value() / 1000;
     if (terms.written.value() / 1000 + late_delivery < began) return true;
     const auto& recorded = one.facts.clinical.recorded;
-    const bool is_bulk =
-        origin_of(terms.doctor) == RecordOrigin::system && (has_lost_cursor_ || step_.get(imported_records, hash_of(terms)));
-    return is_bulk ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
+    return is_bulk(one) ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
   }
 
   [[nodiscard]] bool is_missed(const Case* one) const {
@@ -215,7 +225,7 @@ class GrantJudge {
     std::set<std::uint16_t> tags;
     for (const Case& one : cases_) {
       for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) {
-        Case* const record = numbered(update.record);
+        Case* const record = update.position == clinical::RecordUpdate::no_position ? nullptr : numbered(update.record);
         if (record != nullptr && record->cover.is_in && is_missed(numbered(update.by))) record->cover.outdated.insert(update.position);
       }
       if (one.facts.clinical.ends.items.empty() || !is_missed(&one)) continue;
@@ -272,6 +282,25 @@ Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now
   }
   if (std::max(found.records.items.size(), found.added.items.size()) > HeldBack::most) return reject(Reject::too_long);
   return found;
+}
+
+void erase_without_releasing(WriteSet& step, const Identity& patient, const std::function<void()>& erase) {
+  std::vector<std::pair<KnownRight, FileCover>> before;
+  for (const KnownRight& right : rights_to(step, patient)) {
+    const auto* const grant = std::get_if<KnownGrant>(&right.basis);
+    if (grant != nullptr && is_catalogue_grant(grant->policy))
+      before.emplace_back(right, cover_file(step, PatientFile(step, grant->policy.hospital, patient), right));
+  }
+  erase();
+  for (const auto& [right, was] : before) {
+    const PatientFile file(step, std::get<KnownGrant>(right.basis).policy.hospital, patient);
+    const FileCover cover = cover_file(step, file, right);
+    OpenTerms open = step.get(granted_terms, right.id).value();
+    for (std::size_t i = 0; i < cover.records.size(); ++i) {
+      if (was.records[i].held_back && cover.records[i].is_in) open.kept_back.items.push_back(file.records()[i].place);
+    }
+    step.put(granted_terms, right.id, open);
+  }
 }
 
 }  // namespace caduceus::roles

@@ -84,6 +84,28 @@ TEST_F(CoverageTest, AHiddenProblemStaysHiddenAndRemovesNothingEarlier) {
   EXPECT_EQ(states(), "cc----xx-");
 }
 
+TEST_F(CoverageTest, ErasingAWithheldRecordReleasesNothing) {
+  grant({}, clinical::all_topics);
+  const auto diagnosis = write(problem("HIV", label()));
+  const auto letter = write("Known to have HIV");
+  correct(diagnosis, problem("AIDS"));
+  EXPECT_EQ(states(), "---");
+  erase(diagnosis);
+  EXPECT_EQ(states(), "---");
+  choose(released_subject(policy_hash(policy), letter));
+  EXPECT_EQ(states(), "-x-");
+}
+
+TEST_F(CoverageTest, ImportedHistoryMarksADenialAndStaysBack) {
+  write(no_allergy());
+  grant({{1, 1}});
+  author = service_signer(RecordOrigin::system, {});
+  step.put(imported_records, write(allergy_to("Clozapine")), Byte{1});
+  EXPECT_EQ(states(), "x-");
+  EXPECT_EQ(reasons(), std::vector{Why::history});
+  EXPECT_EQ(listed.at({1, 1}).outdated.items.size(), 1U);
+}
+
 TEST_F(CoverageTest, AChosenDiagnosisIsNotHidden) {
   store({problem("Asthma"), problem("Asthma", label())});
   grant({{1, 1}});

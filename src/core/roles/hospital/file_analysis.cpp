@@ -43,7 +43,7 @@ std::optional<KeptFacts> facts_of(const WriteSet& step, const HeldRecord& record
 FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
     : file_(step, hospital, patient), finder_(to_analyse(step, file_), static_cast<clinical::Seconds>(now.value() / 1000)) {}
 
-Checked<void> FileAnalysis::advance(const ReadRecord& read) {
+Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading& reading) {
   return finder_.advance([&](std::size_t i) -> Checked<SecretBytes> {
     const HeldRecord& record = file_.records()[i];
     const clinical::AnalysedRecord& one = finder_.records()[i];
@@ -53,7 +53,8 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read) {
     Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
     if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
     if (bytes && !one.facts) digests_[i] = bytes->size() == 0 ? RecordDigest{} : record_digest(bytes->expose());
-    return bytes;
+    if (!bytes || one.source.content != clinical::Content::fhir) return bytes;
+    return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
   });
 }
 
@@ -67,7 +68,7 @@ void FileAnalysis::keep(WriteSet& step) const {
 
 Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read, Time now) {
   FileAnalysis analysis(step, hospital, patient, now);
-  while (!analysis.is_done()) TRY_VOID(analysis.advance(read));
+  while (!analysis.is_done()) TRY_VOID(analysis.advance(read, [](std::string stored) { return stored; }));
   analysis.keep(step);
   return {};
 }

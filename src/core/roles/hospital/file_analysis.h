@@ -24,6 +24,8 @@ inline constexpr Table<std::pair<Identity, RecordPlace>, KeptFacts> record_facts
 
 // Returns a record's bytes. Errors: record_erased; hospital_busy.
 using ReadRecord = std::function<Checked<SecretBytes>(const HeldRecord&)>;
+// Returns the FHIR that a chart would read of a stored record (host/formats/current_reading.h).
+using CurrentReading = std::function<std::string(std::string)>;
 
 class FileAnalysis {
  public:
@@ -31,7 +33,7 @@ class FileAnalysis {
 
   [[nodiscard]] bool is_done() const { return finder_.is_done(); }
   // Does a short piece of the work, on any thread. REQUIRES: !is_done(), and no earlier error. Errors: hospital_busy.
-  [[nodiscard]] Checked<void> advance(const ReadRecord& read);
+  [[nodiscard]] Checked<void> advance(const ReadRecord& read, const CurrentReading& reading);
   // Stores the new facts, except of records that were erased or moved meanwhile. REQUIRES: is_done().
   void keep(WriteSet& step) const;
 
@@ -41,7 +43,7 @@ class FileAnalysis {
   std::map<std::size_t, RecordDigest> digests_;  // of the records that had no facts
 };
 
-// Does a whole analysis at once. Errors: hospital_busy.
+// Does a whole analysis at once, of the records as they are stored. Errors: hospital_busy.
 [[nodiscard]] Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read,
                                          Time now);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
@@ -83,7 +84,6 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   const auto& table = waits ? inherited_records : held_records;
   auto record = step.get(table, receipt.htxm);
   CHECK(record.has_value() && !record->is_erased);
-  if (!waits) release_record(step, *record);
   record->is_erased = true;
   record->title = {};
   record->factor = {};
@@ -91,7 +91,11 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   if (record->note.value) record->note.value->keywords = {};
   if (record->note.value == RecordNote{}) record->note = {};
   step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
-  waits ? step.put(table, receipt.htxm, *record) : hold_record(step, receipt.htxm, *record);
+  const auto replace = [&] {
+    release_record(step, step.get(held_records, receipt.htxm).value());
+    hold_record(step, receipt.htxm, *record);
+  };
+  waits ? step.put(table, receipt.htxm, *record) : erase_without_releasing(step, record->patient, replace);
   erase_intake_note(step, receipt.htxm);
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);
