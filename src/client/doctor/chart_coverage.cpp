@@ -48,7 +48,7 @@ std::string following_in_words(const roles::agent::ChartBasis& basis, Language l
   const clinical::Formatter format(language);
   std::map<clinical::Topics, clinical::Texts> by_topics;
   for (const auto& [hospital, one] : basis.hospitals) {
-    if (one.topics != 0 && !one.is_listed_in_emergency) by_topics[one.topics].push_back(name(hospital));
+    if (one.topics != 0) by_topics[one.topics].push_back(name(hospital));
   }
   clinical::Texts parts;
   for (const auto& [topics, hospitals] : by_topics) {

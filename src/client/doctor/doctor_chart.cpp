@@ -239,6 +239,11 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   const ReaderTerms terms = ReaderTerms::of(session, everybody);
   auto basis = check_may_read(session) ? roles::agent::chart_basis(view, terms.hospital, patient, terms.now) : roles::agent::ChartBasis{};
   if (emergency) basis.emergency = emergency;
+  for (auto& [hospital, one] : basis.hospitals) {
+    if (!emergency || !one.is_listed_in_emergency) continue;
+    one.cutoff.reset();
+    one.topics = 0;
+  }
   std::vector<clinical::Coverage> coverage = coverage_of(basis, language, hospital_names(session));
   if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
     for (const HospitalStanding& one : standings_of(*opened, language, &session)) {

@@ -246,7 +246,7 @@ class BasisBuilder {
   // A later grant proves nothing, because it may add a single record. Neither does the time of a grant, because the wallet
   // may not have synced: that time is only the upper bound.
   static void add_cutoff(HospitalBasis& hospital, const OldestGrant& oldest) {
-    if (hospital.topics != 0 || hospital.is_listed_in_emergency) return;
+    if (hospital.topics != 0) return;
     hospital.cutoff = oldest.newest_record == Time(0) ? oldest.given : std::min(oldest.given, oldest.newest_record);
   }
 

@@ -188,9 +188,9 @@ TEST_F(ReaderRows, the_cutoff_is_the_newest_chosen_record_of_the_oldest_grant) {
   give_and_read({9});
   EXPECT_EQ(basis().hospitals[storing].cutoff, Time(5000));
   const RightKey emergency = open_emergency({}, now);
-  EXPECT_TRUE(basis().hospitals[storing].cutoff);
+  EXPECT_FALSE(basis().hospitals[storing].is_listed_in_emergency);
   list(emergency, {}, true);
-  EXPECT_FALSE(basis().hospitals[storing].cutoff);
+  EXPECT_TRUE(basis().hospitals[storing].is_listed_in_emergency);
 }
 
 TEST_F(ReaderRows, a_grant_that_follows_has_gaps_for_age_and_missing_hospitals) {
