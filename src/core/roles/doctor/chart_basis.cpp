@@ -128,6 +128,15 @@ class BasisBuilder {
     return made;
   }
 
+  // A hospital does not know the earlier versions of a record that it has lost, and the patient's choice may name only those.
+  // REQUIRES: rows come in the order of their numbers.
+  bool has_left(const Row& row, const Cover& cover, const Right& right) {
+    if (right.kind == RightKind::authorship) return cover.standing == Standing::gone;
+    const auto is_unshared = [&](const TransactionHash& earlier) { return unshared_.contains({row.key.hospital, cover.right, earlier}); };
+    if (cover.standing >= Standing::omitted && row.htxm) unshared_.emplace(row.key.hospital, cover.right, *row.htxm);
+    return cover.standing == Standing::gone || (cover.standing == Standing::lost && std::ranges::any_of(row.earlier.items, is_unshared));
+  }
+
   void add_row(Row row) {
     const RecordKey key = record_key(row);
     if (row.state == ItemState::erased) return static_cast<void>(erased_.insert(key));
@@ -136,7 +145,7 @@ class BasisBuilder {
     for (const Cover& cover : row.covers.items) {
       const Right* const right = right_in_force(row.key.hospital, cover.right);
       if (right == nullptr) continue;
-      if (cover.standing != Standing::gone && !is_overruled(row, *right)) counting.push_back(cover);
+      if (!has_left(row, cover, *right) && !is_overruled(row, *right)) counting.push_back(cover);
       // An exclusion is not revealed to somebody who never had the record.
       is_gone = is_gone || right->kind != RightKind::emergency || !row.copies.items.empty();
     }
@@ -263,6 +272,7 @@ class BasisBuilder {
   std::map<Identity, OldestGrant> oldest_grants_;
   std::map<RecordKey, std::size_t> held_;
   std::set<RecordKey> erased_;
+  std::set<std::tuple<Identity, RightId, TransactionHash>> unshared_;
   std::vector<std::pair<RecordKey, bool>> departed_;  // and whether its right is still in force
   ChartBasis basis_;
 };

@@ -108,6 +108,8 @@ TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) 
   EXPECT_TRUE(list(key, {item(1)}, true));
   say_lost(key, {htxm(2)});
   EXPECT_EQ(shown(), "1+c 2+?");
+  take(key, CataloguePage{.items = {{item(1, ItemState::gone)}}, .cursor = {++changes}, .lost = {std::vector(1, htxm(2))}});
+  EXPECT_EQ(shown(), "") << "taking the first version back takes the lost one, too";
 }
 
 TEST_F(ReaderRows, a_lost_record_stays_until_it_is_taken_back) {
