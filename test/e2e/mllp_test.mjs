@@ -194,10 +194,10 @@ async function changedResults() {
   );
   assert.deepEqual(values(await wallet('pat-b', 'summary')), ['IonK: 4.6 mmol/L', 'IonMg: 1 mmol/L', 'IonNa: 139 mmol/L']);
   const told = await chart();
-  assert.deepEqual(values(told), []);
+  assert.deepEqual(values(told), ['IonK: 4.6 mmol/L', 'IonNa: 139 mmol/L']);
   assert.match(JSON.stringify(told), /corrected/);
   await grant(after[6]);
-  assert.deepEqual(values(await chart()), ['IonK: 4.6 mmol/L'], 'the late message');
+  assert.deepEqual(values(await chart()), values(told), 'the late message');
   assert.deepEqual(readFileSync((await grant(after[4])).file), original);
   assert.deepEqual(values(await chart()), ['IonK: 4.6 mmol/L', 'IonNa: 139 mmol/L']);
 
