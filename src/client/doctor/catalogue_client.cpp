@@ -4,6 +4,7 @@
 
 #include "client/doctor/older_hospital_client.h"
 #include "core/roles/doctor/catalogue_refresh.h"
+#include "core/roles/doctor/doctor_cases.h"
 
 namespace caduceus {
 namespace {
@@ -125,8 +126,9 @@ class CatalogueLister {
 
   // The hospital may be some blocks behind the one that committed an emergency, or still be reading the patient's records.
   [[nodiscard]] bool is_worth_a_wait(const Refusal& refusal) const {
-    const bool is_early =
-        refusal.reason.value == name(Reject::emergency_not_committed) || refusal.reason.value == name(Reject::hospital_busy);
+    // An emergency's reads would queue behind the wait for a busy hospital.
+    const bool is_early = refusal.reason.value == name(Reject::emergency_not_committed) ||
+                          (refusal.reason.value == name(Reject::hospital_busy) && !session_.step().has_under(roles::doctor_cases, {}));
     return is_early && !options_.is_background && std::chrono::steady_clock::now() < patience_;
   }
 

@@ -39,6 +39,10 @@ class ChartRefresh {
     std::vector<Right> rights = roles::agent::rights_of(session_.step(), std::nullopt);
     if (!is_thorough) std::erase_if(rights, is_listed_seldom);
     std::vector<Identity> open = session_.open_charts.within(stays_open, session_.now());
+    // Showing a team's grant is logged as a look. One that has brought copies is shown anyway, to learn of its end.
+    std::erase_if(rights, [&](const Right& right) {
+      return right.grant.is_team && !right.listing.is_shown && !right.is_used && std::ranges::count(open, right.key.patient) == 0;
+    });
     std::erase_if(open, [&](const Identity& patient) { return !is_team_patient(patient); });
     TRY_VOID(list(std::move(rights), open));
     std::set<Identity> changed;

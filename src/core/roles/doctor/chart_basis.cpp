@@ -52,8 +52,9 @@ class BasisBuilder {
     note_departures();
     std::erase_if(basis_.records, [&](const ReadableRow& one) { return one.row.htxm && erased_.contains(record_key(one.row)); });
     link_versions();
-    basis_.lacks_team_grant = now_ < view_.get(care_team_patients, patient_).value_or(Time(0)) &&
-                              std::ranges::none_of(rights_, [](const auto& one) { return one.second.grant.is_team; });
+    const Time team_until = view_.get(care_team_patients, patient_).value_or(Time(0));
+    const auto is_that_grant = [&](const auto& one) { return one.second.grant.is_team && one.second.until == team_until; };
+    basis_.lacks_team_grant = now_ < team_until && std::ranges::none_of(rights_, is_that_grant);
     basis_.restored = view_.get(restore_time, Byte{0});
     for (const auto& [key, right] : rights_) {
       if (right.is_in_force(now_)) add_right(right);

@@ -101,8 +101,9 @@ const nowInUtc = () => `${new Date().toISOString().slice(0, 16).replace("T", " "
 function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   const hospitals = chart.hospitals
     .filter((one) => one.follows.length > 0 || one.cutoff !== null)
-    .map(({ hospital, as_of, follows }) => {
+    .map(({ hospital, as_of, follows, is_behind }) => {
       const known = { hospital: hospitalName(hospital), time: formatTime(as_of ?? 0) };
+      if (is_behind && as_of !== null) return say("hospital_behind", known);
       return say(as_of === null ? "hospital_silent" : follows.length > 0 ? "hospital_follows" : "hospital_fixed", known);
     });
   const retrieve = async () => {
