@@ -52,8 +52,9 @@ class BasisBuilder {
     note_departures();
     std::erase_if(basis_.records, [&](const ReadableRow& one) { return one.row.htxm && erased_.contains(record_key(one.row)); });
     link_versions();
-    basis_.lacks_team_grant = now_ < view_.get(care_team_patients, patient_).value_or(Time(0)) &&
-                              std::ranges::none_of(rights_, [](const auto& one) { return one.second.grant.is_team; });
+    const Time team_until = view_.get(care_team_patients, patient_).value_or(Time(0));
+    const auto is_that_grant = [&](const auto& one) { return one.second.grant.is_team && one.second.until == team_until; };
+    basis_.lacks_team_grant = now_ < team_until && std::ranges::none_of(rights_, is_that_grant);
     basis_.restored = view_.get(restore_time, Byte{0});
     for (const auto& [key, right] : rights_) {
       if (right.is_in_force(now_)) add_right(right);
@@ -128,6 +129,15 @@ class BasisBuilder {
     return made;
   }
 
+  // A hospital does not know the earlier versions of a record that it has lost, and the patient's choice may name only those.
+  // REQUIRES: rows come in the order of their numbers.
+  bool has_left(const Row& row, const Cover& cover, const Right& right) {
+    if (right.kind == RightKind::authorship) return cover.standing == Standing::gone;
+    const auto is_unshared = [&](const TransactionHash& earlier) { return unshared_.contains({row.key.hospital, cover.right, earlier}); };
+    if (cover.standing >= Standing::omitted && row.htxm) unshared_.emplace(row.key.hospital, cover.right, *row.htxm);
+    return cover.standing == Standing::gone || (cover.standing == Standing::lost && std::ranges::any_of(row.earlier.items, is_unshared));
+  }
+
   void add_row(Row row) {
     const RecordKey key = record_key(row);
     if (row.state == ItemState::erased) return static_cast<void>(erased_.insert(key));
@@ -136,7 +146,7 @@ class BasisBuilder {
     for (const Cover& cover : row.covers.items) {
       const Right* const right = right_in_force(row.key.hospital, cover.right);
       if (right == nullptr) continue;
-      if (cover.standing != Standing::gone && !is_overruled(row, *right)) counting.push_back(cover);
+      if (!has_left(row, cover, *right) && !is_overruled(row, *right)) counting.push_back(cover);
       // An exclusion is not revealed to somebody who never had the record.
       is_gone = is_gone || right->kind != RightKind::emergency || !row.copies.items.empty();
     }
@@ -246,7 +256,7 @@ class BasisBuilder {
   // A later grant proves nothing, because it may add a single record. Neither does the time of a grant, because the wallet
   // may not have synced: that time is only the upper bound.
   static void add_cutoff(HospitalBasis& hospital, const OldestGrant& oldest) {
-    if (hospital.topics != 0 || hospital.is_listed_in_emergency) return;
+    if (hospital.topics != 0) return;
     hospital.cutoff = oldest.newest_record == Time(0) ? oldest.given : std::min(oldest.given, oldest.newest_record);
   }
 
@@ -263,6 +273,7 @@ class BasisBuilder {
   std::map<Identity, OldestGrant> oldest_grants_;
   std::map<RecordKey, std::size_t> held_;
   std::set<RecordKey> erased_;
+  std::set<std::tuple<Identity, RightId, TransactionHash>> unshared_;
   std::vector<std::pair<RecordKey, bool>> departed_;  // and whether its right is still in force
   ChartBasis basis_;
 };
