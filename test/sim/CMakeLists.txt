@@ -4,8 +4,9 @@ caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp m
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
   sup_members.cpp sup_mishaps.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
-add_library(sim STATIC ${simulators})
-target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world caduceus_flags)
+caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp)
+add_library(sim STATIC ${simulators} ${consent_model})
+target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world nlohmann_json::nlohmann_json caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
 
 set(lab $<TARGET_FILE:caduceus-lab>)
@@ -18,6 +19,7 @@ caduceus_check(sim.med.few_seeds COMMAND ${lab} sim med --seeds 3)
 caduceus_check(sim.both.few_seeds COMMAND ${lab} sim both --seeds 3)
 caduceus_check(sim.roles.few_seeds COMMAND ${lab} sim roles --seeds 3)
 caduceus_check(sim.roles.custody.few_seeds COMMAND ${lab} sim roles --custody)
+caduceus_check(sim.consent.few_seeds COMMAND ${lab} sim consent --seeds 30)
 caduceus_check(sim.selfish.without_sup
   COMMAND ${lab} sim selfish --rules none --attack eyal-sirer --miners-first 5 --blocks 300 --games 8)
 
@@ -47,6 +49,7 @@ many_seeds(both.comes_back_from_a_thousand_blocks both --cut-off 1000 --faults n
 many_seeds(both.crashes both --seeds 100 --faults crash,partition)
 many_seeds(both.flood both --seeds 6 --minutes 3 --faults flood,lying,partition)
 many_seeds(roles.seeds roles --seeds 200)
+many_seeds(consent.seeds consent --seeds 2000)
 many_seeds(roles.custody.seeds roles --custody --seeds 3)
 caduceus_check(sim.sup.members SLICE simulators SEEDED COMMAND ${CMAKE_COMMAND} -D LAB=${lab} -D SEED=@SEED@ -P ${here}/members_test.cmake)
 

@@ -53,9 +53,10 @@ std::unique_ptr<roles::MemoryTables> copy_of(const roles::Tables& from, std::spa
   WriteSet step(*copy);
   for (unsigned number = 0; number <= UINT8_MAX; ++number) {
     const auto id = static_cast<roles::TableId>(number);
-    if (std::ranges::any_of(declared, [&](const auto& one) { return one.id == id && one.retention != roles::Retention::backed_up; })) continue;
+    if (std::ranges::any_of(declared, [&](const auto& one) { return one.id == id && one.retention != roles::Retention::backed_up; }))
+      continue;
     from.for_each_from(id, {}, [&](ByteView key, ByteView value) {
-      step.put_bytes(id, to_bytes(key), SecretBytes(value));
+      step.put_bytes(id, Bytes(key.begin(), key.end()), SecretBytes(value));
       return true;
     });
   }
@@ -89,7 +90,8 @@ struct People {
       licences.push_back(issue_licence(ppub, signing(employer_of(r)), licence, world.rng).value());
       const auto [initiator, responder] = agree(doctor, person);
       step.put(wallet::doctors, doctor.identity(), responder);
-      step.put(wallet::correspondents, doctor.identity(), {doctor.keys.signing.verification_key(), doctor.sealing.public_key, doctor.hospital});
+      step.put(wallet::correspondents, doctor.identity(),
+               {doctor.keys.signing.verification_key(), doctor.sealing.public_key, doctor.hospital});
       Step own(agent_disks.at(r));
       CHECK(roles::meet(own, reader(r), card).has_value());
       own.put(roles::doctor_agreements, person.identity(), initiator);
@@ -107,7 +109,9 @@ struct People {
 
   [[nodiscard]] const SigningKey& signing(Id h) const { return world.hospital(h).keys.signing; }
   [[nodiscard]] const Identity& hospital(Id h) const { return signing(h).identity; }
-  [[nodiscard]] const Identity& holder(Id who) const { return who < reader_count ? world.doctor(who).identity() : hospital(who - reader_count); }
+  [[nodiscard]] const Identity& holder(Id who) const {
+    return who < reader_count ? world.doctor(who).identity() : hospital(who - reader_count);
+  }
   [[nodiscard]] roles::DoctorSelf reader(Id r) const { return {{}, ppub, world.doctor(r).keys, world.doctor(r).sealing, licences[r]}; }
   // Returns the number of a reader or a hospital.
   [[nodiscard]] Id number_of(const Identity& member) const {
@@ -138,11 +142,17 @@ nlohmann::json resource_of(const Record& record, Id number) {
   const std::string date = record.is_imported ? "2027-01-05" : today;
   const std::string word{'Z', static_cast<char>('a' + record.subject / 26), static_cast<char>('a' + record.subject % 26)};
   const nlohmann::json code{{"text", word + (record.topic == Topic::problems ? "itis" : "olol")}};
-  if (record.stops) return {{"resourceType", "MedicationStatement"}, {"status", "stopped"}, {"medicationCodeableConcept", code}, {"dateAsserted", date}};
+  if (record.stops)
+    return {{"resourceType", "MedicationStatement"}, {"status", "stopped"}, {"medicationCodeableConcept", code}, {"dateAsserted", date}};
   if (record.topic == Topic::medicines)
-    return {{"resourceType", "MedicationRequest"}, {"status", "active"}, {"intent", "order"}, {"medicationCodeableConcept", code}, {"authoredOn", date}};
+    return {{"resourceType", "MedicationRequest"},
+            {"status", "active"},
+            {"intent", "order"},
+            {"medicationCodeableConcept", code},
+            {"authoredOn", date}};
   if (record.topic == Topic::results)
-    return {{"resourceType", "Observation"}, {"status", "final"}, {"code", code}, {"issued", date + "T00:00:00Z"}, {"valueInteger", number}};
+    return {
+        {"resourceType", "Observation"}, {"status", "final"}, {"code", code}, {"issued", date + "T00:00:00Z"}, {"valueInteger", number}};
   return {{"resourceType", record.topic == Topic::problems ? "Condition" : "AllergyIntolerance"}, {"code", code}, {"recordedDate", date}};
 }
 
@@ -201,7 +211,7 @@ void Parties::store_newest_record() {
   const RecordTerms terms{signer, people().hospital(one.hospital), record_hash(salt, as_bytes(made.json)), now()};
   const RecordPlace place{roles::next_batch(step, the_patient()), 1};
   made.notice = {place, 1, terms, salt, {"Record"}, {one.withdraws ? "text/plain" : "application/fhir+json"}, made.json.size(), {}};
-  made.notice.emr.emplace().value = to_bytes(as_bytes(made.json));
+  made.notice.emr.emplace().value.assign(made.json.begin(), made.json.end());
   made.htxm = hash_of(terms);
   if (one.replaces) made.note = {{}, records_[*one.replaces].htxm, one.withdraws};
 
@@ -224,7 +234,8 @@ void Parties::write_journal(Id hospital) {
   Hospital& one = hospitals_.at(hospital);
   Step step(*one.disk);
   const roles::EndingsJournal journal(people().ppub, people().signing(hospital), SecretKey(keyslot));
-  if (const auto entries = journal.next_entries(step, rng_)) CHECK(sup::append_endings(one.sup, people().hospital(hospital), *entries).has_value());
+  if (const auto entries = journal.next_entries(step, rng_))
+    CHECK(sup::append_endings(one.sup, people().hospital(hospital), *entries).has_value());
   CHECK(journal.replay(step, one.sup, SIZE_MAX, now(), rng_).is_all);
 }
 
@@ -343,7 +354,8 @@ void Parties::deliver(const wallet::GrantView& grant) {
   const roles::CatalogueGrantContent content = wallet::grant_content(step, grant).value();
   for (const Disk& disk : agents_) {
     Step own(*disk);
-    CHECK(roles::keep_grant(own, roles::CatalogueGrantContent{{}, content.consent, content.hospitals, content.grant.copy()}, now()).has_value());
+    CHECK(roles::keep_grant(own, roles::CatalogueGrantContent{{}, content.consent, content.hospitals, content.grant.copy()}, now())
+              .has_value());
   }
 }
 

@@ -30,7 +30,8 @@ class Story {
   // Each seed omits some kinds of event, so that the others meet more often.
   std::vector<Event> draw_mix() {
     std::vector<Event> all;
-    for (const auto& [event, weight] : {std::pair<Event, Id>{&Story::write, 9}, {&Story::replace, 5}, {&Story::grant, 2}, {&Story::look, 8}})
+    for (const auto& [event, weight] :
+         {std::pair<Event, Id>{&Story::write, 9}, {&Story::replace, 5}, {&Story::grant, 2}, {&Story::look, 8}})
       all.insert(all.end(), weight, event);
     for (const Event event : {&Story::stop, &Story::stop, &Story::erase, &Story::resend, &Story::revoke, &Story::take_back, &Story::release,
                               &Story::hide, &Story::emergency, &Story::outage, &Story::back_up, &Story::restore, &Story::restore_reader})
@@ -41,7 +42,9 @@ class Story {
   Id below(Id limit) { return rng_.below(limit); }
   bool one_in(Id times) { return below(times) == 0; }
   Record& at(Id r) { return model_.records[r]; }
-  void log(const std::string& text) { report_.events.push_back(std::to_string(model_.now) + ": " + text); }
+  void log(const std::string& text) {
+    if (report_.why.empty()) report_.events.push_back(std::to_string(model_.now) + ": " + text);
+  }
   void expect(bool holds, const std::string& promise, Id subject) {
     ++report_.checked[promise];
     if (!holds && report_.why.empty()) report_.why = "broken for " + std::to_string(subject) + ": " + promise;
@@ -63,8 +66,9 @@ class Story {
     if (!parties_.is_up(one.hospital)) return;
     one.time = model_.now;
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
-        field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) + field(one.withdraws ? "withdraws" : "corrects", one.replaces) +
-        field("stops", one.stops) + field("resends", one.resends) + (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
+        field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
+        field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) + field("resends", one.resends) +
+        (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
     model_.records.push_back(std::move(one));
     parties_.store_newest_record();
   }
@@ -105,7 +109,8 @@ class Story {
   }
   void resend() {
     const auto r = pick(model_.records, [&](Id one) {
-      return at(one).is_lost && at(one).has_content() && !at(one).replaces && !has_any(one, &Record::resends) && !has_any(one, &Record::stops);
+      return at(one).is_lost && at(one).has_content() && !at(one).replaces && !has_any(one, &Record::resends) &&
+             !has_any(one, &Record::stops);
     });
     if (!r) return;
     Record again = like(*r);
@@ -149,7 +154,8 @@ class Story {
   void grant() {
     open_wallet();
     const Id holder = below(team_of(hospital_count)), before = model_.grants.size();
-    const Permit terms{holder, 0, model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6), {}, known_};
+    const Permit terms{holder, 0,     model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6),
+                       {},     known_};
     std::set<Topic> topics;
     for (Id draw = 0; draw < topic_count; ++draw) topics.insert(static_cast<Topic>(below(topic_count)));
     for (Id h = 0; h < hospital_count; ++h) {
@@ -159,7 +165,8 @@ class Story {
       choose_records(permit, topics);
       if (permit.chosen.empty() && permit.follows.empty()) continue;
       log("grant " + std::to_string(model_.grants.size()) + field("holder", holder) + field("hospital", h) + field("until", permit.until) +
-          (permit.is_list ? " list" : " follows=" + listed(permit.follows)) + " chosen=" + listed(permit.chosen) + " unticked=" + listed(permit.unticked));
+          (permit.is_list ? " list" : " follows=" + listed(permit.follows)) + " chosen=" + listed(permit.chosen) +
+          " unticked=" + listed(permit.unticked));
       model_.grants.push_back(std::move(permit));
     }
     if (model_.grants.size() > before) parties_.give_grants();
@@ -189,7 +196,8 @@ class Story {
     const auto g = open_grant();
     if (!g || model_.grants[*g].is_list) return;
     Permit& permit = model_.grants[*g];
-    const auto r = offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
+    const auto r =
+        offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
     if (!r) return;
     log("release" + field("grant", g) + field("record", r));
     choose(permit, *r);
@@ -250,7 +258,8 @@ class Story {
     had_.at(reader) = chart.shown;
     if (!one_in(8)) return;
     const ReaderChart again = parties_.refresh(reader);
-    expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip", reader);
+    expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip",
+           reader);
   }
 
   void check_record(Id reader, const ReaderChart& chart, Id r) {
@@ -269,9 +278,8 @@ class Story {
   }
 
   [[nodiscard]] bool follows(Id reader, Id hospital) const {
-    return std::ranges::any_of(model_.grants, [&](const Permit& one) {
-      return model_.holds(reader, one) && one.hospital == hospital && !one.follows.empty();
-    });
+    return std::ranges::any_of(
+        model_.grants, [&](const Permit& one) { return model_.holds(reader, one) && one.hospital == hospital && !one.follows.empty(); });
   }
 
   void check_medicine(Id reader, const ReaderChart& chart, Id r) {
@@ -286,7 +294,8 @@ class Story {
       const bool heads_line = chart.current_medicines.contains(r);
       if (chart.shown.contains(s)) {
         expect(!heads_line, "a stop ends every later version of its medicine", r);
-      } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) && follows(reader, at(s).hospital)) {
+      } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) &&
+                 follows(reader, at(s).hospital)) {
         expect(chart.outdated.contains(r), "a medicine whose stop is held back may be outdated", r);
       }
     }
@@ -315,7 +324,8 @@ class Story {
     const std::map<Read, bool> history = parties_.access_history();
     const std::set<Read> served = parties_.served_reads();
     for (const Read& read : served) expect(history.contains(read), "the patient's history has every read", read.record);
-    for (const auto& [read, accuses] : history) expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
+    for (const auto& [read, accuses] : history)
+      expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
   }
 
   SeededRng rng_;

@@ -32,10 +32,11 @@ void add_sim_consent(CLI::App& sim, int& status) {
   const auto& bugs = caduceus::sim::consent::injected_bugs;
   CLI::App& command = *sim.add_subcommand("consent", "a patient's records and grants: each reader has what a model allows, or a named gap");
   command.footer(
-      "A single seed also prints its events. Exit code: 0 ok, 3 a promise is broken, 4 a crash; the worst of all seeds.\n"
-      "Example: caduceus-lab sim consent --seeds 2000");
+      "A single seed also prints its events. Exit code: 0 ok, 3 a promise is broken, 4 a crash; the worst of all seeds.\n" "Example: caduceus-lab sim consent --seeds 2000");
   auto options = std::make_shared<ConsentOptions>();
   caduceus::lab::add_seeds(command, options->seeds);
-  command.add_option("--plant", options->bug, "inject a bug")->type_name("BUG")->check(CLI::IsMember(std::vector<std::string>(bugs.begin(), bugs.end())));
+  command.add_option("--plant", options->bug, "inject a bug")
+      ->type_name("BUG")
+      ->check(CLI::IsMember(std::vector<std::string>(bugs.begin(), bugs.end())));
   command.callback([options, &status] { status = run_consent(*options); });
 }

@@ -135,7 +135,10 @@ void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
     return true;
   });
   const auto by_time = static_cast<std::uint32_t>(now.value() / batch_pace);
-  step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over, by_time));
+  // The numbers of a hospital that was restored before can be ahead of the clock. Two restores of its backup must still differ.
+  const std::uint32_t since_restore = by_time - std::min(by_time, step.get(batches_before_restore, Byte{1}).value_or(by_time));
+  step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over + since_restore, by_time));
+  step.put(batches_before_restore, Byte{1}, by_time);
   set_restored(step, true);
 }
 
