@@ -43,7 +43,8 @@ struct AgentView {
 // Returns what he read, an AuditEvent a record, as IHE's BALP has it.
 [[nodiscard]] std::vector<ServedResource> audit_events(const AgentView& view);
 
-// Returns whose card the doctor was shown, or whose emergency the doctor has open, as far as the token is for them.
+// Returns whose card the doctor was shown, whose emergency the doctor has open, and the care team's patients, as far as
+// the token is for them.
 [[nodiscard]] std::set<Identity> known_patients(const AgentView& view);
 [[nodiscard]] std::set<Identity> emergency_patients(const AgentView& view);
 // Returns the one of known_patients() who has this id.

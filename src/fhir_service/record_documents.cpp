@@ -2,11 +2,13 @@
 // DocumentReference and Provenance.
 #include <algorithm>
 
+#include "client/doctor/care_team.h"
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
 #include "client/operation/chart_report.h"
 #include "core/base/bounded_json.h"
 #include "core/clinical/original.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
@@ -102,6 +104,10 @@ FhirJson part_of_proof(std::string_view name, std::string_view value_name, FhirJ
   return part;
 }
 
+bool is_team_patient(const AgentView& view, const Identity& patient) {
+  return view.now < view.tables.get(roles::care_team_patients, patient).value_or(Time(0));
+}
+
 }  // namespace
 
 bool is_made_by_agent(std::string_view type) {
@@ -111,13 +117,19 @@ bool is_made_by_agent(std::string_view type) {
 std::set<Identity> known_patients(const AgentView& view) {
   std::set<Identity> all = emergency_patients(view);
   std::ranges::move(roles::met_among(view.tables, view.token.patients.items), std::inserter(all, all.end()));
+  for (const Identity& patient : view.token.patients.items) {
+    if (is_team_patient(view, patient)) all.insert(patient);
+  }
+  if (!view.token.patients.items.empty()) return all;
+  for (const auto& [patient, until] : team_patients_at(view.tables, view.now)) all.insert(patient);
   return all;
 }
 
 std::optional<Identity> patient_with_id(const AgentView& view, const std::string& id) {
   const std::vector<Identity> named = roles::identities_named_by({{}, {}, {}, {}, id});
   if (named.empty() || patient_id(named[0]) != id || !view.token.is_for(named[0])) return std::nullopt;
-  const bool is_known = !roles::met_among(view.tables, named).empty() || emergency_patients(view).contains(named[0]);
+  const bool is_known =
+      !roles::met_among(view.tables, named).empty() || is_team_patient(view, named[0]) || emergency_patients(view).contains(named[0]);
   return is_known ? std::optional(named[0]) : std::nullopt;
 }
 
@@ -178,7 +190,7 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
 
 std::optional<ServedResource> provenance(const AgentView& view, const ReadableRecord& record) {
   const auto writer = author_of(view, record);
-  if (!writer || !record.htxm) return std::nullopt;
+  if (!writer || !record.htxm || (!record.is_own && !record.fetched)) return std::nullopt;
   FhirJson proof = FhirJson::array();
   proof.push_back(part_of_proof("record", "valueString", to_hex(*record.htxm)));
   if (record.fetched) {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <iterator>
 
+#include "client/doctor/care_team.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/person.h"
@@ -53,6 +54,20 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   return found;
 }
 
+// Adds the care team's patients of that name, whose cards come when their charts are first opened.
+Result<std::optional<Identity>> only_patient(const DoctorSession& session, const std::string& text, const std::vector<roles::Card>& cards) {
+  const roles::WriteSet view = session.step();
+  std::set<Identity> found;
+  for (const roles::Card& one : cards) found.insert(one.patient.identity);
+  for (const auto& [patient, until] : text.starts_with(role) ? std::map<Identity, Time>() : team_patients_at(view, session.now())) {
+    if (const auto name = shown_name(view, patient); name && clinical::is_same_name(*name, text)) found.insert(patient);
+  }
+  if (found.size() <= 1) return found.empty() ? std::nullopt : std::optional(*found.begin());
+  std::string all;
+  for (const Identity& one : found) all += (all.empty() ? "" : ", ") + to_string(one);
+  return session.fail(Phrase::several_met, {one_line(text), all});
+}
+
 }  // namespace
 
 void CardInput::declare(const Command& command) {
@@ -65,16 +80,16 @@ Result<roles::Card> CardInput::read(const DoctorSession& session) const {
   if (known.empty()) return session.fail(Phrase::whose_card);
   const std::vector<roles::Card> found = cards_of(session, known);
   if (found.empty()) return session.fail(Phrase::not_met, {one_line(known)});
-  if (found.size() == 1) return found.front();
-  std::string all;
-  for (const roles::Card& one : found) all += (all.empty() ? "" : ", ") + to_string(one.patient.identity);
-  return session.fail(Phrase::several_met, {one_line(known), all});
+  TRY_VOID(only_patient(session, known, found));
+  return found.front();
 }
 
 Result<Identity> CardInput::read_identity(const DoctorSession& session) const {
-  const bool has_file = !card.empty() && std::filesystem::exists(card);
-  const bool is_met = !known.empty() && !cards_of(session, known).empty();
-  if (!has_file && !is_met && !(card.empty() && known.empty())) return parse_identity(session, known.empty() ? card.string() : known);
+  if (!known.empty()) {
+    TRY(const auto found, only_patient(session, known, cards_of(session, known)));
+    return found ? *found : parse_identity(session, known);
+  }
+  if (!card.empty() && !std::filesystem::exists(card)) return parse_identity(session, card.string());
   TRY(const roles::Card hers, read(session));
   return hers.patient.identity;
 }

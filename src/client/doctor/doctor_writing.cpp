@@ -4,14 +4,13 @@
 #include <future>
 #include <set>
 
+#include "client/doctor/catalogue_client.h"
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
-#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/doctor_deliveries.h"
-#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus {
@@ -96,8 +95,10 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   std::vector<std::filesystem::path> old_copies;
   for (std::size_t i = 0; i < fresh.size(); ++i) {
     for (const TransactionHash& lost : fresh[i].lost) {
-      if (const auto row = change.get(roles::written_records, {chart.patient(), lost}))
+      if (const auto row = change.get(roles::written_records, {chart.patient(), lost})) {
         change.put(roles::former_records, row->digest, {row->digest != fresh[i].digest, fresh[i].replaces});
+        change.erase(roles::agent::reader_rows, {chart.patient(), session.self().hospital(), row->place.value()});
+      }
       change.erase(roles::written_records, {chart.patient(), lost});
       roles::forget_facts(change, chart.patient(), lost);
       old_copies.push_back(written_copy(change, written_folder(session), lost));
@@ -116,45 +117,20 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   return pending;
 }
 
-Result<std::set<TransactionHash>> ask_for_losses(RecordsClient& client, const Identity& hospital, const Identity& patient,
-                                                 std::span<const TransactionHash> asked) {
-  TRY(const auto answers, fetch_statuses(client, hospital, patient, asked));
-  if (answers.empty()) return {};  // a hospital of an earlier release is not asked
-  std::set<TransactionHash> unknown(asked.begin(), asked.end());
-  for (const roles::SignedStatuses& answer : answers) {
-    for (const roles::StatedStatus& held : answer.records.items) unknown.erase(hash_of(held.terms));
-  }
-  std::set<TransactionHash> lost = unknown;
-  for (auto next = unknown.begin(); next != unknown.end();) {
-    roles::AskEnded ask;
-    while (next != unknown.end() && ask.rights.items.size() < roles::AskEnded::most) ask.rights.items.emplace_back(patient, *next++);
-    TRY(const auto ended, client.ask<roles::EndedRights>(hospital, ask));
-    for (const TransactionHash& erased : ended.erased.items) lost.erase(erased);
-  }
-  return lost;
-}
-
-// Returns the earlier records that the plan repeats, and the versions that those replace.
-std::vector<roles::Written> repeated_records(std::span<const PlannedRecord> plan, std::span<const roles::Written> before,
-                                             const roles::WrittenIndex& index) {
-  std::set<Bytes32> digests, replaced, seen;
+// Says whether the plan repeats a delivered record, or the correction of one.
+bool has_repeats(std::span<const PlannedRecord> plan, std::span<const roles::Written> before) {
+  std::set<Bytes32> digests, replaced;
   for (const PlannedRecord& one : plan) one.replaces ? replaced.insert(*one.replaces) : digests.insert(one.digest);
-  std::vector<roles::Written> all;
-  for (const roles::Written& one : before) {
-    if (!digests.contains(one.record.digest) && !(one.record.replaces && replaced.contains(*one.record.replaces))) continue;
-    for (const roles::Written* version = &one; version != nullptr && seen.insert(version->htxm).second;) {
-      all.push_back(*version);
-      version = version->record.replaces ? index.find(*version->record.replaces) : nullptr;
-    }
-  }
-  return all;
+  return std::ranges::any_of(before, [&](const roles::Written& one) {
+    return one.record.place && (digests.contains(one.record.digest) || (one.record.replaces && replaced.contains(*one.record.replaces)));
+  });
 }
 
 // Lets planned records take the place of lost ones, which it removes from `before`. A plan without repeats asks nobody.
 Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, std::span<PlannedRecord> plan,
                              std::vector<roles::Written>& before, Repeats repeats) {
   const roles::WrittenIndex index(before);
-  const auto lost = lost_records(session, patient, repeated_records(plan, before, index));
+  const auto lost = has_repeats(plan, before) ? lost_records(session, patient) : std::set<TransactionHash>();
   for (PlannedRecord& one : plan) {
     const roles::Written* version = one.replaces ? index.successor_of(*one.replaces) : index.with_digest(one.digest);
     if (version != nullptr && !lost.contains(version->htxm)) continue;
@@ -176,7 +152,7 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
       version = version->record.replaces ? index.find(*version->record.replaces) : nullptr;
     }
   }
-  std::erase_if(before, [&](const roles::Written& one) { return lost.contains(one.htxm); });
+  std::erase_if(before, [&](const roles::Written& one) { return lost.contains(one.htxm) && !one.record.withdraws; });
   return {};
 }
 
@@ -288,17 +264,23 @@ std::string whom(const Session& session, const Chart& chart) {
   return chart.name.empty() ? session.say(Phrase::writes_for_nameless, {card}) : session.say(Phrase::writes_for, {chart.name, card});
 }
 
-std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient, std::span<const roles::Written> records) {
-  const Identity& hospital = session.self().hospital();
-  const roles::WriteSet view = session.step();
-  std::vector<TransactionHash> asked;
-  for (const roles::Written& one : records) {
-    if (one.record.place && !view.get(roles::known_erasures, {hospital, one.htxm})) asked.push_back(one.htxm);
+std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient) {
+  roles::WriteSet step = session.step();
+  const roles::agent::RightKey key = roles::agent::add_authorship(step, session.self().licence.licence, patient);
+  const Result<void> added = step.writes().empty() ? Result<void>() : session.write(step);
+  const auto outcome = added.and_then([&] { return list_rights(session, {step.get(roles::agent::reader_rights, key).value()}); });
+  if (!outcome || !outcome->failures.empty()) {
+    const Failure& why = outcome ? outcome->failures.begin()->second : outcome.error();
+    session.tell(session.say(Failure("could not check that the hospital still has your earlier records: {0}", {why})));
+    return {};
   }
-  auto lost = ask_for_losses(session.hospitals(), hospital, patient, asked);
-  if (lost) return *std::move(lost);
-  session.tell(session.say(Failure("could not check that the hospital still has your earlier records: {0}", {lost.error()})));
-  return {};
+  std::set<TransactionHash> lost;
+  for (const roles::agent::Row& row : roles::agent::rows_beside(session.step(), key)) {
+    const roles::agent::Cover* const cover = row.find(key.id);
+    if (cover != nullptr && cover->standing == roles::agent::Standing::lost && row.state != roles::ItemState::erased)
+      lost.insert(row.htxm.value());
+  }
+  return lost;
 }
 
 Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient, std::span<const RecordSource> sources,

@@ -185,7 +185,7 @@ void RecordsClient::connect_for(std::span<Call> calls) {
     if (call.is_done || std::ranges::count(hospitals, call.hospital) > 0) continue;
     const auto node = client_of(call.hospital);
     if (!node) fail(call.hospital, node.error());
-    if (!node || (*node)->client_) continue;
+    if (!node || (*node)->client_ || (*node)->pending_) continue;
     hospitals.push_back(call.hospital);
     servers.push_back((*node)->options_for_first());
   }
@@ -197,6 +197,12 @@ void RecordsClient::connect_for(std::span<Call> calls) {
     }
     if (clients[i]->protocol() >= 3) upgraded_[hospitals[i]] = clients[i]->protocol();
     hospitals_.at(hospitals[i]).client_ = *std::move(clients[i]);
+  }
+  // The remaining handshakes were begun by connect_ahead().
+  for (const Call& call : calls) {
+    if (call.is_done || hospitals_.at(call.hospital).client_) continue;
+    if (const auto connected = hospitals_.at(call.hospital).connect_to_first(); !connected)
+      fail(call.hospital, Failure("{0}: {1}", {to_string(call.hospital), Failure("no node answered:\n  {0}", {connected.error()})}));
   }
 }
 
@@ -281,6 +287,8 @@ Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, 
     upgraded_.erase(hospital);
     return failure("{0}: {1}", {to_string(hospital), answer.error()});
   }
+  // The connection may be a new one, to a hospital that was upgraded meanwhile.
+  if (const unsigned shown = client->protocol().value_or(0); shown >= 3 && is_reached(hospital)) upgraded_[hospital] = shown;
   return std::move(answer->response);
 }
 

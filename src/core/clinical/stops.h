@@ -12,6 +12,8 @@ namespace caduceus::clinical {
 [[nodiscard]] bool is_endable(const Chart& chart, const Line& line);
 // Returns the tags that end a line. They name its entries' older versions too: another reader may have only these.
 [[nodiscard]] std::vector<Code> tags_to_end(const Chart& chart, const Line& line);
+// Returns every code by which a stop may name an entry, or none if it cannot be ended.
+[[nodiscard]] Texts ending_codes(const Chart& chart, const Entry& entry);
 
 // Says whether an entry speaks against others like it. A finished course or a single dose says nothing about them.
 [[nodiscard]] bool is_ending(const Entry& entry);

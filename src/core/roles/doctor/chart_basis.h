@@ -43,6 +43,8 @@ struct HospitalBasis {
   std::uint16_t topics = 0;  // that are followed
   std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
   std::uint32_t unreadable = 0;
+
+  [[nodiscard]] bool has_answered() const { return as_of != Time(0) && as_of != Time(UINT64_MAX); }
 };
 
 struct ChartBasis {
@@ -50,9 +52,11 @@ struct ChartBasis {
   std::map<Identity, HospitalBasis> hospitals{};
   bool lacks_ended = false;  // records of a consent that has ended
   bool lacks_gone = false;  // records that a right in force no longer covers
+  bool lacks_team_grant = false;  // the care team has a grant that this agent has not got
   std::optional<Time> restored{};  // set while the hospital has not listed what the doctor wrote after their backup
   std::optional<TransactionHash> emergency{};  // the newest
   std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
+  std::uint64_t version = 0;  // of its last news
 };
 
 // `home` is the doctor's hospital. The caller checks the licence: check_may_read().

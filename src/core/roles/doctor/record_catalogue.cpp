@@ -18,8 +18,8 @@ std::size_t count_standing(const Row& row, Standing standing) {
 // Returns what a reader of the chart notices of a row. Listing it again changes none of that.
 auto noticed_in(const Row& row) {
   const bool is_covered = count_standing(row, Standing::gone) < row.covers.items.size();
-  std::size_t marks = 0;
-  for (const Cover& one : row.covers.items) marks = std::max(marks, one.outdated.items.size());
+  std::set<std::uint32_t> marks;
+  for (const Cover& one : row.covers.items) marks.insert(one.outdated.items.begin(), one.outdated.items.end());
   return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks);
 }
 
@@ -124,7 +124,8 @@ void add_grant(WriteSet& step, const ReceivedGrant& grant) {
   Right right{key_of(policy), RightKind::grant, policy_hash(policy), policy.not_before, policy.expires, {policy.id, policy.uses}};
   if (step.get(reader_rights, right.key)) return;
   const auto held = step.get(catalogue_grants, policy.id);
-  if (held) right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
+  if (held)
+    right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
   right.has_ended = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{}).end == GrantEnd::revoked;
   right.listing.expects_records = true;
   step.put(reader_rights, right.key, right);
@@ -146,7 +147,7 @@ void add_emergency(WriteSet& step, const EmergencyCase& opened) {
   const TransactionHash htxu = opened.htxu();
   const Time began = opened.terms.ts3;
   for (const auto& [hospital, entries] : by_hospital) {
-    Right right{{opened.patient, hospital, emergency_right_id(opened.patient, htxu)}, RightKind::emergency, htxu, began, began + case_life};
+    Right right{{opened.patient, hospital, emergency_right_id(opened.patient, htxu)}, RightKind::emergency, htxu, began, opened.until()};
     if (step.get(reader_rights, right.key)) continue;
     right.listing.expects_records = true;
     step.put(reader_rights, right.key, right);
@@ -189,6 +190,11 @@ void add_written(WriteSet& step, const Licence& author, const Identity& patient,
   std::tie(row.key, row.covers, row.was_granted) = std::tie(known.key, known.covers, known.was_granted);
   row.cover(right.key.id);
   store_row(step, row);  // It is no news to its author.
+  const auto replaced = record.replaces ? step.get(written_records, {patient, *record.replaces}) : std::nullopt;
+  if (auto ended = replaced && replaced->place ? step.get(reader_rows, {patient, author.hospital, *replaced->place}) : std::nullopt) {
+    ended->take_state(record.withdraws ? ItemState::withdrawn : ItemState::corrected);
+    store_row(step, *ended);
+  }
 }
 
 void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile> files, std::span<const RecordPlace> missed, Time now) {

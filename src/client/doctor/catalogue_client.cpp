@@ -1,0 +1,224 @@
+#include "client/doctor/catalogue_client.h"
+
+#include <future>
+
+#include "client/doctor/older_hospital_client.h"
+#include "core/roles/doctor/catalogue_refresh.h"
+
+namespace caduceus {
+namespace {
+
+class CatalogueLister {
+ public:
+  using Right = roles::agent::Right;
+  using Call = RecordsClient::Call;
+
+  CatalogueLister(DoctorSession& session, const ListingOptions& options) : session_(session), options_(options), beside_(options.beside) {}
+
+  Result<ListingOutcome> list(std::vector<Right> rights) && {
+    constexpr int most_rounds = 256;  // The next refresh goes on.
+    std::ranges::stable_partition(rights, [](const Right& one) { return one.kind == roles::agent::RightKind::emergency; });
+    for (Right& right : rights) waiting_[right.key.hospital].push_back(std::move(right));
+    for (int round = 0; round < most_rounds && (!waiting_.empty() || !beside_.empty()); ++round) TRY_VOID(make_round());
+    for (const auto& [hospital, some] : older_) {
+      roles::WriteSet step = session_.step();
+      const Time began = session_.now();
+      if (const auto asked = ask_older_hospital(session_, step, some, options_); !asked) {
+        fail(step, some, asked.error());
+        note_silence(hospital, began);
+      }
+      if (!step.writes().empty()) TRY_VOID(session_.write(step));
+    }
+    return std::move(outcome_);
+  }
+
+ private:
+  struct Batch {
+    std::vector<Right> rights;  // in the order of the queries
+    roles::CatalogueRequester requester;
+  };
+
+  void fail(roles::WriteSet& step, std::span<const Right> rights, const Failure& why, const std::optional<Refusal>& refusal = {}) {
+    for (const Right& right : rights) {
+      roles::agent::note_failure(step, right.key, refusal);
+      outcome_.failures.try_emplace(right.key.hospital, why);
+    }
+  }
+
+  // A hospital that refuses the connection costs no time, and is asked again at once.
+  void note_silence(const Identity& hospital, Time began) {
+    constexpr std::uint64_t long_wait = 4000;  // ms
+    if (distance(began, session_.now()) > long_wait) session_.silent_since[hospital] = session_.now();
+  }
+
+  void leave_to_older(const Identity& hospital, std::vector<Right>& rights) {
+    for (Right& right : std::exchange(rights, {})) older_[hospital].push_back(std::move(right));
+  }
+
+  // Returns queries for the first rights. An emergency that cannot be shown is left to the earlier requests.
+  std::vector<roles::CatalogueQuery> queries_for(std::vector<Right>& rights) {
+    std::vector<roles::CatalogueQuery> queries;
+    const roles::WriteSet view = session_.step();
+    for (std::size_t shown = 0; shown < roles::CatalogueRequest::most_shown;) {
+      if (queries.size() == std::min(rights.size(), roles::CatalogueRequest::most_queries)) break;
+      const auto right = rights.begin() + std::ssize(queries);
+      roles::CatalogueQuery query = roles::agent::next_query(*right);
+      if (!query.shown && !right->listing.is_shown) {
+        auto proof = roles::agent::show_right(view, session_.self(), *right, session_.now(), session_.random());
+        if (!proof) {
+          older_[right->key.hospital].push_back(*right);
+          rights.erase(right);
+          continue;
+        }
+        query.shown = *std::move(proof);
+        ++shown;
+      }
+      queries.push_back(std::move(query));
+    }
+    queries.resize(roles::queries_that_fit(queries));
+    return queries;
+  }
+
+  // Moves as many of the rights as fit one request into a new batch.
+  Result<void> add_batch(const Identity& hospital, std::vector<Right>& rights, std::vector<Batch>& batches) {
+    if (options_.unreachable.contains(hospital)) return failure("{0}: {1}", {to_string(hospital), Failure("no answer in time")});
+    RecordsClient& client = session_.hospitals();
+    if (client.is_reached(hospital) && !client.has_protocol_4(hospital).value_or(true)) leave_to_older(hospital, rights);
+    std::vector<roles::CatalogueQuery> queries = queries_for(rights);
+    if (queries.empty()) return {};
+    const auto end = rights.begin() + std::ssize(queries);
+    TRY(const MemberAccount account, session_.account_of(hospital));
+    const roles::DoctorSelf& self = session_.self();
+    auto requester =
+        roles::CatalogueRequester::begin(self.ppub, self.keys.signing, self.licence, {account.key, account.sealing_key, hospital},
+                                         std::move(queries), session_.now(), session_.random());
+    if (!requester) return session_.refused(Phrase::the_request, requester.error());
+    batches.push_back({{rights.begin(), end}, *std::move(requester)});
+    rights.erase(rights.begin(), end);
+    return {};
+  }
+
+  // Returns the batches' calls first.
+  std::vector<Call> exchange(const std::vector<Batch>& batches) {
+    std::vector<Call> calls;
+    calls.reserve(batches.size());
+    for (const Batch& one : batches) calls.push_back({one.requester.request().hospital, roles::AskCatalogue{one.requester.sealed()}});
+    if (options_.watch != nullptr) {
+      std::vector<std::future<void>> threads;
+      threads.reserve(calls.size());
+      for (Call& call : calls)
+        threads.push_back(std::async(std::launch::async, [&] { options_.watch->lease(call.hospital).client.exchange_each({&call, 1}); }));
+      for (std::future<void>& one : threads) one.get();
+      return calls;
+    }
+    std::ranges::move(beside_, std::back_inserter(calls));
+    for (const Batch& one : batches) {
+      const Identity& hospital = one.requester.request().hospital;
+      if (auto binding = session_.hospitals().key_binding(hospital, session_.self().ppub, session_.self().keys.signing, session_.random()))
+        calls.push_back({hospital, *std::move(binding)});
+    }
+    session_.hospitals().exchange_each(calls);
+    std::ranges::move(std::span(calls).subspan(batches.size(), beside_.size()), beside_.begin());
+    beside_ = {};
+    return calls;
+  }
+
+  // The hospital may be some blocks behind the one that committed an emergency, or still be reading the patient's records.
+  [[nodiscard]] bool is_worth_a_wait(const Refusal& refusal) const {
+    const bool is_early =
+        refusal.reason.value == name(Reject::emergency_not_committed) || refusal.reason.value == name(Reject::hospital_busy);
+    return is_early && !options_.is_background && std::chrono::steady_clock::now() < patience_;
+  }
+
+  void take(roles::WriteSet& step, const Right& right, const roles::CatalogueQuery& query, roles::CatalogueResult result, Time as_of) {
+    constexpr std::uint64_t stored_every = 60'000;  // ms
+    const Identity& hospital = right.key.hospital;
+    if (const auto* const refusal = std::get_if<Refusal>(&result); refusal != nullptr && is_worth_a_wait(*refusal)) {
+      must_pause_ = true;
+      return waiting_[hospital].push_back(right);
+    }
+    if (options_.is_background && distance(right.listing.as_of, as_of) < stored_every && roles::agent::is_no_news(right, result)) return;
+    const bool has_more = roles::agent::take_result(step, right.key, query, std::move(result), as_of);
+    Right taken = step.get(roles::agent::reader_rights, right.key).value();
+    if (has_more) return waiting_[hospital].push_back(std::move(taken));
+    if (taken.listing.refusal && !taken.has_ended)
+      outcome_.failures.try_emplace(hospital, RecordsClient::unexpected(hospital, *taken.listing.refusal).value());
+  }
+
+  [[nodiscard]] Result<roles::CatalogueAnswer> answer_in(const Batch& batch, const Call& call) const {
+    if (!call.response) return tl::unexpected(call.response.error());
+    const auto* const reply = call.answer<roles::CatalogueReply>();
+    if (reply == nullptr) return RecordsClient::unexpected(call.hospital, *call.response);
+    auto answer = batch.requester.open(session_.self().ppub, reply->answer);
+    if (!answer) return session_.refused(session_.say(Phrase::answer_of, {call.hospital.name.value}), answer.error());
+    return *std::move(answer);
+  }
+
+  void take(roles::WriteSet& step, Batch& batch, const Call& call) {
+    auto answer = answer_in(batch, call);
+    if (!answer) {
+      for (Right& right : std::exchange(waiting_[call.hospital], {})) batch.rights.push_back(std::move(right));
+      if (call.is_unsupported) return leave_to_older(call.hospital, batch.rights);
+      const auto* const refusal = call.answer<Refusal>();
+      if (refusal == nullptr) note_silence(call.hospital, batch.requester.request().time);
+      return fail(step, batch.rights, answer.error(), refusal != nullptr ? std::optional(*refusal) : std::nullopt);
+    }
+    outcome_.answered.insert(call.hospital);
+    session_.silent_since.erase(call.hospital);
+    const Time as_of = std::min(answer->time, session_.now());
+    for (std::size_t i = 0; i < batch.rights.size(); ++i)
+      take(step, batch.rights[i], batch.requester.request().queries.items[i], std::move(answer->results.items[i]), as_of);
+  }
+
+  Result<void> make_round() {
+    if (std::exchange(must_pause_, false)) std::this_thread::sleep_for(std::exchange(pause_, std::min(2 * pause_, longest_pause)));
+    roles::WriteSet step = session_.step();
+    std::vector<Batch> batches;
+    for (auto& [hospital, rights] : waiting_) {
+      if (const auto added = add_batch(hospital, rights, batches); !added) fail(step, std::exchange(rights, {}), added.error());
+    }
+    const std::vector<Call> calls = exchange(batches);
+    for (std::size_t i = 0; i < batches.size(); ++i) take(step, batches[i], calls[i]);
+    std::erase_if(waiting_, [](const auto& one) { return one.second.empty(); });
+    return step.writes().empty() ? Result<void>() : session_.write(step);
+  }
+
+  static constexpr std::chrono::milliseconds longest_pause{500};
+
+  DoctorSession& session_;
+  const ListingOptions& options_;
+  std::span<Call> beside_;
+  std::map<Identity, std::vector<Right>> waiting_, older_;
+  ListingOutcome outcome_;
+  std::chrono::steady_clock::time_point patience_ = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  std::chrono::milliseconds pause_{5};
+  bool must_pause_ = false;
+};
+
+Result<void> note_successors(DoctorSession& session, std::span<roles::agent::Right> rights) {
+  const CommitteeChain committees = session.chains().committees();
+  roles::WriteSet step = session.step();
+  for (roles::agent::Right& right : rights) {
+    std::optional<Identity> last;
+    for (const SeatChange* gone = committees.departure_of(right.key.hospital); gone != nullptr && gone->successor;
+         gone = committees.departure_of(*gone->successor))
+      last = gone->successor;
+    if (std::exchange(right.successor, last) != last) step.put(roles::agent::reader_rights, right.key, right);
+  }
+  return step.writes().empty() ? Result<void>() : session.write(step);
+}
+
+}  // namespace
+
+void ListingOutcome::add_troubles(const Session& session, std::vector<std::string>& troubles) const {
+  for (const auto& [hospital, why] : failures)
+    troubles.push_back(session.say(Phrase::statuses_not_asked, {hospital.name.value, session.say(why)}));
+}
+
+Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights, const ListingOptions& options) {
+  std::erase_if(rights, [now = session.now()](const roles::agent::Right& one) { return !one.is_in_force(now); });
+  if (!rights.empty()) TRY_VOID(note_successors(session, rights));
+  return CatalogueLister(session, options).list(std::move(rights));
+}
+
+}  // namespace caduceus
