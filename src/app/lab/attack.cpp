@@ -13,6 +13,7 @@
 #include "client/operation/operation.h"
 #include "core/crypto/certificateless_signature.h"
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "host/med/med_store.h"
 #include "host/records/record_context.h"
@@ -36,6 +37,7 @@ struct Cheat {
   std::unique_ptr<DoctorSession> victim;  // of whom something was stolen; or nobody
   roles::GrantId id{};
   roles::ReceivedGrant grant;
+  RecordPlaces records;  // to ask for
 
   [[nodiscard]] DoctorSession& owner() const { return victim ? *victim : *self; }
   [[nodiscard]] const Identity& hospital() const { return grant.content.grant.policy.hospital; }
@@ -52,6 +54,8 @@ Result<Cheat> prepare(const AttackOptions& options) {
   auto grant = cheat.owner().step().get(roles::doctor_grants, cheat.id);
   if (!grant) return cheat.self->refused(options.grant, Reject::grant_unknown);
   cheat.grant = *std::move(grant);
+  const auto granted = roles::agent::granted_records(cheat.owner().step(), cheat.grant);
+  cheat.records.items.push_back(granted.empty() ? RecordPlace{1, 1} : granted.front().place);
   return cheat;
 }
 
@@ -76,8 +80,8 @@ Result<void> forge_grant(const AttackOptions& options) {
   widened.policy.expires = widened.policy.expires + year;
   widened.policy.uses = Policy::most_uses;
   const roles::DoctorSelf& self = cheat.self->self();
-  const auto requester = GrantRequester::begin(self.ppub, self.keys.signing, self.licence, widened, widened.policy.records,
-                                               cheat.self->now(), cheat.self->random());
+  const auto requester =
+      GrantRequester::begin(self.ppub, self.keys.signing, self.licence, widened, cheat.records, cheat.self->now(), cheat.self->random());
   if (!requester) return cheat.self->refused("no request", requester.error());
   TRY(SealedTo sealed, seal_request(cheat, requester->request()));
   return send(cheat, std::move(sealed));
@@ -97,7 +101,7 @@ Result<void> use_stolen_grant(const AttackOptions& options) {
   const roles::DoctorSelf& self = cheat.self->self();
   const Grant& grant = cheat.grant.content.grant;
   const Secret<Scalar> b(Scalar::random(cheat.self->random()));
-  GrantRequest request{grant.policy, grant.policy.records, cheat.self->now(), grant.policy.patient, {}, {}, {}, self.licence};
+  GrantRequest request{grant.policy, cheat.records, cheat.self->now(), grant.policy.patient, {}, {}, {}, self.licence};
   request.t_b = normalised(b.expose() * G1::generator());
   request.alpha_cb = normalised(b.expose() * grant.alpha);
   const Bytes32 policy = policy_hash(grant.policy);

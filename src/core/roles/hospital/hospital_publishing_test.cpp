@@ -86,7 +86,7 @@ TEST_F(restored_hospital, gives_no_number_of_a_batch_that_may_have_been_given) {
   restore(Time(110 * epoch));
   for (const char* name : {"a", "b", "new"}) EXPECT_EQ(next_batch(view(), patient(name)), 40 + batches_passed_over + 1);
   restore(Time(120 * epoch));
-  EXPECT_EQ(next_batch(view(), patient("a")), 40 + 2 * batches_passed_over + 1);
+  EXPECT_EQ(next_batch(view(), patient("a")), 40 + 2 * batches_passed_over + 10 * epoch / batch_pace + 1);
 }
 
 // The second one knows nothing of what the first one gave: its machine was lost, too.
