@@ -1,9 +1,10 @@
 // A write, a fetch and a wallet's first page wait for at most six round trips in a row, handshakes included, and ask only
-// the hospitals that they concern. Prints the counts.
+// the hospitals that they concern. A refresh without news waits for three. Prints the counts.
 //   node trips_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { consent } from './consents.mjs';
 import { until } from './newcomers.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
@@ -59,6 +60,21 @@ async function fetches(places) {
   }
 }
 
+// Two handshakes and one request, to all hospitals at once, whatever the chart's size.
+async function refreshes() {
+  const reader = (...args) => net.of('dr-garcia', 'doctor', ...args);
+  await consent(net, 'dr-garcia', 'pat-a', { topics: 'all', options: ['--follow'] });
+  const args = ['doctor', 'refresh', ...card, '--dir', net.path('dr-garcia'), ...net.words, '--json'];
+  for (const count of [1, 200]) {
+    await net.of('dr-chen', 'doctor', 'write', ...card, notes(count));
+    await reader('refresh', ...card);
+    const counted = [];
+    while (counted.length < 3 && counted.at(-1)?.trips !== 3) counted.push(await counter.count(net.program, args));
+    const { trips, hospitals } = counted.at(-1);
+    assert.deepEqual({ trips, hospitals }, { trips: 3, hospitals: ['h1', 'h2', 'h3'] }, `a refresh after ${count} more records`);
+  }
+}
+
 await runAndReset(net, async () => {
   await net.up();
   const where = await networkWith(net, 'relayed.json', (hospital, address) => counter.relay(hospital, address));
@@ -76,5 +92,6 @@ await runAndReset(net, async () => {
   await fetches(places);
   const { accesses } = await inSixTrips('accesses', 'pat-a', ['h1', 'h2'], () => ['patient', 'accesses']);
   assert.ok(accesses.length >= 2);
+  await refreshes();
   await net.down();
 });

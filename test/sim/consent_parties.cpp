@@ -459,7 +459,7 @@ void Parties::list(Id reader, const agent::RightKey& key, ReaderChart& found) {
       continue;
     }
     for (roles::CatalogueItem& item : page->items.items) {
-      if (item.terms && item.state != roles::ItemState::erased) found.named.insert(record_at(key.hospital, item.place));
+      (item.state < roles::ItemState::erased ? found.named : found.removed).insert(record_at(key.hospital, item.place));
       if (bug_ == "drop-earlier-versions") item.earlier = {};
     }
     if (bug_ == "keep-gone-record") std::erase_if(page->items.items, [](const roles::CatalogueItem& item) { return !item.terms; });

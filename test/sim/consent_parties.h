@@ -24,7 +24,8 @@ struct Read {
 
 // What a reader has after a refresh.
 struct ReaderChart {
-  std::set<Id> named{};  // by the pages of this refresh, other than as erased
+  std::set<Id> named{};  // by the pages of this refresh
+  std::set<Id> removed{};  // by them, as erased or gone
   std::set<Id> shown{};  // whose entries the chart has
   std::set<Id> unconfirmed{};
   std::set<Id> current_medicines{};

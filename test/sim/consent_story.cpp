@@ -14,7 +14,7 @@ std::string field(const std::string& name, std::optional<Id> value) { return val
 
 class Story {
  public:
-  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, seed, bug) {}
+  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, ~seed, bug) {}
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
@@ -190,6 +190,7 @@ class Story {
     const Id holder = model_.grants[*g].holder;
     log("take back" + field("holder", holder) + field("record", r));
     at(model_.first_version(*r)).taken_back_from.insert(holder);
+    has_refused_ = true;
     parties_.take_back(holder, *r);
   }
   void release() {
@@ -209,6 +210,7 @@ class Story {
     auto& hidden_at = at(model_.first_version(*r)).hidden_at;
     hidden_at = hidden_at ? std::nullopt : std::optional(model_.now);
     log((hidden_at ? "hide" : "stop hiding") + field("record", r));
+    has_refused_ = true;
     parties_.hide(*r, hidden_at.has_value());
   }
 
@@ -248,6 +250,10 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader);
     log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
+    ever_named_.insert(chart.named.begin(), chart.named.end());
+    for (const Id r : chart.removed) expect(model_.may_see(reader, r) || ever_named_.contains(r), "only a listed record is removed", r);
+    for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
+    for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
     for (Id r = 0; r < model_.records.size(); ++r) {
       check_record(reader, chart, r);
       if (at(r).topic == Topic::medicines && !at(r).stops && chart.shown.contains(r)) check_medicine(reader, chart, r);
@@ -274,7 +280,14 @@ class Story {
     } else if (!may_have_ended) {
       expect(is_shown && !chart.unconfirmed.contains(r), "a reader has every current record that they may see", r);
     }
-    if (had && !is_shown && !may_have_ended) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+    if (had && !may_have_ended) check_kept(chart, r);
+  }
+
+  void check_kept(const ReaderChart& chart, Id r) {
+    const bool is_shown = chart.shown.contains(r);
+    if (!is_shown) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+    const bool has_ended = std::ranges::any_of(model_.grants, [&](const Permit& one) { return one.is_revoked || one.until <= model_.now; });
+    if (at(r).is_lost && !has_ended && !has_refused_) expect(is_shown, "a restore takes no record from a reader", r);
   }
 
   [[nodiscard]] bool follows(Id reader, Id hospital) const {
@@ -332,6 +345,8 @@ class Story {
   Model model_;
   Parties parties_;
   StoryReport report_;
+  bool has_refused_ = false;  // the patient has hidden or taken back a record
+  std::set<Id> ever_named_;  // by a catalogue
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
   std::array<Id, hospital_count> backed_up_{};  // how many records there were

@@ -1,0 +1,53 @@
+// Consent between release 3e897c2 and today's program, with h1 upgraded and h2 not. A grant follows only where wallet, doctor and
+// hospital are all new. Every other pair shares the chosen records, and learns of a withdrawal.
+//   node consent_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
+import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
+import { consent, fetchAll, namesOf } from '../e2e/consents.mjs';
+import { until } from '../e2e/newcomers.mjs';
+import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+
+const options = unpackRelease('3e897c2');
+const released = new Devnet(options);
+const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
+const card = ['--patient', today.path('ida', 'card')];
+const [atNewHospital, atOldHospital, oldReader, newReader] = ['dr-lee', 'dr-chen', 'dr-garcia', 'dr-okafor'];
+const write = (who, substance) => released.of(who, 'doctor', 'allergy', ...card, '--substance', substance);
+
+async function expectAllergies(net, who, expected) {
+  const { summary } = await net.of(who, 'doctor', 'chart', ...card);
+  assert.deepEqual(namesOf(summary.allergies), expected, who);
+  return summary;
+}
+
+await runAndReset(released, async () => {
+  await released.up();
+  await today.daemon('h1').stop();
+  await today.start('h1');
+  await waitUntilCaughtUp(today, 'h1');
+  const { invitation } = await until('h1 invites', () => today.of('h1', 'hospital', 'invite', '--role', 'patient'));
+  await until('the patient enrols', () => released.of('ida', 'patient', 'start', invitation));
+  await released.of('ida', 'patient', 'visit', '--hospital', 'h2');
+  await write(atNewHospital, 'Latex');
+  await write(atOldHospital, 'Iodine');
+
+  await fetchAll(today, newReader, await consent(today, newReader, 'ida', { wallet: released }));
+  await fetchAll(released, oldReader, await consent(released, oldReader, 'ida', { wallet: today, options: ['--follow'] }));
+  await write(atNewHospital, 'Codeine');
+  await expectAllergies(today, newReader, ['Iodine', 'Latex']);
+
+  const grants = await consent(today, newReader, 'ida', { options: ['--follow'] });
+  assert.deepEqual(grants.map((one) => [one.hospital.match(/h\d/)[0], one.follows.length > 0]).sort(), [['h1', true], ['h2', false]]);
+  await write(atNewHospital, 'Penicillin');
+  await write(atOldHospital, 'Aspirin');
+  const { cutoff } = await expectAllergies(today, newReader, ['Codeine', 'Iodine', 'Latex', 'Penicillin']);
+  assert.match(cutoff.text, /Records after/);
+  await expectAllergies(released, oldReader, ['Iodine', 'Latex']);
+
+  for (const who of [atNewHospital, atOldHospital]) await released.of(who, 'doctor', 'withdraw', ...card, '--record', '1.1', '--reason', 'in error');
+  await expectAllergies(today, newReader, ['Codeine', 'Penicillin']);
+  await expectAllergies(released, oldReader, []);
+  const { accesses } = await today.of('ida', 'patient', 'accesses');
+  assert(accesses.length >= 5 && accesses.every((one) => !one.concern), JSON.stringify(accesses));
+});

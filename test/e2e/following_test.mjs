@@ -1,0 +1,112 @@
+// A family doctor has consent for a year. Care goes on elsewhere while the patient's app is closed, and the chart stays true. A
+// doctor whose grant does not follow gets corrections and a dated gap. The patient then shares with a ward, and takes records back.
+//   node following_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { consent, fetchAll, namesOf } from './consents.mjs';
+import { loseInRestore } from './notes.mjs';
+
+const net = new Devnet(forTest('following'));
+const [family, specialist, ward] = ['dr-lee', 'dr-garcia', 'dr-okafor'];
+const card = ['--patient', net.path('agnes', 'card')];
+const patient = (...args) => net.of('agnes', 'patient', ...args);
+const doctor = (who, command, ...args) => net.of(who, 'doctor', command, ...card, ...args);
+const chart = async (who) => (await doctor(who, 'chart')).summary;
+
+const system = 'https://h2.example/mrn';
+const subject = { reference: 'Patient/p' };
+const ofVisit = { subject, encounter: { reference: 'Encounter/e' } };
+const person = { resourceType: 'Patient', id: 'p', identifier: [{ system, value: '501' }], name: [{ given: ['Agnes'], family: 'Quennell' }], birthDate: '1949-07-21' };
+const visit = { resourceType: 'Encounter', id: 'e', status: 'finished', class: { code: 'AMB' }, subject, period: { start: '2025-02-03' } };
+const denial = { resourceType: 'AllergyIntolerance', id: 'a', patient: subject, recordedDate: '2025-02-03', code: { text: 'No known allergy' } };
+const order = (text) => ({ resourceType: 'MedicationRequest', id: text, status: 'active', intent: 'order', ...ofVisit, authoredOn: '2025-02-03', medicationCodeableConcept: { text } });
+const potassium = (versionId, status, value) => ({ resourceType: 'Observation', id: 'k', meta: { versionId }, status, ...ofVisit, code: { text: 'Potassium' }, effectiveDateTime: '2025-02-03', valueQuantity: { value, unit: 'mmol/L' } });
+
+function feed(name, ...resources) {
+  mkdirSync(net.path(name));
+  for (const one of [person, ...resources]) appendFileSync(net.path(name, `${one.resourceType}.ndjson`), `${JSON.stringify(one)}\n`);
+  return net.of('h2', 'hospital', 'import', net.path(name));
+}
+
+async function prepare() {
+  await net.up();
+  await net.of('h2', 'hospital', 'identifiers', '--system', system);
+  const known = ['--known-as', 'Agnes Quennell', '--born', person.birthDate, '--number', '501'];
+  await patient('start', (await net.of('h2', 'hospital', 'invite', '--role', 'patient', ...known)).invitation);
+  for (const keystore of ['member.keystore', 'account.keystore']) await net.weaken('agnes', keystore);
+  await patient('visit', '--hospital', 'h4');
+  await feed('first', visit, denial, order('Warfarin'), order('Ramipril'), potassium('1', 'final', 4.1));
+  for (const who of [specialist, ward]) await fetchAll(net, who, await consent(net, who, 'agnes'));
+  const grants = await consent(net, family, 'agnes', { options: ['--follow'] });
+  assert.deepEqual(namesOf((await chart(family)).medicines), ['Ramipril', 'Warfarin']);
+  return grants.find((one) => one.hospital.includes('h4')).grant;
+}
+
+function expectTrueChart(seen, value) {
+  assert.deepEqual([seen.allergies, seen.medicines, seen.stopped_medicines].map(namesOf), [['Penicillin'], ['Ramipril'], ['Warfarin']]);
+  assert.deepEqual([seen.results.map((one) => one.value), seen.cutoff], [[value], null]);
+}
+
+async function careGoesOnElsewhere() {
+  await doctor(ward, 'allergy', '--substance', 'Penicillin', '--reaction', 'anaphylaxis');
+  await doctor(ward, 'stop', '--entry', 'warfarin', '--reason', 'brain bleed');
+  assert.equal((await net.of(family, 'doctor', 'patients')).patients[0].changed, true);
+  const seen = await chart(family);
+  expectTrueChart(seen, '4.1 mmol/L');
+  assert.equal(seen.new_records.length, 2);
+  assert.deepEqual(seen.hospitals.filter((one) => one.as_of && one.follows.includes('allergies')).map((one) => one.hospital), ['h2', 'h4']);
+
+  await feed('second', potassium('2', 'corrected', 6.8));
+  expectTrueChart(await chart(family), '6.8 mmol/L');
+  const frozen = await chart(specialist);
+  assert.deepEqual([namesOf(frozen.medicines), frozen.results[0].value, frozen.is_complete], [['Ramipril', 'Warfarin'], '6.8 mmol/L', false]);
+  assert.match(frozen.cutoff.text, /Records after .* are not included/);
+  assert.doesNotMatch(JSON.stringify(frozen), /Penicillin/);
+}
+
+// The nurse has neither the patient's card nor the version of the visit that the stop names.
+async function theNightShiftReads() {
+  const nurse = ['--role', 'doctor', '--name', 'kim.h4', '--full-name', 'Robin Kim', '--profession', 'nurse'];
+  await net.of('kim', 'doctor', 'start', (await net.of('h4', 'hospital', 'invite', ...nurse)).invitation);
+  await patient('sync');
+  await patient('grant', '--team', 'h4', '--follow', '--purpose', 'ward stay', '--days', '7');
+  const [{ patient: known }] = (await net.of('kim', 'doctor', 'patients')).patients;
+  const look = () => net.of('kim', 'doctor', 'chart', '--known', known);
+  expectTrueChart((await look()).summary, '6.8 mmol/L');
+  assert.deepEqual((await chart('dr-chen')).allergies, [], "another hospital's doctor");
+  await net.of('h4', 'hospital', 'revoke', '--doctor', 'kim.h4');
+  await assert.rejects(look(), /doctor_revoked/);
+}
+
+async function thePatientDecides(grant) {
+  await doctor(ward, 'stop', '--entry', 'ramipril', '--reason', 'overdose', '--sensitive');
+  const warned = await chart(family);
+  assert.match(warned.medicines[0].text, /Ramipril.*may be outdated/);
+  assert.doesNotMatch(JSON.stringify(warned), /overdose/);
+  await patient('sync');
+  const held = (await patient('shared', grant)).records.filter((one) => one.state === 'held_back');
+  assert.deepEqual(held.map((one) => one.reason), ['labelled']);
+  await patient('extend', grant, '--records', held[0].record);
+  assert.deepEqual((await chart(family)).medicines, []);
+
+  const { accesses } = await patient('accesses');
+  for (const who of [family, 'kim.h4']) assert(accesses.some((one) => one.kind === 'consented' && one.doctor.includes(who)), who);
+  assert.deepEqual(accesses.filter((one) => one.concern), []);
+
+  await loseInRestore(net, 'h4', () => patient('take-back', grant, '--records', held[0].record, '--without-updates'));
+  await net.waitForSup(Date.now());
+  const without = await chart(family);
+  assert.doesNotMatch(JSON.stringify(without), /overdose/);
+  assert.match(without.gaps.join(), /no longer shared with you/);
+  await patient('revoke', '--grant', grant);
+  assert.doesNotMatch(JSON.stringify(await chart(family)), /Penicillin/);
+  await assert.rejects(fetchAll(net, family, [{ grant }]), /grant_revoked/);
+}
+
+await runAndReset(net, async () => {
+  const grant = await prepare();
+  await careGoesOnElsewhere();
+  await theNightShiftReads();
+  await thePatientDecides(grant);
+});
