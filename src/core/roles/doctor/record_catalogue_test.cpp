@@ -108,6 +108,8 @@ TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) 
   EXPECT_TRUE(list(key, {item(1)}, true));
   say_lost(key, {htxm(2)});
   EXPECT_EQ(shown(), "1+c 2+?");
+  take(key, CataloguePage{.items = {{item(1, ItemState::gone)}}, .cursor = {++changes}, .lost = {std::vector(1, htxm(2))}});
+  EXPECT_EQ(shown(), "") << "taking the first version back takes the lost one, too";
 }
 
 TEST_F(ReaderRows, a_lost_record_stays_until_it_is_taken_back) {
@@ -188,9 +190,9 @@ TEST_F(ReaderRows, the_cutoff_is_the_newest_chosen_record_of_the_oldest_grant) {
   give_and_read({9});
   EXPECT_EQ(basis().hospitals[storing].cutoff, Time(5000));
   const RightKey emergency = open_emergency({}, now);
-  EXPECT_TRUE(basis().hospitals[storing].cutoff);
+  EXPECT_FALSE(basis().hospitals[storing].is_listed_in_emergency);
   list(emergency, {}, true);
-  EXPECT_FALSE(basis().hospitals[storing].cutoff);
+  EXPECT_TRUE(basis().hospitals[storing].is_listed_in_emergency);
 }
 
 TEST_F(ReaderRows, a_grant_that_follows_has_gaps_for_age_and_missing_hospitals) {
