@@ -7,7 +7,7 @@ namespace {
 
 std::string listed(const auto& numbers) {
   std::string text;
-  for (const auto one : numbers) text += (text.empty() ? "" : ",") + std::to_string(static_cast<Id>(one));
+  for (const auto one : numbers) text.append(text.empty() ? "" : ",").append(std::to_string(static_cast<Id>(one)));
   return "{" + text + "}";
 }
 std::string field(const std::string& name, std::optional<Id> value) { return value ? " " + name + "=" + std::to_string(*value) : ""; }
@@ -120,6 +120,13 @@ class Story {
   void erase() {
     const auto r = pick(model_.records, [&](Id one) { return !at(one).is_lost && !at(one).is_erased; });
     if (!r) return;
+    // Whether an erasure releases what the record held back depends on what the hospital has judged by then.
+    Model after = model_;
+    after.records[*r].is_erased = true;
+    for (Id other = 0; other < model_.records.size(); ++other) {
+      if (std::ranges::any_of(model_.grants, [&](const Permit& one) { return after.covers(one, other) && !model_.covers(one, other); }))
+        return;
+    }
     log("erase" + field("record", r));
     at(*r).is_erased = true;
     parties_.erase(*r);
@@ -317,7 +324,7 @@ class Story {
   void check_grant(Id reader, const ReaderChart& chart, Id g) {
     const Permit& permit = model_.grants[g];
     if (!parties_.is_up(permit.hospital)) return expect(chart.silent_hospitals.contains(permit.hospital), "a silent hospital is a gap", g);
-    if (!follows(reader, permit.hospital) && !model_.in_emergency.contains(reader))
+    if (!follows(reader, permit.hospital))
       expect(chart.cut_off_hospitals.contains(permit.hospital), "a grant that does not follow has a cutoff", g);
     for (Id r = 0; r < model_.records.size(); ++r) {
       if (at(r).hospital != permit.hospital || at(r).is_lost || at(r).is_erased) continue;
