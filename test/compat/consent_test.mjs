@@ -38,14 +38,18 @@ await runAndReset(released, async () => {
   await expectAllergies(today, newReader, ['Iodine', 'Latex']);
 
   const grants = await consent(today, newReader, 'ida', { options: ['--follow'] });
-  assert.deepEqual(grants.map((one) => [one.hospital.match(/h\d/)[0], one.follows.length > 0]).sort(), [['h1', true], ['h2', false]]);
+  assert.deepEqual(grants.map((one) => [one.hospital.match(/h\d/)[0], one.follows.length > 0]).sort(), [
+    ['h1', true],
+    ['h2', false],
+  ]);
   await write(atNewHospital, 'Penicillin');
   await write(atOldHospital, 'Aspirin');
   const { cutoff } = await expectAllergies(today, newReader, ['Codeine', 'Iodine', 'Latex', 'Penicillin']);
   assert.match(cutoff.text, /Records after/);
   await expectAllergies(released, oldReader, ['Iodine', 'Latex']);
 
-  for (const who of [atNewHospital, atOldHospital]) await released.of(who, 'doctor', 'withdraw', ...card, '--record', '1.1', '--reason', 'in error');
+  for (const who of [atNewHospital, atOldHospital])
+    await released.of(who, 'doctor', 'withdraw', ...card, '--record', '1.1', '--reason', 'in error');
   await expectAllergies(today, newReader, ['Codeine', 'Penicillin']);
   await expectAllergies(released, oldReader, []);
   const { accesses } = await today.of('ida', 'patient', 'accesses');

@@ -17,11 +17,40 @@ const chart = async (who) => (await doctor(who, 'chart')).summary;
 const system = 'https://h2.example/mrn';
 const subject = { reference: 'Patient/p' };
 const ofVisit = { subject, encounter: { reference: 'Encounter/e' } };
-const person = { resourceType: 'Patient', id: 'p', identifier: [{ system, value: '501' }], name: [{ given: ['Agnes'], family: 'Quennell' }], birthDate: '1949-07-21' };
+const person = {
+  resourceType: 'Patient',
+  id: 'p',
+  identifier: [{ system, value: '501' }],
+  name: [{ given: ['Agnes'], family: 'Quennell' }],
+  birthDate: '1949-07-21',
+};
 const visit = { resourceType: 'Encounter', id: 'e', status: 'finished', class: { code: 'AMB' }, subject, period: { start: '2025-02-03' } };
-const denial = { resourceType: 'AllergyIntolerance', id: 'a', patient: subject, recordedDate: '2025-02-03', code: { text: 'No known allergy' } };
-const order = (text) => ({ resourceType: 'MedicationRequest', id: text, status: 'active', intent: 'order', ...ofVisit, authoredOn: '2025-02-03', medicationCodeableConcept: { text } });
-const potassium = (versionId, status, value) => ({ resourceType: 'Observation', id: 'k', meta: { versionId }, status, ...ofVisit, code: { text: 'Potassium' }, effectiveDateTime: '2025-02-03', valueQuantity: { value, unit: 'mmol/L' } });
+const denial = {
+  resourceType: 'AllergyIntolerance',
+  id: 'a',
+  patient: subject,
+  recordedDate: '2025-02-03',
+  code: { text: 'No known allergy' },
+};
+const order = (text) => ({
+  resourceType: 'MedicationRequest',
+  id: text,
+  status: 'active',
+  intent: 'order',
+  ...ofVisit,
+  authoredOn: '2025-02-03',
+  medicationCodeableConcept: { text },
+});
+const potassium = (versionId, status, value) => ({
+  resourceType: 'Observation',
+  id: 'k',
+  meta: { versionId },
+  status,
+  ...ofVisit,
+  code: { text: 'Potassium' },
+  effectiveDateTime: '2025-02-03',
+  valueQuantity: { value, unit: 'mmol/L' },
+});
 
 function feed(name, ...resources) {
   mkdirSync(net.path(name));
@@ -55,12 +84,18 @@ async function careGoesOnElsewhere() {
   const seen = await chart(family);
   expectTrueChart(seen, '4.1 mmol/L');
   assert.equal(seen.new_records.length, 2);
-  assert.deepEqual(seen.hospitals.filter((one) => one.as_of && one.follows.includes('allergies')).map((one) => one.hospital), ['h2', 'h4']);
+  assert.deepEqual(
+    seen.hospitals.filter((one) => one.as_of && one.follows.includes('allergies')).map((one) => one.hospital),
+    ['h2', 'h4'],
+  );
 
   await feed('second', potassium('2', 'corrected', 6.8));
   expectTrueChart(await chart(family), '6.8 mmol/L');
   const frozen = await chart(specialist);
-  assert.deepEqual([namesOf(frozen.medicines), frozen.results[0].value, frozen.is_complete], [['Ramipril', 'Warfarin'], '6.8 mmol/L', false]);
+  assert.deepEqual(
+    [namesOf(frozen.medicines), frozen.results[0].value, frozen.is_complete],
+    [['Ramipril', 'Warfarin'], '6.8 mmol/L', false],
+  );
   assert.match(frozen.cutoff.text, /Records after .* are not included/);
   assert.doesNotMatch(JSON.stringify(frozen), /Penicillin/);
 }
@@ -86,13 +121,23 @@ async function thePatientDecides(grant) {
   assert.doesNotMatch(JSON.stringify(warned), /overdose/);
   await patient('sync');
   const held = (await patient('shared', grant)).records.filter((one) => one.state === 'held_back');
-  assert.deepEqual(held.map((one) => one.reason), ['labelled']);
+  assert.deepEqual(
+    held.map((one) => one.reason),
+    ['labelled'],
+  );
   await patient('extend', grant, '--records', held[0].record);
   assert.deepEqual((await chart(family)).medicines, []);
 
   const { accesses } = await patient('accesses');
-  for (const who of [family, 'kim.h4']) assert(accesses.some((one) => one.kind === 'consented' && one.doctor.includes(who)), who);
-  assert.deepEqual(accesses.filter((one) => one.concern), []);
+  for (const who of [family, 'kim.h4'])
+    assert(
+      accesses.some((one) => one.kind === 'consented' && one.doctor.includes(who)),
+      who,
+    );
+  assert.deepEqual(
+    accesses.filter((one) => one.concern),
+    [],
+  );
 
   await loseInRestore(net, 'h4', () => patient('take-back', grant, '--records', held[0].record, '--without-updates'));
   await net.waitForSup(Date.now());

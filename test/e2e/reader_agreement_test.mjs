@@ -20,7 +20,9 @@ async function withMedicinesByFhir(who, work) {
     const token = await agent.token('ward', 'read');
     const get = async (path) => (await agent.must(200, path, { token, connection: 'close' })).body;
     const [{ id }] = resourcesOf(await get('Patient'));
-    await work(async () => resourcesOf(await get(`MedicationRequest?patient=${id}`), 'MedicationRequest').map((one) => one.medicationCodeableConcept.text));
+    await work(async () =>
+      resourcesOf(await get(`MedicationRequest?patient=${id}`), 'MedicationRequest').map((one) => one.medicationCodeableConcept.text),
+    );
   } finally {
     await agent.stop();
   }
@@ -37,7 +39,17 @@ async function openEmergency() {
 }
 
 async function hiddenBetweenEmergencies() {
-  const read = await doctor('dr-lee', 'emergency', 'read', '--case', await openEmergency(), '--all', '--out', net.path('read'), ...net.withPin);
+  const read = await doctor(
+    'dr-lee',
+    'emergency',
+    'read',
+    '--case',
+    await openEmergency(),
+    '--all',
+    '--out',
+    net.path('read'),
+    ...net.withPin,
+  );
   assert.deepEqual(namesOf(read.summary.medicines), ['Lithium', 'Warfarin']);
   await patient('exclude', '--record', 'h2:2.1', '--yes');
   const { summary } = await doctor('dr-lee', 'chart', '--case', await openEmergency());
@@ -62,7 +74,8 @@ await runAndReset(net, async () => {
   await net.up();
   await patient('visit', '--hospital', 'h2');
   await patient('emergency', 'card', '--out', net.path('code'));
-  for (const name of ['Warfarin', 'Lithium']) await doctor('dr-chen', 'prescribe', ...card, '--medicine', name, '--dosage', '1 tablet daily');
+  for (const name of ['Warfarin', 'Lithium'])
+    await doctor('dr-chen', 'prescribe', ...card, '--medicine', name, '--dosage', '1 tablet daily');
   await untilPublished(net, 'h2');
   await hiddenBetweenEmergencies();
   await withdrawnAfterRestore();
