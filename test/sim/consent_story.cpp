@@ -7,14 +7,14 @@ namespace {
 
 std::string listed(const auto& numbers) {
   std::string text;
-  for (const auto one : numbers) text += (text.empty() ? "" : ",") + std::to_string(static_cast<Id>(one));
+  for (const auto one : numbers) text.append(text.empty() ? "" : ",").append(std::to_string(static_cast<Id>(one)));
   return "{" + text + "}";
 }
 std::string field(const std::string& name, std::optional<Id> value) { return value ? " " + name + "=" + std::to_string(*value) : ""; }
 
 class Story {
  public:
-  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, seed, bug) {}
+  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, ~seed, bug) {}
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
@@ -30,7 +30,8 @@ class Story {
   // Each seed omits some kinds of event, so that the others meet more often.
   std::vector<Event> draw_mix() {
     std::vector<Event> all;
-    for (const auto& [event, weight] : {std::pair<Event, Id>{&Story::write, 9}, {&Story::replace, 5}, {&Story::grant, 2}, {&Story::look, 8}})
+    for (const auto& [event, weight] :
+         {std::pair<Event, Id>{&Story::write, 9}, {&Story::replace, 5}, {&Story::grant, 2}, {&Story::look, 8}})
       all.insert(all.end(), weight, event);
     for (const Event event : {&Story::stop, &Story::stop, &Story::erase, &Story::resend, &Story::revoke, &Story::take_back, &Story::release,
                               &Story::hide, &Story::emergency, &Story::outage, &Story::back_up, &Story::restore, &Story::restore_reader})
@@ -41,7 +42,9 @@ class Story {
   Id below(Id limit) { return rng_.below(limit); }
   bool one_in(Id times) { return below(times) == 0; }
   Record& at(Id r) { return model_.records[r]; }
-  void log(const std::string& text) { report_.events.push_back(std::to_string(model_.now) + ": " + text); }
+  void log(const std::string& text) {
+    if (report_.why.empty()) report_.events.push_back(std::to_string(model_.now) + ": " + text);
+  }
   void expect(bool holds, const std::string& promise, Id subject) {
     ++report_.checked[promise];
     if (!holds && report_.why.empty()) report_.why = "broken for " + std::to_string(subject) + ": " + promise;
@@ -63,8 +66,9 @@ class Story {
     if (!parties_.is_up(one.hospital)) return;
     one.time = model_.now;
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
-        field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) + field(one.withdraws ? "withdraws" : "corrects", one.replaces) +
-        field("stops", one.stops) + field("resends", one.resends) + (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
+        field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
+        field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) + field("resends", one.resends) +
+        (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
     model_.records.push_back(std::move(one));
     parties_.store_newest_record();
   }
@@ -105,7 +109,8 @@ class Story {
   }
   void resend() {
     const auto r = pick(model_.records, [&](Id one) {
-      return at(one).is_lost && at(one).has_content() && !at(one).replaces && !has_any(one, &Record::resends) && !has_any(one, &Record::stops);
+      return at(one).is_lost && at(one).has_content() && !at(one).replaces && !has_any(one, &Record::resends) &&
+             !has_any(one, &Record::stops);
     });
     if (!r) return;
     Record again = like(*r);
@@ -115,6 +120,13 @@ class Story {
   void erase() {
     const auto r = pick(model_.records, [&](Id one) { return !at(one).is_lost && !at(one).is_erased; });
     if (!r) return;
+    // Whether an erasure releases what the record held back depends on what the hospital has judged by then.
+    Model after = model_;
+    after.records[*r].is_erased = true;
+    for (Id other = 0; other < model_.records.size(); ++other) {
+      if (std::ranges::any_of(model_.grants, [&](const Permit& one) { return after.covers(one, other) && !model_.covers(one, other); }))
+        return;
+    }
     log("erase" + field("record", r));
     at(*r).is_erased = true;
     parties_.erase(*r);
@@ -149,7 +161,8 @@ class Story {
   void grant() {
     open_wallet();
     const Id holder = below(team_of(hospital_count)), before = model_.grants.size();
-    const Permit terms{holder, 0, model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6), {}, known_};
+    const Permit terms{holder, 0,     model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6),
+                       {},     known_};
     std::set<Topic> topics;
     for (Id draw = 0; draw < topic_count; ++draw) topics.insert(static_cast<Topic>(below(topic_count)));
     for (Id h = 0; h < hospital_count; ++h) {
@@ -159,7 +172,8 @@ class Story {
       choose_records(permit, topics);
       if (permit.chosen.empty() && permit.follows.empty()) continue;
       log("grant " + std::to_string(model_.grants.size()) + field("holder", holder) + field("hospital", h) + field("until", permit.until) +
-          (permit.is_list ? " list" : " follows=" + listed(permit.follows)) + " chosen=" + listed(permit.chosen) + " unticked=" + listed(permit.unticked));
+          (permit.is_list ? " list" : " follows=" + listed(permit.follows)) + " chosen=" + listed(permit.chosen) +
+          " unticked=" + listed(permit.unticked));
       model_.grants.push_back(std::move(permit));
     }
     if (model_.grants.size() > before) parties_.give_grants();
@@ -183,13 +197,15 @@ class Story {
     const Id holder = model_.grants[*g].holder;
     log("take back" + field("holder", holder) + field("record", r));
     at(model_.first_version(*r)).taken_back_from.insert(holder);
+    has_refused_ = true;
     parties_.take_back(holder, *r);
   }
   void release() {
     const auto g = open_grant();
     if (!g || model_.grants[*g].is_list) return;
     Permit& permit = model_.grants[*g];
-    const auto r = offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
+    const auto r =
+        offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
     if (!r) return;
     log("release" + field("grant", g) + field("record", r));
     choose(permit, *r);
@@ -201,6 +217,7 @@ class Story {
     auto& hidden_at = at(model_.first_version(*r)).hidden_at;
     hidden_at = hidden_at ? std::nullopt : std::optional(model_.now);
     log((hidden_at ? "hide" : "stop hiding") + field("record", r));
+    has_refused_ = true;
     parties_.hide(*r, hidden_at.has_value());
   }
 
@@ -240,6 +257,10 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader);
     log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
+    ever_named_.insert(chart.named.begin(), chart.named.end());
+    for (const Id r : chart.removed) expect(model_.may_see(reader, r) || ever_named_.contains(r), "only a listed record is removed", r);
+    for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
+    for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
     for (Id r = 0; r < model_.records.size(); ++r) {
       check_record(reader, chart, r);
       if (at(r).topic == Topic::medicines && !at(r).stops && chart.shown.contains(r)) check_medicine(reader, chart, r);
@@ -250,7 +271,8 @@ class Story {
     had_.at(reader) = chart.shown;
     if (!one_in(8)) return;
     const ReaderChart again = parties_.refresh(reader);
-    expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip", reader);
+    expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip",
+           reader);
   }
 
   void check_record(Id reader, const ReaderChart& chart, Id r) {
@@ -265,13 +287,19 @@ class Story {
     } else if (!may_have_ended) {
       expect(is_shown && !chart.unconfirmed.contains(r), "a reader has every current record that they may see", r);
     }
-    if (had && !is_shown && !may_have_ended) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+    if (had && !may_have_ended) check_kept(chart, r);
+  }
+
+  void check_kept(const ReaderChart& chart, Id r) {
+    const bool is_shown = chart.shown.contains(r);
+    if (!is_shown) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+    const bool has_ended = std::ranges::any_of(model_.grants, [&](const Permit& one) { return one.is_revoked || one.until <= model_.now; });
+    if (at(r).is_lost && !has_ended && !has_refused_) expect(is_shown, "a restore takes no record from a reader", r);
   }
 
   [[nodiscard]] bool follows(Id reader, Id hospital) const {
-    return std::ranges::any_of(model_.grants, [&](const Permit& one) {
-      return model_.holds(reader, one) && one.hospital == hospital && !one.follows.empty();
-    });
+    return std::ranges::any_of(
+        model_.grants, [&](const Permit& one) { return model_.holds(reader, one) && one.hospital == hospital && !one.follows.empty(); });
   }
 
   void check_medicine(Id reader, const ReaderChart& chart, Id r) {
@@ -286,7 +314,8 @@ class Story {
       const bool heads_line = chart.current_medicines.contains(r);
       if (chart.shown.contains(s)) {
         expect(!heads_line, "a stop ends every later version of its medicine", r);
-      } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) && follows(reader, at(s).hospital)) {
+      } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) &&
+                 follows(reader, at(s).hospital)) {
         expect(chart.outdated.contains(r), "a medicine whose stop is held back may be outdated", r);
       }
     }
@@ -295,7 +324,7 @@ class Story {
   void check_grant(Id reader, const ReaderChart& chart, Id g) {
     const Permit& permit = model_.grants[g];
     if (!parties_.is_up(permit.hospital)) return expect(chart.silent_hospitals.contains(permit.hospital), "a silent hospital is a gap", g);
-    if (!follows(reader, permit.hospital) && !model_.in_emergency.contains(reader))
+    if (!follows(reader, permit.hospital))
       expect(chart.cut_off_hospitals.contains(permit.hospital), "a grant that does not follow has a cutoff", g);
     for (Id r = 0; r < model_.records.size(); ++r) {
       if (at(r).hospital != permit.hospital || at(r).is_lost || at(r).is_erased) continue;
@@ -315,13 +344,16 @@ class Story {
     const std::map<Read, bool> history = parties_.access_history();
     const std::set<Read> served = parties_.served_reads();
     for (const Read& read : served) expect(history.contains(read), "the patient's history has every read", read.record);
-    for (const auto& [read, accuses] : history) expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
+    for (const auto& [read, accuses] : history)
+      expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
   }
 
   SeededRng rng_;
   Model model_;
   Parties parties_;
   StoryReport report_;
+  bool has_refused_ = false;  // the patient has hidden or taken back a record
+  std::set<Id> ever_named_;  // by a catalogue
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
   std::array<Id, hospital_count> backed_up_{};  // how many records there were
