@@ -21,7 +21,9 @@ bool is_for_programs(const std::string& key) {
 }
 
 // Says whether rules put all of an element into other words, or name what they do not understand of it.
-bool is_reworded_element(const std::string& key) {
+bool is_reworded_element(const std::string& path, const std::string& key) {
+  if (path.empty() && is_among(key, {"text", "status"})) return true;
+  if (is_among(path, {"", "component"}) && key.starts_with("value")) return true;
   return key.starts_with("dosage") ||
          is_among(key, {"subject", "patient", "encounter", "clinicalStatus", "verificationStatus", "intent", "doNotPerform",
                         "interpretation", "referenceRange", "result", "hasMember", "section", "note", "contentType"});
@@ -94,10 +96,8 @@ void EntryReader::add_unused(const Value& value, const std::string& path, bool i
   }
   for (const Value& member : value.members()) {
     const std::string key = member.key().substr(member.key().starts_with('_') ? 1 : 0);
-    if (is_for_programs(key) || (key == "url" && !value["url"].raw().starts_with("http"))) continue;
-    const bool is_read = is_reworded_element(key) || (path.empty() && is_among(key, {"text", "status"})) ||
-                         (is_among(path, {"", "component"}) && key.starts_with("value"));
-    add_unused(member, below(key), is_used || is_whole || is_read, shown, unused);
+    if (is_for_programs(key) || key == "url") continue;
+    add_unused(member, below(key), is_used || is_whole || is_reworded_element(path, key), shown, unused);
   }
 }
 

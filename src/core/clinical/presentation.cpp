@@ -321,7 +321,6 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
     const Entry& other = chart_.entries[i];
     // What has ended under another name must not read as if it were in force.
     const bool stands_alike = (other.status == entry.status && !other.is_ended_by_tag) || entry.status != Status::current;
-    if (other.is_quoted) continue;
     if ((entry.value.empty() && stands_alike) || names.empty()) add_name(other);
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }

@@ -73,6 +73,13 @@ void order_series(std::vector<Entry>& entries) {
   std::ranges::stable_sort(entries, {}, [&](const Entry& entry) { return std::pair(places[entry.name], seconds_of(entry.time)); });
 }
 
+Fact elements_as_fact(const Formatter& format, const Entry& entry) {
+  Texts elements;
+  elements.reserve(entry.elements.size());
+  for (const Fact& one : entry.elements) elements.push_back(format.labelled(one.label, one.value));
+  return {format.labelled(entry.type, entry.is_named ? entry.name : ""), format.clauses(elements)};
+}
+
 Facts heading_facts(const Resources& record, const std::vector<Entry>& entries, const Formatter& format, Seconds now) {
   Facts facts;
   const auto patient = std::ranges::find_if(entries, [](const Entry& entry) { return entry.type == "Patient"; });
@@ -101,11 +108,7 @@ RecordView view_of(const Resources& record, const Formatter& format, Seconds now
   const std::vector<bool> is_moved = gather_results(entries);
   for (Entry& entry : entries) {
     if (entry.kind > Kind::other && !entry.not_understood.empty()) entry.kind = Kind::other;
-    if (entry.kind < Kind::encounter) continue;
-    Texts elements;
-    for (const Fact& one : entry.elements) elements.push_back(format.labelled(one.label, one.value));
-    if (!elements.empty())
-      view.elements.push_back({format.labelled(entry.type, entry.is_named ? entry.name : ""), format.clauses(elements)});
+    if (entry.kind >= Kind::encounter && !entry.elements.empty()) view.elements.push_back(elements_as_fact(format, entry));
   }
   for (const ViewHeading& heading : view_headings) {
     ViewSection section{heading.key, format.say(heading.title), heading.first == Kind::billing, {}};

@@ -44,6 +44,25 @@ Wording wording_of(Flag flag) {
   return {};
 }
 
+// Sets the flag, the assessment and their labels.
+void assess_result(const Formatter& format, const Value& interpretation, const RangeComparison& compared, Entry& entry) {
+  const auto stated = interpretation.list();
+  entry.flag = stated_flag(interpretation);
+  if (entry.flag == Flag::none && (stated.empty() || !std::ranges::all_of(stated, says_normal))) entry.flag = compared.flag;
+  if (entry.flag == Flag::none && !stated.empty()) {
+    entry.assessment =
+        std::ranges::all_of(stated, is_reassuring) && compared.flag == Flag::none ? Assessment::normal : Assessment::doubtful;
+    if (compared.flag != Flag::none) entry.labels.push_back(format.say("called normal, but outside its range"_t));
+  } else if (entry.flag == Flag::none && !entry.range.empty()) {
+    entry.assessment = compared.assessment;
+    if (stands_out(entry)) entry.labels.push_back(format.say("not compared: check its range"_t));
+  }
+  entry.labels.push_back(format.say(wording_of(entry.flag)));
+  for (const Value& one : interpretation.list()) {
+    if (stated_flag(one) == Flag::none && !has_code(one, {"N"})) entry.labels.push_back(format.name(one));
+  }
+}
+
 // Returns "124/72 mmHg" for the two components of a blood pressure, if they have one unit.
 std::string blood_pressure(const Value& components) {
   const auto part = [&](std::string_view code) -> const Value& {
@@ -85,21 +104,7 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
   if (compared.measure) entry.measures.push_back(*compared.measure);
   // An inhibitory concentration belongs to one isolate.
   entry.is_measurement = compared.measure && !has_code(interpretation, {"S", "I", "R"});
-  const auto stated = interpretation.list();
-  entry.flag = stated_flag(interpretation);
-  if (entry.flag == Flag::none && (stated.empty() || !std::ranges::all_of(stated, says_normal))) entry.flag = compared.flag;
-  if (entry.flag == Flag::none && !stated.empty()) {
-    entry.assessment =
-        std::ranges::all_of(stated, is_reassuring) && compared.flag == Flag::none ? Assessment::normal : Assessment::doubtful;
-    if (compared.flag != Flag::none) entry.labels.push_back(format_.say("called normal, but outside its range"_t));
-  } else if (entry.flag == Flag::none && !entry.range.empty()) {
-    entry.assessment = compared.assessment;
-    if (stands_out(entry)) entry.labels.push_back(format_.say("not compared: check its range"_t));
-  }
-  entry.labels.push_back(format_.say(wording_of(entry.flag)));
-  for (const Value& one : interpretation.list()) {
-    if (stated_flag(one) == Flag::none && !has_code(one, {"N"})) entry.labels.push_back(format_.name(one));
-  }
+  assess_result(format_, interpretation, compared, entry);
   for (const Value& member : entry.value.empty() ? measurement.members() : std::span<const Value>()) {
     if (is_among(member.key(), {"value", "valueAttachment", "valueReference"})) entry.not_understood.push_back(member.key());
   }
