@@ -86,6 +86,7 @@ Json derived_patient(const Heading& heading) {
   Json patient{{"resourceType", "Patient"}, {"birthDate", person.birth_date}, {"gender", person.sex}};
   for (const std::string& name : person.names) patient["name"].push_back(Json{{"text", name}});
   for (const clinical::Identifier& one : person.identifiers) patient["identifier"].push_back(derived_identifier(one));
+  if (heading.is_alive) patient["deceasedBoolean"] = false;
   if (heading.death) patient.update(heading.death->empty() ? Json{{"deceasedBoolean", true}} : Json{{"deceasedDateTime", *heading.death}});
   return patient;
 }

@@ -27,6 +27,7 @@ struct Heading {
   std::string version{};
   std::optional<std::string> death{};  // its time, or empty if only the fact is reported
   std::vector<clinical::Person> enclosed{};  // whom the documents inside it are about
+  bool is_alive = false;  // as stated; it takes back a death that was reported by mistake
 };
 
 // A part of the original as plain text for people, with line breaks.

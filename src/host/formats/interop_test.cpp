@@ -109,6 +109,12 @@ TEST(interop, a_death_heads_the_chart) {
   EXPECT_THAT(lines({"death.hl7"}), IsEmpty());
 }
 
+TEST(interop, only_the_register_takes_back_a_death) {
+  const std::string death = sample_file("death.hl7"), alive = with_text(death, "20240305|Y", "|N");
+  EXPECT_EQ(chart_from(records_of_files({death, alive})).died, "");
+  EXPECT_EQ(chart_from(records_of_files({death, with_text(alive, "ADT^A08", "ORU^R01")})).died, "2024-03-05");
+}
+
 TEST(interop, a_report_stays_whole) {
   EXPECT_THAT(lines({"report-lines.hl7"}), ElementsAre(ContainsRegex("CT head.*without contrast.*haematoma.*Midline.*No fracture")));
   EXPECT_THAT(lines({"two-reports.1.hl7", "two-reports.2.hl7"}),
