@@ -108,7 +108,7 @@ PatientPart read_part(const Message& message, Segments segments) {
   translate_visit(to, segments);
   if (pid[30].code() == "Y" || (pid[30].empty() && !to.time(pid[29]).empty())) to.derived.heading.death = to.time(pid[29]);
   // Other departments quote a copy of the register, which may be older than the death.
-  to.derived.heading.is_alive = message.header()[9].code() == "ADT" && pid[30].code() == "N" && to.time(pid[29]).empty();
+  to.derived.heading.is_alive = to.type == "ADT" && pid[30].code() == "N" && to.time(pid[29]).empty();
   translate_orders(to, segments);
   for (Segments rest = segments; !rest.empty(); rest = rest.subspan(1)) {
     translate_finding(to, rest);
