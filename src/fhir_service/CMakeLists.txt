@@ -1,6 +1,6 @@
 # FHIR R4 on a doctor's agent (docs/fhir.md).
 caduceus_library(fhir_service
-  HEADERS labelled_file.h agent_resources.h fhir_answer.h fhir_reader.h fhir_request.h fhir_search.h fhir_server.h fhir_writer.h record_resources.h
+  HEADERS agent_resources.h fhir_answer.h fhir_reader.h fhir_request.h fhir_search.h fhir_server.h fhir_writer.h record_resources.h
           fhir_listener.h conditional_writes.h doctor_service.h portal_fhir.h public_answers.h
           search_filter.h search_parameters.h search_scope.h time_range.h
   SOURCES consents.cpp fhir_answer.cpp fhir_chart.cpp fhir_reader.cpp fhir_request.cpp fhir_search.cpp fhir_server.cpp fhir_writer.cpp

@@ -9,13 +9,13 @@
 #include "core/roles/doctor/patient_index.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_search.h"
-#include "fhir_service/labelled_file.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
 #include "host/formats/json_syntax.h"
+#include "host/formats/labelled_file.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 
@@ -107,7 +107,7 @@ class FhirWriter {
     const std::string whose = clinical::first_of({fhir::text_at(tree, "/securityContext/reference"), request_.security_context});
     if (!clinical::has_security_label(fhir::wrapper_labels(text))) return post_file(file, whose);
     const std::string document =
-        labelled_file(text, file.filename(), media_type_of_record(file, nullptr), *bytes, "Patient/" + id_in_reference(whose));
+        formats::labelled_file(text, file.filename(), media_type_of_record(file, nullptr), *bytes, "Patient/" + id_in_reference(whose));
     if (const auto written = write_durably(request_.body, as_bytes(document), IfExists::replace); !written)
       return tl::unexpected(refusal_of(written.error()));
     return post_file(request_.body, whose);

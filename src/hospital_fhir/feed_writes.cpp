@@ -3,11 +3,11 @@
 #include "client/intake/sent_documents.h"
 #include "client/intake/sent_entries.h"
 #include "core/clinical/proposal.h"
-#include "fhir_service/labelled_file.h"
 #include "hospital_fhir/feed_call.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
+#include "host/formats/labelled_file.h"
 
 namespace caduceus {
 namespace {
@@ -138,17 +138,6 @@ FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, cl
   return {};
 }
 
-// REQUIRES: the record holds its bytes.
-void label_record(const std::string& labels, fhir::Emr& record) {
-  const Bytes& bytes = std::get<Bytes>(record.content);
-  const std::string text = record.media_type == "application/fhir+json"
-                               ? fhir::with_labels_of(labels, as_text(bytes))
-                               : R"({"resourceType":"Bundle","type":"collection","entry":[{"resource":)" +
-                                     labelled_file(labels, record.title, record.media_type, bytes, {}) + "}]}";
-  record.media_type = "application/fhir+json";
-  record.content = Bytes(text.begin(), text.end());
-}
-
 FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::Reading> reading, const std::string& whose,
                                          std::string_view declared_type) {
   if (!reading && formats::is_about_another(reading.error()))
@@ -165,7 +154,7 @@ FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::R
   if (is_word && clinical::is_among(first.record.media_type, {"application/zip", "application/octet-stream"}))
     first.record.media_type = declared_type;
   if (const std::string labels = fhir::wrapper_labels(call.json); clinical::has_security_label(labels)) {
-    for (IntakeDocument& one : documents) label_record(labels, one.record);
+    for (IntakeDocument& one : documents) formats::label_record(labels, one.record);
   }
   if (call.request.method == "PUT") {
     if (documents.size() != 1 || call.request.path.size() != 2 || !intake::is_resource_id(call.request.path.back()))

@@ -137,7 +137,8 @@ TEST_F(FeedWritesTest, ADocumentThatIsOnlyALinkGivesAWarning) {
   EXPECT_EQ(send("POST", "DocumentReference", document("'url':'https://ehr.example/Binary/77'")), "201 written link_only");
   EXPECT_EQ(send("PUT", "Binary/77", binary("JVBERi0x", ",'securityContext':" + to_nora)), "201 written");
   EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'")), "201 written");
-  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'", restricted)), "201 written label_not_inherited");
+  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'", restricted)), "201 written");
+  EXPECT_THAT(current(), testing::Contains(testing::AllOf(testing::HasSubstr("JVBERi0x"), testing::Truly(clinical::has_security_label))));
 }
 
 TEST_F(FeedWritesTest, ADocumentThatAnEarlierReleaseStoredIsARepeat) {

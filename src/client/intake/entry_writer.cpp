@@ -8,6 +8,7 @@
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
+#include "host/fhir/labels.h"
 #include "host/fhir/visits.h"
 
 namespace caduceus::intake {
@@ -155,20 +156,24 @@ class EntryWriter {
       plans_[i].refusal = refused("invalid", Failure("a resource that is about no patient may have 900 kB: leave out its attachments"));
   }
 
-  // Returns what the sender should know about an entry that was stored.
-  IntakeOutcome warning_about(const SentEntry& entry, const Subject* subject) {
+  // Passes a stored entry's labels on to the Binaries that came before it. Returns what the sender should know about the entry.
+  IntakeOutcome follow_links(const SentEntry& entry, const Subject* subject) {
     const Language language = filing_.source().language;
-    for (const std::string& link : entry.enclosed.links) {
+    IntakeOutcome warning{Status::written, entry.flaw.empty() ? "" : "invalid", entry.flaw};
+    if (subject == nullptr || entry.enclosed.links.empty()) return warning;
+    const std::string labels = fhir::wrapper_labels(entry.resource().text);
+    for (const std::string& link : std::set(entry.enclosed.links.begin(), entry.enclosed.links.end())) {
       if (const auto beside = entries_.find(link, entry); beside && is_stored(*beside)) continue;
       const std::string name = relative(link, entry, filing_.source());
-      const Known file = name.starts_with("Binary/") ? filing_.known(name) : Known{};
-      if (file.state != Known::State::current || !filing_.is_about(name, subject))
-        return explained(Status::written, "link_only", formats::link_only_warning(), language);
-      if (!file.is_whole || !clinical::has_security_label(entry.resource().text)) continue;
-      const Failure why("the Binary came by itself, so it does not get this label: label it, too, or send both in one bundle");
-      return explained(Status::written, "label_not_inherited", why, language);
+      const Known row = name.starts_with("Binary/") ? filing_.known(name) : Known{};
+      if (row.state != Known::State::current || !filing_.is_about(name, subject)) {
+        warning = explained(Status::written, "link_only", formats::link_only_warning(), language);
+      } else if (row.is_whole && clinical::has_security_label(labels) && !filing_.label(name, *subject, labels)) {
+        const Failure why("the Binary came by itself, so it does not get this label: label it, too, or send both in one bundle");
+        warning = explained(Status::written, "label_not_inherited", why, language);
+      }
     }
-    return {Status::written, entry.flaw.empty() ? "" : "invalid", entry.flaw};
+    return warning;
   }
 
   IntakeOutcome file(std::size_t i) {
@@ -176,8 +181,9 @@ class EntryWriter {
     if (plans_[i].refusal) return *plans_[i].refusal;
     IntakeOutcome outcome = versions_.take(std::move(plans_[i].version));
     if (outcome.status > Status::repeat) return outcome;
-    const IntakeOutcome warning = warning_about(entry, subjects_.of(i));
-    if (outcome.code.empty() || warning.code == "link_only") std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
+    const IntakeOutcome warning = follow_links(entry, subjects_.of(i));
+    if (outcome.code.empty() || !clinical::is_among(warning.code, {"", "invalid"}))
+      std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
     return outcome;
   }
 

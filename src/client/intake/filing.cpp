@@ -3,8 +3,11 @@
 #include <numeric>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
+#include "host/fhir/file.h"
 #include "host/fhir/visits.h"
+#include "host/formats/labelled_file.h"
 
 namespace caduceus::intake {
 namespace {
@@ -96,6 +99,22 @@ bool Filing::is_moving(const std::optional<Bytes32>& record) {
 bool Filing::can_correct(const std::string& name, const Subject& subject) {
   const Known row = known(name);
   return row.record && owner_of(name, row) == subject.member && !is_moving(row.record);
+}
+
+bool Filing::label(const std::string& name, const Subject& subject, const std::string& labels) {
+  constexpr std::size_t typed_size = 4096;
+  if (!can_correct(name, subject)) return false;
+  const auto stored = rows_.record_at(*known(name).record);
+  if (!stored || stored->size > fhir::most_bundle_size) return false;
+  fhir::Emr record = read_whole(name);
+  const std::string_view text = as_text(std::get<Bytes>(record.content));
+  const bool is_fhir = text.starts_with(R"({"resourceType":"Bundle")");
+  if (is_fhir && clinical::has_security_label(text)) return true;
+  if (is_fhir) record.keywords = clinical::keywords_of(clinical::record_entries(text, Language::english, 0).entries);
+  record.media_type = is_fhir ? "application/fhir+json" : fhir::media_type_of(as_bytes(text.substr(0, typed_size)), record.title);
+  formats::label_record(labels, record);
+  correct_whole(name, std::move(record));
+  return true;
 }
 
 IntakeOutcome Filing::wait_for_move() const {

@@ -86,6 +86,8 @@ class Filing {
   void correct_whole(const std::string& name, fhir::Emr record) {
     drafts_.put_whole(*known(name).record, &(corrections_[name] = std::move(record)));
   }
+  // Corrects a file's record so that it has these security labels. Returns false if it cannot. REQUIRES: the name is a whole record.
+  [[nodiscard]] bool label(const std::string& name, const Subject& subject, const std::string& labels);
   // Groups the new resources by patient and encounter, and passes all records to the rows.
   void finish();
 
