@@ -138,8 +138,33 @@ FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, cl
   return {};
 }
 
+// An archive that is sent as one patient's file stays one record, so that PUT and DELETE reach all of it.
+Result<formats::Reading> as_one_record(const FeedCall& call, formats::Reading members) {
+  fhir::Emr record;
+  if (call.request.is_file) {
+    TRY(const std::string text, formats::file_part(call.request.body, 0, fhir::most_bundle_size + 1));
+    if (text.size() > fhir::most_bundle_size) return members;
+    record.content = Bytes(text.begin(), text.end());
+  } else {
+    record.content = from_base64(fhir::text_member(call.json, "data")).value_or(Bytes());
+  }
+  record.title = sent_name(call.http);
+  record.media_type = "application/zip";
+  formats::label_record("{}", record);
+  TRY(formats::Enclosed found, formats::unwrap(record));
+  formats::Reading whole{formats::Format::zip};
+  whole.imported.records.push_back(std::move(record));
+  formats::Heading& heading = whole.headings.emplace_back();
+  if (!found.people.empty()) heading.patient = found.people.front();
+  heading.enclosed = std::move(found.people);
+  whole.unread = found.unread;
+  return whole;
+}
+
 FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::Reading> reading, const std::string& whose,
                                          std::string_view declared_type) {
+  const bool has_members = reading && reading->format == formats::Format::zip && reading->imported.records.size() > 1;
+  if (has_members && (!whose.empty() || call.request.method == "PUT")) reading = as_one_record(call, *std::move(reading));
   if (!reading && formats::is_about_another(reading.error()))
     return tl::unexpected(in_fhir_terms(call, intake::enclosing_another(call.request.language).verdict));
   if (!reading) return call.refuse(422, "invalid", reading.error());

@@ -133,6 +133,8 @@ TEST_F(FeedWritesTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
   EXPECT_THAT(journal_of("ehr"), testing::Each(testing::StartsWith("patient_other")));
 }
 
+TEST_F(FeedWritesTest, ADamagedAttachmentGivesAWarning) { EXPECT_EQ(put_inline(noras_cda().substr(0, 200)), "201 written partly_unread"); }
+
 TEST_F(FeedWritesTest, ADocumentThatIsOnlyALinkGivesAWarning) {
   EXPECT_EQ(send("POST", "DocumentReference", document("'url':'https://ehr.example/Binary/77'")), "201 written link_only");
   EXPECT_EQ(send("PUT", "Binary/77", binary("JVBERi0x", ",'securityContext':" + to_nora)), "201 written");

@@ -115,12 +115,14 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
     run_.tally.skip(Skip::unreadable, name, reading.error());
     return {};
   }
+  const bool is_warned = reading->unread > 0 && reading->imported.refused.empty();
   if (reading->unread > 0) {
     run_.tally.warn(name, Failure("parts that the chart marks as unread: {0}", {std::to_string(reading->unread)}));
   }
   // Within one call, a replaced document would never become a record of the patient's history.
   if (std::ranges::any_of(reading->headings, is_replacement)) TRY_VOID(batch_.send());
   for (IntakeDocument& document : documents_of(*std::move(reading))) {
+    if (is_warned) document.is_partly_unread = false;
     const auto* const content = std::get_if<Bytes>(&document.record.content);
     const std::size_t size = content != nullptr ? content->size() : bytes;
     batch_.add(std::move(document), name, size);

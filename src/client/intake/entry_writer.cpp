@@ -160,6 +160,7 @@ class EntryWriter {
   IntakeOutcome follow_links(const SentEntry& entry, const Subject* subject) {
     const Language language = filing_.source().language;
     IntakeOutcome warning{Status::written, entry.flaw.empty() ? "" : "invalid", entry.flaw};
+    if (entry.enclosed.unread > 0) warning = partly_unread(language);
     if (subject == nullptr || entry.enclosed.links.empty()) return warning;
     const std::string labels = fhir::wrapper_labels(entry.resource().text);
     for (const std::string& link : std::set(entry.enclosed.links.begin(), entry.enclosed.links.end())) {

@@ -87,6 +87,7 @@ Result<Outcomes> write_documents(NodeRows& rows, const IntakeSource& source, std
   }
   TRY(const auto wrong, wrappers_of_others(rows.node(), wrappers));
   for (std::size_t i = 0; i < documents.size(); ++i) {
+    if (documents[i].is_partly_unread && subjects[i].member) subjects[i].verdict = partly_unread(source.language);
     if (documents[i].has_links && subjects[i].member)
       subjects[i].verdict = explained(Status::written, "link_only", formats::link_only_warning(), source.language);
   }

@@ -56,6 +56,7 @@ struct IntakeDocument {
   intake::SentOrders orders{};  // by which it is recognised in another patient's chart
   std::vector<clinical::Person> enclosed{};  // whom the documents in its attachments are about
   bool has_links = false;  // in place of attachments
+  bool is_partly_unread = false;  // of the file that it came in
   std::string item = "Binary";  // names it in the sender's journal
 };
 

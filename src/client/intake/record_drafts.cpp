@@ -7,7 +7,7 @@
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/visits.h"
-#include "host/formats/unwrapping.h"
+#include "host/formats/payloads.h"
 
 namespace caduceus::intake {
 namespace {
@@ -141,8 +141,14 @@ fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText
     }
   }
   fhir::Emr record = fhir::record_of(all);
-  // New attachments were checked as they came. One that an earlier release stored unchecked stays unread, and blocks no correction.
-  std::ignore = formats::unwrap(record);
+  if (formats::unwrap(record)) return record;
+  // Each new attachment was checked as it came. One that fails now blocks no correction, and the chart names it as unread.
+  auto bundle = formats::RecordBundle::of(as_text(std::get<Bytes>(record.content)));
+  if (formats::Expansion expansion; formats::unwrap(bundle, expansion, formats::Arrival::earlier)) {
+    const std::string text = bundle.text();
+    if (bundle.entries.size() < fhir::most_entries && text.size() <= fhir::most_records_size)
+      record.content = Bytes(text.begin(), text.end());
+  }
   return record;
 }
 

@@ -14,7 +14,9 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     IntakeDocument& one = all[i];
     one.record = std::move(reading.imported.records[i]);
-    one.has_links = reading.links > 0 && all.size() == 1;
+    one.has_links = reading.links > 0 && i == 0;
+    const bool has_gaps = reading.format != formats::Format::cda && (reading.unread > 0 || !reading.imported.refused.empty());
+    one.is_partly_unread = (has_gaps && i == 0) || (reading.format == formats::Format::zip && !one.record.advice.empty());
     if (i >= reading.headings.size()) continue;
     one.patient = reading.headings[i].patient;
     one.enclosed = reading.headings[i].enclosed;

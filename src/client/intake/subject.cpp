@@ -186,6 +186,11 @@ Result<std::vector<std::size_t>> wrappers_of_others(const OwnNode& node, std::sp
   return wrong;
 }
 
+IntakeOutcome partly_unread(Language language) {
+  const Failure why("a part of it could not be read, and is not in the chart: check it with caduceus emr chart");
+  return explained(Status::written, "partly_unread", why, language);
+}
+
 Subject enclosing_another(Language language) {
   const Failure why("the number, name or birth date in an attached document is not this patient's");
   return {{}, explained(Status::refused, "patient_other", why, language)};

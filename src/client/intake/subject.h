@@ -11,6 +11,8 @@ using Status = IntakeOutcome::Status;
 
 [[nodiscard]] IntakeOutcome explained(Status status, std::string code, const Failure& why, Language language);
 
+[[nodiscard]] IntakeOutcome partly_unread(Language language);
+
 struct StatedSubject {
   clinical::Person person{};
   std::string patient_json{};  // the sender's Patient, if there is one

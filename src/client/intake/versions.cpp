@@ -148,12 +148,12 @@ Version Versions::against_earlier(const IntakeDocument& document, Version versio
   // so an import replaces no live one.
   if (filing_.source().is_back_catalogue && document.orders.sent != 0 && (row.state == Known::State::absent || row.stamp.updated != 0))
     version.stamp = {document.orders.sent, row.stamp.version + 1};
-  if (version.action != IntakeAction::create || may_have(version.name, version)) return version;
+  if (version.action == IntakeAction::add || may_have(version.name, version)) return version;
   // The row of a stored original may have the digest of its whole record.
   const bool may_be_same = !derived_text(document.record).empty() && row.is_whole && filing_.can_correct(version.name, *version.subject);
   if (may_be_same && document_digest(filing_.read_whole(version.name)).value_or(Bytes32{}) == version.digest) {
     version.digest = version.essence = row.digest;
-  } else {
+  } else if (version.action == IntakeAction::create) {
     version.name = binary_name(hash({version.subject->digest, version.digest}));
   }
   return version;

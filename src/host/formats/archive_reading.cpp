@@ -3,11 +3,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/shown_text.h"
-#include "core/clinical/base64.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/file.h"
 #include "host/fhir/labels.h"
 #include "host/formats/dicom.h"
+#include "host/formats/labelled_file.h"
 #include "host/formats/payloads.h"
 #include "host/formats/zip_archive.h"
 
@@ -27,16 +27,6 @@ Json media_labels(const std::string& metadata) {
     return false;
   });
   return labels;
-}
-
-// Only FHIR can have a label, so any other file becomes an attachment.
-std::string as_fhir_record(const fhir::Emr& record) {
-  const auto& bytes = std::get<Bytes>(record.content);
-  if (record.media_type == "application/fhir+json") return std::string(as_text(bytes));
-  const std::string title = clinical::first_of({record.title, "Document"});
-  Json file{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", title}};
-  file["content"][0]["attachment"] = {{"contentType", record.media_type}, {"title", title}, {"data", to_base64(bytes)}};
-  return RecordBundle::of(file.dump(-1, ' ', false, Json::error_handler_t::replace)).text();
 }
 
 class ArchiveReader {
@@ -59,9 +49,7 @@ class ArchiveReader {
     std::vector<fhir::Emr>& records = reading_.imported.records;
     for (fhir::Emr& one : records) {
       if (labels_ == fhir::wrapper_labels("{}")) break;
-      const std::string text = fhir::with_labels_of(labels_, as_fhir_record(one));
-      one.media_type = "application/fhir+json";
-      one.content = Bytes(text.begin(), text.end());
+      label_record(labels_, one);
     }
     if (study_) {
       if (records.empty()) reading_.format = Format::dicom;

@@ -22,7 +22,8 @@ inline void label_record(const std::string& labels, fhir::Emr& record) {
   const std::string text = record.media_type == "application/fhir+json"
                                ? fhir::with_labels_of(labels, as_text(bytes))
                                : R"({"resourceType":"Bundle","type":"collection","entry":[{"resource":)" +
-                                     labelled_file(labels, record.title, record.media_type, bytes, {}) + "}]}";
+                                     labelled_file(labels, clinical::first_of({record.title, "Document"}), record.media_type, bytes, {}) +
+                                     "}]}";
   record.media_type = "application/fhir+json";
   record.content = Bytes(text.begin(), text.end());
 }
