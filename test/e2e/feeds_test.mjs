@@ -49,7 +49,7 @@ async function inboundFhir() {
     await put(ferritin(80), 200, 'repeat');
     await put(fhir.allergy(stranger, 'Kiwi', 'kiwi'), 202, 'not_member');
     await put(fhir.person({ ...nora, born: '1999-01-01' }, 'namesake'), 422);
-    await put(fhir.allergy('Patient/namesake', 'Iodine', 'iodine'), 202, 'not_member');
+    await put(fhir.allergy('Patient/namesake', 'Iodine', 'iodine'), 202, 'unresolved');
   });
 }
 

@@ -18,8 +18,9 @@ using ExactTree = nlohmann::json;
 ExactTree exact_tree(std::string_view text) {
   if (text.starts_with('[')) {
     ExactTree list = ExactTree::array();
-    for (const std::string_view one : elements_of(text, most_resource_values).value_or(std::vector<std::string_view>()))
-      list.push_back(exact_tree(one));
+    for (const std::string_view one : elements_of(text, most_resource_values).value_or(std::vector<std::string_view>())) {
+      if (ExactTree item = exact_tree(one); !item.empty()) list.push_back(std::move(item));
+    }
     return list;
   }
   if (!text.starts_with('{')) return std::string(text);
