@@ -3,11 +3,11 @@
 #include "client/intake/sent_documents.h"
 #include "client/intake/sent_entries.h"
 #include "core/clinical/proposal.h"
-#include "fhir_service/labelled_file.h"
 #include "hospital_fhir/feed_call.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
+#include "host/formats/labelled_file.h"
 
 namespace caduceus {
 namespace {
@@ -138,19 +138,33 @@ FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, cl
   return {};
 }
 
-// REQUIRES: the record holds its bytes.
-void label_record(const std::string& labels, fhir::Emr& record) {
-  const Bytes& bytes = std::get<Bytes>(record.content);
-  const std::string text = record.media_type == "application/fhir+json"
-                               ? fhir::with_labels_of(labels, as_text(bytes))
-                               : R"({"resourceType":"Bundle","type":"collection","entry":[{"resource":)" +
-                                     labelled_file(labels, record.title, record.media_type, bytes, {}) + "}]}";
-  record.media_type = "application/fhir+json";
-  record.content = Bytes(text.begin(), text.end());
+// An archive that is sent as one patient's file stays one record, so that PUT and DELETE reach all of it.
+Result<formats::Reading> as_one_record(const FeedCall& call, formats::Reading members) {
+  fhir::Emr record;
+  if (call.request.is_file) {
+    TRY(const std::string text, formats::file_part(call.request.body, 0, fhir::most_bundle_size + 1));
+    if (text.size() > fhir::most_bundle_size) return members;
+    record.content = Bytes(text.begin(), text.end());
+  } else {
+    record.content = from_base64(fhir::text_member(call.json, "data")).value_or(Bytes());
+  }
+  record.title = sent_name(call.http);
+  record.media_type = "application/zip";
+  formats::label_record("{}", record);
+  TRY(formats::Enclosed found, formats::unwrap(record));
+  formats::Reading whole{formats::Format::zip};
+  whole.imported.records.push_back(std::move(record));
+  formats::Heading& heading = whole.headings.emplace_back();
+  if (!found.people.empty()) heading.patient = found.people.front();
+  heading.enclosed = std::move(found.people);
+  whole.unread = found.unread;
+  return whole;
 }
 
 FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::Reading> reading, const std::string& whose,
                                          std::string_view declared_type) {
+  const bool has_members = reading && reading->format == formats::Format::zip && reading->imported.records.size() > 1;
+  if (has_members && (!whose.empty() || call.request.method == "PUT")) reading = as_one_record(call, *std::move(reading));
   if (!reading && formats::is_about_another(reading.error()))
     return tl::unexpected(in_fhir_terms(call, intake::enclosing_another(call.request.language).verdict));
   if (!reading) return call.refuse(422, "invalid", reading.error());
@@ -165,7 +179,7 @@ FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::R
   if (is_word && clinical::is_among(first.record.media_type, {"application/zip", "application/octet-stream"}))
     first.record.media_type = declared_type;
   if (const std::string labels = fhir::wrapper_labels(call.json); clinical::has_security_label(labels)) {
-    for (IntakeDocument& one : documents) label_record(labels, one.record);
+    for (IntakeDocument& one : documents) formats::label_record(labels, one.record);
   }
   if (call.request.method == "PUT") {
     if (documents.size() != 1 || call.request.path.size() != 2 || !intake::is_resource_id(call.request.path.back()))
