@@ -8,6 +8,8 @@
 #include "core/clinical/presentation.h"
 #include "core/crypto/answer.h"
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/doctor_restore.h"
 #include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
@@ -94,6 +96,35 @@ std::optional<PersonCache::Person> person_in_chart(const DoctorChart& made, cons
   return std::nullopt;
 }
 
+std::vector<ReadableRecord> records_to_bring(const AgentView& view, bool is_search, const ReadableRecord* named) {
+  using roles::agent::FetchCost;
+  std::vector<ReadableRecord> wanted;
+  std::ranges::copy_if(view.records, std::back_inserter(wanted), [&](const ReadableRecord& one) {
+    if (!one.is_fetchable(FetchCost::use)) return false;
+    const bool spends = one.fetch_by->cost == FetchCost::use;
+    if (is_search) return spends || one.is_fhir || one.size <= quickly_sent;
+    return &one == named || (spends && named != nullptr && named->file.empty() && named->fetch_by == one.fetch_by);
+  });
+  return wanted;
+}
+
+bool has_failed(const roles::agent::Right& right) { return right.listing.contact == roles::agent::Contact::failed; }
+
+// Says whether the agent's rounds have not listed the chart lately, although no hospital of it is known to be silent.
+bool awaits_listing(const AgentView& view, const Identity& patient) {
+  constexpr std::uint64_t lately = 120'000;  // ms
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of(view.tables, patient);
+  std::erase_if(rights, [&](const roles::agent::Right& one) { return !one.is_in_force(view.now); });
+  if (std::ranges::any_of(rights, has_failed)) return false;
+  const bool has_team = std::ranges::any_of(rights, [](const roles::agent::Right& one) { return one.grant.is_team; });
+  if (!has_team && view.tables.get(roles::care_team_patients, patient)) return true;
+  const bool is_restored = view.tables.get(roles::restore_time, Byte{0}).has_value();
+  return std::ranges::any_of(rights, [&](const roles::agent::Right& one) {
+    if (one.kind == roles::agent::RightKind::authorship) return is_restored && one.listing.contact == roles::agent::Contact::none;
+    return !one.listing.is_older && distance(one.listing.as_of, view.now) > lately;
+  });
+}
+
 }  // namespace
 
 FhirChart::FhirChart(DoctorSession& session, const FhirRequest& request, Asks asks)
@@ -125,11 +156,11 @@ const ReadableRecord* FhirChart::find(const std::string& id) const {
   return found == view_.records.end() ? nullptr : &*found;
 }
 
-// The agent's rounds keep an open chart current, so the further requests of one screen wait for nobody.
+// The agent's rounds keep charts current, so most requests wait for no hospital.
 FhirResult<void> FhirChart::refresh() {
-  constexpr std::uint64_t fresh = 60'000;  // ms
   std::set<Identity> stale = scope_.patients.items.empty() ? std::set<Identity>() : known_patients(view_);
-  std::erase_if(stale, [&](const Identity& patient) { return session_.open_charts.is_within(patient, fresh, view_.now); });
+  for (const Identity& patient : stale) session_.open_charts.note(patient, view_.now);
+  std::erase_if(stale, [&](const Identity& patient) { return !awaits_listing(view_, patient); });
   if (stale.empty()) return {};
   if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
   std::vector<std::string> unanswered;  // The chart names these hospitals.
@@ -141,18 +172,21 @@ FhirResult<void> FhirChart::refresh() {
 FhirResult<void> FhirChart::bring(const std::string& id) {
   using roles::agent::FetchCost;
   TRY_VOID(refresh());
-  const ReadableRecord* const named = find(id);
-  std::vector<ReadableRecord> wanted;
-  std::ranges::copy_if(view_.records, std::back_inserter(wanted), [&](const ReadableRecord& one) {
-    if (!one.is_fetchable(FetchCost::use)) return false;
-    const bool spends = one.fetch_by->cost == FetchCost::use;
-    if (id.empty()) return spends || one.is_fhir || one.size <= quickly_sent;
-    return &one == named || (spends && named != nullptr && named->file.empty() && named->fetch_by == one.fetch_by);
+  std::vector<ReadableRecord> wanted = records_to_bring(view_, id.empty(), find(id));
+  // A search does not wait for a silent hospital's records, unless they cost a use: no round fetches those.
+  FetchedCopies fetched;
+  std::erase_if(wanted, [&](const ReadableRecord& one) {
+    const auto right = tables_.get(roles::agent::reader_rights, one.fetch_by->right);
+    if (!id.empty() || one.fetch_by->cost == FetchCost::use || !right || !has_failed(*right)) return false;
+    const std::string why = session_.say(Failure("{0}: {1}", {to_string(one.hospital), Failure("no answer in time")}));
+    fetched.missing[one.id] = {one.hospital, *one.place, one.title, why, std::string(MissingRecord::no_answer)};
+    return true;
   });
-  if (wanted.empty()) return {};
-  if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
-  const FetchedCopies fetched = fetch_copies(session_, wanted);
-  look_anew();
+  if (!wanted.empty()) {
+    if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
+    fetched.missing.merge(fetch_copies(session_, wanted).missing);
+    look_anew();
+  }
   for (const ReadableRecord& record : view_.records) {
     const auto missing = fetched.missing.find(record.id);
     if (missing == fetched.missing.end()) continue;

@@ -27,6 +27,8 @@ class ChartRefresh {
     if (depth == RefreshDepth::rights) return list(roles::agent::rights_of(session_.step(), patient), {});
     roles::WriteSet step = session_.step();
     roles::agent::add_authorship(step, session_.self().licence.licence, patient);
+    if (depth == RefreshDepth::documents || !session_.open_charts.is_within(patient, stays_open, session_.now()))
+      retry_missed(step, patient);
     if (!step.writes().empty()) TRY_VOID(session_.write(step));
     session_.open_charts.note(patient, session_.now());
     TRY_VOID(list(roles::agent::rights_of(session_.step(), patient), {patient}));
@@ -36,9 +38,13 @@ class ChartRefresh {
   Result<void> all(bool is_thorough) {
     options_.is_background = true;
     must_tidy_ = is_thorough;
-    std::vector<Right> rights = roles::agent::rights_of(session_.step(), std::nullopt);
-    if (!is_thorough) std::erase_if(rights, is_listed_seldom);
     std::vector<Identity> open = session_.open_charts.within(stays_open, session_.now());
+    roles::WriteSet step = session_.step();
+    std::set<roles::agent::RightKey> authored;
+    for (const Identity& patient : open) authored.insert(roles::agent::add_authorship(step, session_.self().licence.licence, patient));
+    if (!step.writes().empty()) TRY_VOID(session_.write(step));
+    std::vector<Right> rights = roles::agent::rights_of(session_.step(), std::nullopt);
+    std::erase_if(rights, [&](const Right& right) { return !is_thorough && is_listed_seldom(right) && !authored.contains(right.key); });
     // Showing a team's grant is logged as a look. One that has brought copies is shown anyway, to learn of its end.
     std::erase_if(rights, [&](const Right& right) {
       return right.grant.is_team && !right.listing.is_shown && !right.is_used && std::ranges::count(open, right.key.patient) == 0;
@@ -61,6 +67,17 @@ class ChartRefresh {
   static bool is_listed_seldom(const Right& right) {
     const auto& refusal = right.listing.refusal;
     return right.kind == roles::agent::RightKind::authorship || (refusal && refusal->reason.value == name(Reject::grant_forged));
+  }
+
+  // A record that did not arrive is asked for once at each opening, if that spends no use.
+  static void retry_missed(roles::WriteSet& step, const Identity& patient) {
+    for (const Right& right : roles::agent::rights_of(step, patient)) {
+      if (right.kind == roles::agent::RightKind::emergency) continue;
+      for (roles::agent::Row& row : roles::agent::rows_beside(step, right.key)) {
+        roles::agent::Cover& cover = row.cover(right.key.id);
+        if (!cover.run && std::exchange(cover.was_missed, false)) roles::agent::put_row(step, std::move(row));
+      }
+    }
   }
 
   [[nodiscard]] bool is_team_patient(const Identity& patient) const {

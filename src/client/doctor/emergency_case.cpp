@@ -215,7 +215,11 @@ class CaseReader {
   // An emergency gets a withdrawn record as one that is not there, and only the catalogue says why.
   Result<Reading> finish() && {
     std::vector<roles::agent::Right> rights = roles::agent::rights_of(session_.step(), opened_.patient);
-    std::erase_if(rights, [&](const roles::agent::Right& one) { return !answered_.contains(one.key); });
+    std::erase_if(rights, [&](const roles::agent::Right& one) {
+      constexpr std::uint64_t just_listed = 3000;  // ms
+      const bool is_known = reading_.missing.empty() && !one.listing.is_older && distance(one.listing.as_of, session_.now()) < just_listed;
+      return is_known || !answered_.contains(one.key) || one.listing.contact == roles::agent::Contact::failed;
+    });
     TRY_VOID(list_rights(session_, std::move(rights)));  // The chart names a hospital that does not answer.
     CaseStatuses statuses = reading_.missing.empty() ? CaseStatuses() : statuses_in_case(session_, opened_);
     for (MissingRecord& one : reading_.missing) {
