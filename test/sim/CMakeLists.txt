@@ -33,6 +33,10 @@ caduceus_check(sim.sup.fetches_large_blocks_though_one_is_off
 caduceus_check(sim.both.restart_keeps_what_is_above_the_anchor COMMAND ${lab} sim both --seed 22 --faults crash,partition)
 # A write of its shares was torn, the hospital was expelled, and the copy that the write had left stayed for ever.
 caduceus_check(sim.roles.custody.the_expelled_keep_no_copy COMMAND ${lab} sim roles --custody --openers 0 --seed 6)
+caduceus_check(sim.consent.two_restores_of_one_backup_give_other_numbers COMMAND ${lab} sim consent --seed 42)
+caduceus_check(sim.consent.an_earlier_version_stays_withheld_after_a_restore COMMAND ${lab} sim consent --seed 106)
+caduceus_check(sim.consent.a_lost_correction_can_be_taken_back COMMAND ${lab} sim consent --seed 131)
+caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 1084)
 
 # Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
 function(many_seeds name)
@@ -142,6 +146,18 @@ injected_bug(roles accept-other-doctor 2 --steps 400 --faults delay,cheats)
 injected_bug(roles check-out-of-turn 2 --steps 400 --faults delay,cheats)
 # Who got no answer enrols again.
 injected_bug(roles keep-first-keyslot 1 --steps 400 --faults loss,crash)
+
+injected_bug(consent overlook-label 5)
+injected_bug(consent follow-import 2)
+injected_bug(consent forget-unticked 14)
+injected_bug(consent stale-catalogue 11)
+injected_bug(consent restore-without-endings 14)
+injected_bug(consent keep-gone-record 7)
+injected_bug(consent drop-earlier-versions 2)
+injected_bug(consent drop-outdated-tags 7)
+injected_bug(consent hide-outage 1)
+injected_bug(consent unlogged-read 1)
+injected_bug(consent admit-any-staff 2)
 
 # An opening costs seconds, so a bug of the master secrets gets only the people that it needs.
 set(custody --custody --hospitals 4 --jobs 1)

@@ -535,6 +535,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     ids.push_back(record_at(one.row.key.hospital, one.row.key.place));
     input.sources.push_back(one.source());
     if (one.row.copies.items.empty()) input.sources.back().content = clinical::Content::not_fetched;
+    if (input.sources.back().is_left_out()) found.unread.insert(ids.back());
     if (one.is_unconfirmed) found.unconfirmed.insert(ids.back());
   }
   const clinical::Chart chart = clinical::chart_of(std::move(input));

@@ -27,6 +27,7 @@ struct ReaderChart {
   std::set<Id> named{};  // by the pages of this refresh
   std::set<Id> removed{};  // by them, as erased or gone
   std::set<Id> shown{};  // whose entries the chart has
+  std::set<Id> unread{};  // that the chart names as not fetched
   std::set<Id> unconfirmed{};
   std::set<Id> current_medicines{};
   std::set<Id> outdated{};

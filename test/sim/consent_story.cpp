@@ -292,7 +292,7 @@ class Story {
 
   void check_kept(const ReaderChart& chart, Id r) {
     const bool is_shown = chart.shown.contains(r);
-    if (!is_shown) expect(chart.lacks_records, "a record that leaves a chart leaves a gap", r);
+    if (!is_shown) expect(chart.lacks_records || chart.unread.contains(r), "a record that leaves a chart leaves a gap", r);
     const bool has_ended = std::ranges::any_of(model_.grants, [&](const Permit& one) { return one.is_revoked || one.until <= model_.now; });
     if (at(r).is_lost && !has_ended && !has_refused_) expect(is_shown, "a restore takes no record from a reader", r);
   }
