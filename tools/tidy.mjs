@@ -1,6 +1,6 @@
 // Runs clang-tidy on those of the named C++ files that have not passed it with their present content, and records the ones that pass.
 // Run it from the checkout's root, by ./dev lint, which prepares the compile commands.
-//   node tools/tidy.mjs [--all] FILE…     --all: also the files that have passed
+//   node tools/tidy.mjs [--all] FILE…     --all: also the files that have passed, and with the static analyser's whole budget
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -52,6 +52,8 @@ async function isClean({ entry, members }) {
   const args = ['--quiet', '--warnings-as-errors=*', `-p=${unitFolder}`, `--header-filter=^(${reported})$`, entry.file];
   // The static analyser exhausts its budget in GoogleTest's macros, in every test. The sanitizer slices run all tests instead.
   if (entry.file.endsWith('_test.cpp')) args.push('--checks=-clang-analyzer-*');
+  // With its whole budget of 225,000 steps for each function, a large change would not be checked within CI's time limit.
+  if (!options.all) args.push(...['-Xclang', '-analyzer-config', '-Xclang', 'max-nodes=5000'].map((one) => `--extra-arg=${one}`));
   try {
     await promisify(execFile)('clang-tidy-19', args, { maxBuffer: 1 << 28 });
     return true;
