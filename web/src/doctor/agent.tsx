@@ -4,7 +4,8 @@ import type { TokenRow } from "../api_types.ts";
 import { formatDate, formatList, formatTime } from "../format.ts";
 import { doctorName, hospitalName } from "../names.ts";
 import { Button, Card, Details, Facts, Form, List, Loading, Messages, Notice, Page, Select, TextField, Tick, Troubles } from "../parts/index.ts";
-import { say, tell } from "../words/doctor.ts";
+import { say } from "../words/doctor.ts";
+import { say as sayLater, tell as tellLater } from "../words/doctor_later.ts";
 import { patientName } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
 
@@ -23,9 +24,9 @@ export function Agent() {
         <Card title={doctorName(report.identity)}>
           <Facts
             of={[
-              [say("hospital"), hospitalName(report.hospital)],
-              [say("licence_until"), formatDate(report.expires)],
-              [say("to_be_sent"), report.deliveries + report.letters > 0 && say("things_wait", { n: report.deliveries + report.letters })],
+              [sayLater("hospital"), hospitalName(report.hospital)],
+              [sayLater("licence_until"), formatDate(report.expires)],
+              [sayLater("to_be_sent"), report.deliveries + report.letters > 0 && sayLater("things_wait", { n: report.deliveries + report.letters })],
             ]}
           />
           <div class="actions">
@@ -35,7 +36,7 @@ export function Agent() {
                 await again();
               }}
             >
-              {say("look_now")}
+              {sayLater("look_now")}
             </Button>
           </div>
         </Card>
@@ -50,24 +51,24 @@ function Pin({ hasPin, onChosen }: { hasPin: boolean; onChosen: () => Promise<vo
   const [pin, setPin] = useState("");
   const [repeated, setRepeated] = useState("");
   const choose = async () => {
-    if (pin !== repeated) throw new Error(say("pins_differ"));
+    if (pin !== repeated) throw new Error(sayLater("pins_differ"));
     await call("pin", { pin });
     setPin("");
     setRepeated("");
     await onChosen();
   };
   const form = (
-    <Form send={say("choose_pin")} onSend={choose}>
-      <TextField label={say("new_pin")} hint={say("new_pin_hint")} type="password" required value={pin} onValue={setPin} />
-      <TextField label={say("pin_repeated")} type="password" required value={repeated} onValue={setRepeated} />
+    <Form send={sayLater("choose_pin")} onSend={choose}>
+      <TextField label={sayLater("new_pin")} hint={sayLater("new_pin_hint")} type="password" required value={pin} onValue={setPin} />
+      <TextField label={sayLater("pin_repeated")} type="password" required value={repeated} onValue={setRepeated} />
     </Form>
   );
   return (
-    <Card title={say("pin_title")}>
+    <Card title={sayLater("pin_title")}>
       <p>{say(hasPin ? "pin_chosen" : "pin_why")}</p>
       {hasPin ? (
-        <Details summary={say("pin_forgotten")}>
-          <p>{say("pin_forgotten_why")}</p>
+        <Details summary={sayLater("pin_forgotten")}>
+          <p>{sayLater("pin_forgotten_why")}</p>
           {form}
         </Details>
       ) : (
@@ -83,13 +84,13 @@ const rights = ["read", "write", "ask"] as const;
 function Programs() {
   const { report, again, ...rest } = useReport("token-list", { offline: true });
   return (
-    <Card title={say("programs")}>
-      <p>{say("programs_why")}</p>
+    <Card title={sayLater("programs")}>
+      <p>{sayLater("programs_why")}</p>
       <Troubles of={rest} />
       {report && report.tokens.length > 0 && (
         <List of={report.tokens} keyOf={(token) => token.id} each={(token) => <Program of={token} onGone={again} />} />
       )}
-      <Details summary={say("let_in")}>
+      <Details summary={sayLater("let_in")}>
         <NewToken onMade={again} />
       </Details>
     </Card>
@@ -108,11 +109,11 @@ function Program({ of: token, onGone }: { of: TokenRow; onGone: () => Promise<vo
     <div>
       <strong dir="auto">{token.name}</strong>
       <p>
-        {say("may_do", { what })} · <span dir="auto">{token.patients.length > 0 ? formatList(token.patients.map(nameOf)) : token.for}</span>
+        {sayLater("may_do", { what })} · <span dir="auto">{token.patients.length > 0 ? formatList(token.patients.map(nameOf)) : token.for}</span>
       </p>
-      <p class="quiet">{token.used ? say("used_last", { time: formatTime(token.used) }) : say("never_used")}</p>
+      <p class="quiet">{token.used ? sayLater("used_last", { time: formatTime(token.used) }) : sayLater("never_used")}</p>
       <div class="actions">
-        <Button onPress={revoke}>{say("shut_out")}</Button>
+        <Button onPress={revoke}>{sayLater("shut_out")}</Button>
       </div>
     </div>
   );
@@ -135,24 +136,24 @@ function NewToken({ onMade }: { onMade: () => Promise<void> }) {
     <>
       {made && (
         <Notice tone="good">
-          <p>{tell("token_made", { name: made.name })}</p>
+          <p>{tellLater("token_made", { name: made.name })}</p>
           <p>
             <code class="token">{made.token}</code>
           </p>
-          <p>{say("token_made_why")}</p>
+          <p>{sayLater("token_made_why")}</p>
         </Notice>
       )}
-      <Form send={say("make_token")} onSend={make}>
-        <TextField label={say("program_name")} hint={say("program_name_hint")} required mostBytes={64} value={name} onValue={setName} />
+      <Form send={sayLater("make_token")} onSend={make}>
+        <TextField label={sayLater("program_name")} hint={sayLater("program_name_hint")} required mostBytes={64} value={name} onValue={setName} />
         {rights.map((right) => (
           <Tick
             key={right}
-            label={say("may_do", { what: say(`right_${right}`) })}
+            label={sayLater("may_do", { what: say(`right_${right}`) })}
             isTicked={may.includes(right)}
             onTick={(isTicked) => setMay(rights.filter((one) => (one === right ? isTicked : may.includes(one))))}
           />
         ))}
-        <Select label={say("of_whom")} value={patient} options={[{ value: "", label: say("of_all") }, ...patients]} onValue={setPatient} />
+        <Select label={sayLater("of_whom")} value={patient} options={[{ value: "", label: sayLater("of_all") }, ...patients]} onValue={setPatient} />
       </Form>
     </>
   );

@@ -3,12 +3,12 @@ import "./style.css";
 import { doctorName, hospitalName } from "../names.ts";
 import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
-import { Agent } from "./agent.tsx";
 import { guardDrafts } from "./chart/drafts.ts";
 import { Home, newAnswers, useSeen } from "./home.tsx";
 import { PatientPage } from "./patient.tsx";
 import { EmergencyCase } from "./emergency_case.tsx";
 import { EmergencyOpen } from "./emergency_open.tsx";
+import { Later } from "./later.tsx";
 import { useReport } from "./operations.ts";
 
 function ofPatient([patient, ...path]: readonly string[]) {
@@ -38,7 +38,7 @@ function Doctor() {
           page: (rest) => ofPatient(rest) ?? <Home answers={answers} putAway={putAway} />,
         },
         { path: "emergency", label: say("emergency"), icon: "emergency", page: ofEmergency },
-        { path: "you", label: say("you"), icon: "settings", page: () => <Agent /> },
+        { path: "you", label: say("you"), icon: "settings", page: () => <Later draw={({ Agent }) => <Agent />} /> },
       ]}
     />
   );

@@ -7,7 +7,8 @@ import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
 import { Card, Details, FileField, Form, Icon, Messages, Notice, Progress, TextField, Tick } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
-import { say, tell } from "../words/doctor.ts";
+import { say } from "../words/doctor.ts";
+import { say as sayLater, tell as tellLater } from "../words/doctor_later.ts";
 import { whoIs } from "./card.tsx";
 import { RecordTitle, usePatient } from "./names.tsx";
 import { call } from "./operations.ts";
@@ -74,7 +75,7 @@ function useChosenFiles(patient: string): Chosen {
     files,
     check,
     isBusy,
-    progress: part === undefined ? progress || say("checking") : say("handing_over"),
+    progress: part === undefined ? progress || sayLater("checking") : sayLater("handing_over"),
     part,
     error,
     add: (added) => void (added.length > 0 && change(async () => [...files, ...(await handOver(added))])),
@@ -92,12 +93,12 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
     setAttempt(attempt + 1);
     chosen.add(files);
   };
-  const title = corrects ? say("correct_of", { name }) : say("write_of", { name });
+  const title = corrects ? sayLater("correct_of", { name }) : sayLater("write_of", { name });
   if (written) return <Done title={title} patient={patient} records={written} />;
   return (
     <Card title={title}>
       <p class="quiet">{say(corrects ? "correct_why" : "write_why")}</p>
-      <FileField key={attempt} label={say("files")} hint={say("files_hint")} multiple={!corrects} onFiles={add} />
+      <FileField key={attempt} label={say("files")} hint={sayLater("files_hint")} multiple={!corrects} onFiles={add} />
       {chosen.isBusy && <Progress text={chosen.progress} part={chosen.part} />}
       {chosen.error && <Notice tone="bad"><Messages of={[chosen.error]} /></Notice>}
       <Files of={chosen} />
@@ -114,7 +115,7 @@ function Files({ of }: { of: Chosen }) {
           <span>
             <bdi>{one.file.name}</bdi> <span class="quiet">{formatSize(one.file.size)}</span>
           </span>
-          <button type="button" class="plain" aria-label={say("take_out", { file: one.file.name })} onClick={() => of.remove(one)}>
+          <button type="button" class="plain" aria-label={sayLater("take_out", { file: one.file.name })} onClick={() => of.remove(one)}>
             <Icon name="close" />
           </button>
         </li>
@@ -127,36 +128,36 @@ function Files({ of }: { of: Chosen }) {
 function Whose({ of }: { of: CheckedFiles }) {
   if (!of.fits && of.names.length > 1)
     return (
-      <Notice tone="bad" title={say("several_people")}>
-        {tell("several_people_why", { names: of.names.join(", ") })}
+      <Notice tone="bad" title={sayLater("several_people")}>
+        {tellLater("several_people_why", { names: of.names.join(", ") })}
       </Notice>
     );
   const found = of.person || of.names[0];
   if (!of.fits)
     return (
-      <Notice tone="bad" title={say("another_person")}>
-        {found && <p>{tell("files_are_of", { person: found })}</p>}
+      <Notice tone="bad" title={sayLater("another_person")}>
+        {found && <p>{tellLater("files_are_of", { person: found })}</p>}
         <Messages of={[of.why]} />
       </Notice>
     );
   if (of.warnings.length > 0)
     return (
-      <Notice tone="warning" title={say("another_person")}>
-        {found && <p>{tell("files_are_of", { person: found })}</p>}
+      <Notice tone="warning" title={sayLater("another_person")}>
+        {found && <p>{tellLater("files_are_of", { person: found })}</p>}
         {of.warnings.map((warning) => (
           <p dir="auto">{warning}</p>
         ))}
       </Notice>
     );
-  if (of.names.length === 0) return <Notice>{of.name ? tell("no_name_in_files", { name: of.name }) : say("no_name_at_all")}</Notice>;
-  return <Notice tone="good">{of.name ? tell("hers", { name: found }) : tell("named_now", { name: found })}</Notice>;
+  if (of.names.length === 0) return <Notice>{of.name ? tellLater("no_name_in_files", { name: of.name }) : sayLater("no_name_at_all")}</Notice>;
+  return <Notice tone="good">{of.name ? tellLater("hers", { name: found }) : tellLater("named_now", { name: found })}</Notice>;
 }
 
 function kindOf(record: PlannedRow): string {
-  if (record.resources > 0) return say("entries", { n: record.resources });
+  if (record.resources > 0) return sayLater("entries", { n: record.resources });
   const [kind = ""] = record.media_type.split("/");
   if (record.media_type === "application/pdf") return "PDF";
-  return kind === "image" ? say("picture") : kind === "text" ? say("text") : say("file");
+  return kind === "image" ? sayLater("picture") : kind === "text" ? say("text") : say("file");
 }
 
 function Planned({ of }: { of: readonly PlannedRow[] }) {
@@ -179,7 +180,7 @@ function LeftOut({ of }: { of: CheckedFiles }) {
   const all = [...of.failed, ...of.refused];
   if (all.length === 0) return null;
   return (
-    <Details summary={say("left_out", { n: all.length })} isOpen={of.failed.length > 0}>
+    <Details summary={sayLater("left_out", { n: all.length })} isOpen={of.failed.length > 0}>
       <ul class="items">
         {all.map((one, i) => (
           <li key={i}>
@@ -211,13 +212,13 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
   const isAlone = fresh.length === 1 && files.length === 1 && fresh[0]!.resources === 0; // it does not say itself what it is
 
   const write = async () => {
-    if (!check.fits && !isSure) throw new Error(say("say_that_hers"));
+    if (!check.fits && !isSure) throw new Error(sayLater("say_that_hers"));
     const keyword = keywords
       .split(/[,，、;；\n]/)
       .map((one) => one.trim())
       .filter(Boolean);
     const long = keyword.find((one) => tooLong(one, 64));
-    if (long) throw new Error(say("long_keyword", { keyword: long }));
+    if (long) throw new Error(sayLater("long_keyword", { keyword: long }));
     const words = isAlone ? { title: title || undefined, date: date || undefined, keyword: keyword.length > 0 ? keyword : undefined } : {};
     const input = {
       ...(await whoIs(patient)),
@@ -233,34 +234,34 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
     <>
       <Whose of={check} />
       {before.length > 0 && (
-        <Details summary={say("written_before", { n: before.length })}>
+        <Details summary={sayLater("written_before", { n: before.length })}>
           <Planned of={before} />
         </Details>
       )}
       <LeftOut of={check} />
-      {corrects && fresh.length > 1 && <Notice tone="warning">{say("one_record_only", { n: fresh.length })}</Notice>}
+      {corrects && fresh.length > 1 && <Notice tone="warning">{sayLater("one_record_only", { n: fresh.length })}</Notice>}
       {fresh.length > 0 && !(corrects && fresh.length > 1) && (
         <Form send={say(corrects ? "correct_now" : "write_now", { n: fresh.length })} onSend={write}>
-          <h2>{say("will_be_written", { n: fresh.length })}</h2>
+          <h2>{sayLater("will_be_written", { n: fresh.length })}</h2>
           <Planned of={fresh} />
           {isAlone && (
             <TextField label={say("title")} hint={say("title_hint")} required={false} mostBytes={200} value={title} onValue={setTitle} />
           )}
           {isAlone && <TextField label={say("date")} type="date" required={false} value={date} onValue={setDate} />}
           {isAlone && (
-            <TextField label={say("keywords")} hint={say("keywords_hint")} required={false} value={keywords} onValue={setKeywords} />
+            <TextField label={sayLater("keywords")} hint={sayLater("keywords_hint")} required={false} value={keywords} onValue={setKeywords} />
           )}
           {!check.name && check.names.length === 0 && (
             <TextField
-              label={say("her_name")}
-              hint={say("her_name_hint")}
+              label={sayLater("her_name")}
+              hint={sayLater("her_name_hint")}
               required={false}
               mostBytes={256}
               value={name}
               onValue={setName}
             />
           )}
-          {!check.fits && <Tick label={say("hers_nevertheless")} isTicked={isSure} onTick={setSure} />}
+          {!check.fits && <Tick label={sayLater("hers_nevertheless")} isTicked={isSure} onTick={setSure} />}
         </Form>
       )}
     </>
@@ -286,7 +287,7 @@ function Done({ title, patient, records }: { title: string; patient: string; rec
       </ul>
       <div class="actions">
         <a class="button main" href={addressOf("patients", patient, "timeline")}>
-          {say("to_patient")}
+          {sayLater("to_patient")}
         </a>
       </div>
     </Card>

@@ -12,10 +12,10 @@ import { addressOf, type Path, scrollBack } from "../../route.ts";
 import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { Ask } from "../ask.tsx";
+import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
 import { call, useReport } from "../operations.ts";
 import { useReading } from "../reading.tsx";
-import { Write } from "../write.tsx";
 import { openForm } from "./drafts.ts";
 import { Drafts, FormPanel } from "./forms.tsx";
 import { useNewRecords } from "./news.tsx";
@@ -45,7 +45,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
   const content = () => {
     if (tab === "access") return access;
     if (tab === "ask") return <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />;
-    if (tab === "write" || tab === "correct") return <Write patient={patient} corrects={rest[0]} />;
+    if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write patient={patient} corrects={rest[0]} />} />;
     if (!chart) return !error && <Loading />;
     if (tab === "results") return <Results scope={scope} chosen={rest[0]} />;
     if (tab === "timeline") return <Timeline scope={scope} />;

@@ -1,0 +1,3 @@
+// The pages that neither a chart nor an emergency needs. They have a script of their own.
+export { Agent } from "./agent.tsx";
+export { Write } from "./write.tsx";
