@@ -67,9 +67,7 @@ struct CatalogueTables {
   TransactionHash write(const std::string& text) { return store({text}); }
   TransactionHash correct(const TransactionHash& earlier, const std::string& text) { return store({text}, {{}, earlier, false}); }
   void withdraw(const TransactionHash& earlier) { store({"withdrawn"}, {{}, earlier, true}); }
-  void erase(const TransactionHash& htxm) {
-    record_erasure(step, {hospital, htxm, now, {}, {G1::generator(), {}, {}}});
-  }
+  void erase(const TransactionHash& htxm) { record_erasure(step, {hospital, htxm, now, {}, {G1::generator(), {}, {}}}); }
   void choose(const Bytes32& subject, bool is_set = true) {
     now = now + 1000;
     EXPECT_TRUE(set_exclusion(step, patient, {subject, is_set, now}));

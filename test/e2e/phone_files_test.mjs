@@ -90,7 +90,13 @@ await runWithPhones(net, async (newPhone, wrong) => {
   const made = comparable((await tab.saves(() => tab.press('Save as a file (IPS)'))).path);
   await onComputer('summary', '--ips', net.path('ips.json'));
   assert.deepEqual(made, comparable(net.path('ips.json')));
-  assert.deepEqual(JSON.stringify(made.resources).match(/Pollen \d/g).sort(), ['Pollen 0', 'Pollen 5'], 'an empty note is left out');
+  assert.deepEqual(
+    JSON.stringify(made.resources)
+      .match(/Pollen \d/g)
+      .sort(),
+    ['Pollen 0', 'Pollen 5'],
+    'an empty note is left out',
+  );
   assert.equal(new Set(JSON.stringify(made.sections).match(/Pollen \d/g)).size, 6);
   console.log(`ok      the IPS file has the same ${made.resources.length} resources as a computer's`);
 

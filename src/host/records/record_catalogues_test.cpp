@@ -89,7 +89,8 @@ TEST_F(RecordCataloguesTest, AGrantFollowsUntilARecordIsTakenBackAndItIsRevoked)
   const roles::Exclusion back{roles::taken_back_subject(guest().identity(), later[0]), true, NodeClock::wall()};
   get<roles::Done>(patient(), roles::sign_exclusion(ppub(), own, hospital().identity(), back, world().rng));
   EXPECT_EQ(fetch(guest(), given, {2, 1}), "grant_records");
-  get<roles::Done>(patient(), roles::sign_revocation(ppub(), own, hospital().identity(), policy_hash(given.grant.policy), NodeClock::wall(), world().rng));
+  get<roles::Done>(patient(), roles::sign_revocation(ppub(), own, hospital().identity(), policy_hash(given.grant.policy), NodeClock::wall(),
+                                                     world().rng));
   EXPECT_EQ(list(guest(), query), "grant_revoked");
 }
 
