@@ -228,7 +228,7 @@ async function answersAReferralOnAPage(browser) {
   await look('sharing');
   await person.press('Stop sharing');
   await person.sees('can no longer read it.');
-  assert((await patient('grants')).grants.every((one) => one.revoked));
+  assert((await patient('grants')).grants.every((one) => one.revoked && /could read/.test(one.sentence)));
   assert.deepEqual(wrong, []);
 }
 

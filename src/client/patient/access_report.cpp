@@ -181,6 +181,16 @@ std::vector<PatientEmergencyRow> emergency_rows(Language language, const WriteSe
   return rows;
 }
 
+// People get the published names, too. The account stays, since a name can be changed afterwards.
+std::string access_line(const Wallet& wallet, const pat::Access& access, const Asker& asker, const PatientAccessRow& row) {
+  std::string line = row.sentence;
+  const std::string accounts = wallet.say(Phrase::doctor_of, {row.doctor, row.doctor_of}), person = wallet.display_name(access.doctor);
+  if (const std::size_t at = line.find(accounts); at != std::string::npos && person != access.doctor.name.value)
+    line.replace(at, accounts.size(),
+                 wallet.say(Phrase::doctor_of, {person + " (" + row.doctor + ")", wallet.display_name(asker.employer)}));
+  return row.htxu ? line + " [" + row.htxu->substr(0, shown_digits) + "]" : line;
+}
+
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
@@ -203,7 +213,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   report.output.complete = is_complete;
   for (const pat::Access& access : shown) {
     const PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
-    report.say(to_text(access.time), row.htxu ? row.sentence + " [" + row.htxu->substr(0, shown_digits) + "]" : row.sentence);
+    report.say(to_text(access.time), access_line(wallet, access, askers.of(access), row));
   }
   for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
     const std::string htxu = to_hex(dispute.transaction.terms.htxu);

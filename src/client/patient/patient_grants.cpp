@@ -56,11 +56,15 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
     what = wallet.say(Phrase::grant_follows,
                       {std::to_string(grant.chosen().size()), scope_in_words(clinical::Formatter(wallet.language()), {grant.topics()})});
   }
-  if (!grant.spends_uses()) return wallet.say(Phrase::grant_without_uses, {reader, hospital, until, purpose, what});
   // An answer for all hospitals may have hundreds of titles.
   const auto request = wallet.step().get(pat::questions, grant.held.question);
-  if (!(request && request->scoped.value) && grant.chosen().size() <= most_records_at_once)
-    return grant_in_words(wallet.language(), wallet.step(), policy);
+  const bool has_titles = grant.spends_uses() && !(request && request->scoped.value) && grant.chosen().size() <= most_records_at_once;
+  if (grant.held.revoked || policy.expires <= wall_clock()) {
+    if (has_titles) what = records_in_words(wallet.step(), policy.hospital, grant.chosen());
+    return wallet.say(Failure("{0} could read records of {1}, for {2}: {3}", {reader, hospital, purpose, what}));
+  }
+  if (!grant.spends_uses()) return wallet.say(Phrase::grant_without_uses, {reader, hospital, until, purpose, what});
+  if (has_titles) return grant_in_words(wallet.language(), wallet.step(), policy);
   return wallet.say(Phrase::grant_sentence, {reader, hospital, until, times_in_words(wallet.language(), policy.uses), purpose, what});
 }
 

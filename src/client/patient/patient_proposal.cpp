@@ -123,6 +123,16 @@ std::string seen_text(const roles::WriteSet& step) {
   return all.empty() ? std::string(no_records) : clinical::joined(all, ",");
 }
 
+std::string omitted_dangers(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
+  std::set<std::string> wanted, shared;
+  for (const ProposedRecord& one : offered) {
+    if (one.fits) wanted.insert(one.dangers.begin(), one.dangers.end());
+    if (chosen.contains(one.record)) shared.insert(one.dangers.begin(), one.dangers.end());
+  }
+  std::erase_if(wanted, [&](const std::string& name) { return shared.contains(name); });
+  return clinical::Formatter(wallet.language()).list(clinical::Texts(wanted.begin(), wanted.end()));
+}
+
 Result<void> read_seen(const Wallet& wallet, const std::string& text, pat::ConsentChoice& choice) {
   if (text.empty()) return {};
   TRY(const pat::RecordNames newest, records_named(wallet, {}, text));
@@ -269,13 +279,7 @@ std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offe
 
 void warn_of_omitted_dangers(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen,
                              std::vector<std::string>& troubles) {
-  std::set<std::string> wanted, shared;
-  for (const ProposedRecord& one : offered) {
-    if (one.fits) wanted.insert(one.dangers.begin(), one.dangers.end());
-    if (chosen.contains(one.record)) shared.insert(one.dangers.begin(), one.dangers.end());
-  }
-  std::erase_if(wanted, [&](const std::string& name) { return shared.contains(name); });
-  const std::string omitted = clinical::Formatter(wallet.language()).list(clinical::Texts(wanted.begin(), wanted.end()));
+  const std::string omitted = omitted_dangers(wallet, offered, chosen);
   if (!omitted.empty()) troubles.push_back(wallet.say(Phrase::dangers_not_shared, {one_line(omitted)}));
 }
 
@@ -308,7 +312,12 @@ Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, co
     if (takes_proposal && one.unread && !names.contains(one.record))
       troubles.push_back(wallet.say(Phrase::unread_not_shared, {one.record}));
   }
-  warn_of_omitted_dangers(wallet, offered, names, troubles);
+  if (choice.reader.role != Role::hospital) {
+    warn_of_omitted_dangers(wallet, offered, names, troubles);
+  } else if (const std::string omitted = omitted_dangers(wallet, offered, names); !omitted.empty()) {
+    troubles.push_back(wallet.say(Failure(
+        "The care team will not see these allergies, alerts or medicines, which could make treatment unsafe: {0}.", {one_line(omitted)})));
+  }
   const auto is_withheld = [&](const ProposedRecord& one) { return (one.proposed || one.sensitive) && !names.contains(one.record); };
   TRY(choice.withheld, records_among(wallet, scope, offered, is_withheld, input.without));
   return read_seen(wallet, input.seen, choice);

@@ -61,6 +61,16 @@ std::map<pat::RecordName, Time> last_reads(const roles::WriteSet& step, std::spa
   return all;
 }
 
+// A title such as "Medicine started" does not tell the patient what went out unseen.
+std::map<std::string, std::string> unseen_contents(const Wallet& wallet, const pat::SharedRecords& shared) {
+  std::map<std::string, std::string> all;
+  if (std::ranges::all_of(shared, [](const auto& one) { return one.second.state == pat::SharedState::chosen; })) return all;
+  for (const ProposedRecord& row : proposal_for(wallet.step(), {}, {}, wallet.language(), wall_clock())) {
+    if (!row.contents.empty()) all.emplace(row.record, one_line(row.contents));
+  }
+  return all;
+}
+
 bool has_unsent_change(const roles::WriteSet& step, const pat::GrantView& grant) {
   const auto is_to_reader = [&](const auto& letter) { return letter.second.envelope.to == grant.reader(); };
   return awaits_delivery(step, grant) || !pat::exclusions_to_tell(step, grant.hospital()).empty() ||
@@ -74,6 +84,7 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
   pat::SharedRecords all = pat::shared_records(step, consent);
   const auto reads = last_reads(step, consent);
   for (const auto& [name, time] : reads) all.try_emplace(name, pat::SharedRecord{pat::SharedState::added});
+  const auto contents = unseen_contents(wallet, all);
   Reported<SharedRecordList> report;
   report.output.reader = grant_reader(consent.front().reader());
   std::vector<std::vector<std::string>> rows;
@@ -84,6 +95,7 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
     row.why = wallet.say(shared_phrase(one));
     if (reads.contains(name)) row.read = reads.at(name);
     rows.push_back({row.record, row.why, row.read ? wallet.say(Phrase::shared_read, {to_text(*row.read)}) : "", one_line(row.title)});
+    if (contents.contains(row.record)) rows.push_back({"", "", "", contents.at(row.record)});
     report.output.records.push_back(std::move(row));
   }
   report.say_in_columns(rows);
