@@ -47,8 +47,6 @@ function useDismissed(isWanted: boolean): readonly string[] {
   return doctors;
 }
 
-const namesIn = (grant: GivenGrant) => grant.records.map((place) => `${grant.hospital}:${place}`);
-
 export function SharingPage() {
   const { report, again, error } = useReport("grants", { offline: true });
   const [stopped, setStopped] = useState<readonly PatientGrantRow[]>();
@@ -171,6 +169,14 @@ function Ended({ of: answer }: { of: Answer }) {
   );
 }
 
+// Lists what the reader may read now, which is not always what was chosen at first.
+function CoveredRecords({ grant }: { grant: string }) {
+  const { report, error } = useReport("shared", { grant, offline: true });
+  if (!report) return error ? <Troubles of={{ error }} /> : <Loading />;
+  const names = report.records.filter(({ state }) => state !== "held_back" && state !== "taken_back").map((one) => one.record);
+  return names.length > 0 ? <NamedRecords names={names} /> : <p>{sayFollowing("nothing_yet")}</p>;
+}
+
 function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
   const { expires, purpose } = grants[0]!;
   return (
@@ -178,11 +184,9 @@ function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
       <p>{tellConsent("shared", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
       <p>{tell("for_purpose", { purpose })}</p>
       <Followed of={grants} />
-      {factsOf(grants).n > 0 && (
-        <Details summary={say("which_records")}>
-          <NamedRecords names={grants.flatMap(namesIn)} />
-        </Details>
-      )}
+      <Details summary={say("which_records")}>
+        <CoveredRecords grant={grants[0]!.grant} />
+      </Details>
     </>
   );
 }
