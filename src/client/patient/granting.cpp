@@ -135,7 +135,7 @@ void warn_of_limits(const Wallet& wallet, const std::vector<ProposedRecord>& off
   const std::string problems = one_line(clinical::Formatter(wallet.language()).list(clinical::Texts(hidden.begin(), hidden.end())));
   if (!hidden.empty())
     troubles.push_back(wallet.say(
-        Failure("You left out these conditions, so a new record that names one waits for your decision, even an allergy or a stop: {0}.",
+        Failure("You left out these conditions, so a new record that names one may wait for your decision, even an allergy or a stop: {0}.",
                 {problems})));
   for (const Identity& hospital : pat::visited(wallet.step())) {
     if (!choice.followed.contains(hospital))
@@ -197,7 +197,9 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   report.troubles.insert(report.troubles.end(), output.shortfalls.begin(), output.shortfalls.end());
   for (const pat::GrantView& one : *made)
     report.say(output.grants.emplace_back(given_grant(wallet, one, numbers.at(one.held.policy.id))).sentence);
-  if (std::ranges::any_of(*made, [](const pat::GrantView& one) { return one.topics() != 0; })) report.say(wallet.say(Phrase::follow_price));
+  if (std::ranges::any_of(*made, [](const pat::GrantView& one) { return one.topics() != 0; }))
+    report.say(wallet.say(Phrase::follow_price))
+        .say(wallet.say(Failure("Even at the same hospital, any new record that is not labelled may name what you left out.")));
   if (!output.sent) report.say(wallet.say(Phrase::grant_unsent));
   return output;
 }

@@ -5,8 +5,8 @@ export const { say, tell, table } = wordsOf({
   follow: ["Keep this doctor up to date", "持续向这位医生共享新病历"],
   follow_team: ["Keep the team up to date", "持续向诊疗团队共享新病历"],
   price: [
-    "New records can then be read before you have seen them, unless they are labelled sensitive.",
-    "此后的新病历除非被标为敏感，否则可能在您看到之前就被查看。",
+    "Any new record that is not labelled sensitive can be read before you see it, and may name something that you left out, even at the same hospital.",
+    "此后的新病历除非被标为敏感，否则可能在您看到之前就被查看，也可能提到您未共享的内容，即使在同一家医院也是如此。",
   ],
   topics: ["New records about", "新病历的类别"],
   hospitals: ["New records from", "新病历的来源医院"],
@@ -15,8 +15,8 @@ export const { say, tell, table } = wordsOf({
     "对方会得知您在这些医院就诊。每家医院只能核对本院的病历，因此新病历可能提到您在其他医院未共享的内容。",
   ],
   hidden: [
-    "You left out these conditions, so a new record that names one waits for your decision, even an allergy or a stop: {names}.",
-    "您未共享以下健康问题，因此提到它们的新病历（即使是过敏或停药）也要等您决定后才会共享：{names}。",
+    "You left out these conditions, so a new record that names one may wait for your decision, even an allergy or a stop: {names}.",
+    "您未共享以下健康问题，因此提到它们的新病历（即使是过敏或停药）也可能要等您决定后才会共享：{names}。",
   ],
   choose_both: ["Choose at least one topic and one hospital for new records.", "请为新病历至少选择一个类别和一家医院。"],
   old_reader: ["Later records cannot be included until the reader's program is updated.", "对方的程序升级之前，无法共享今后的新病历。"],
