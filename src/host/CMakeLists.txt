@@ -24,7 +24,7 @@ caduceus_library(fhir
 
 caduceus_test(fhir
   SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/forms_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
-          fhir/validate_test.cpp fhir/visits_test.cpp
+          fhir/validate_test.cpp fhir/visits_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp
   USES fhir)
 
 find_package(pugixml REQUIRED)
