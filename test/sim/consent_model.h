@@ -75,7 +75,7 @@ struct Model {
   // A grant covers the later versions of its records, unless they gain a label or the patient has hidden them since.
   [[nodiscard]] bool is_next_version(const Permit& grant, Id r) const {
     const Record& one = records[r];
-    if (!one.replaces || grant.old.contains(r) || !covers(grant, *one.replaces)) return false;
+    if (!one.replaces || grant.old.contains(r) || !covers(grant, *one.replaces) || repeats_withheld_medicine(grant, r)) return false;
     return (!one.has_label() || records[*one.replaces].has_label()) && first(r).hidden_at <= grant.time;
   }
 
@@ -92,6 +92,19 @@ struct Model {
     return false;
   }
 
+  [[nodiscard]] bool repeats_withheld_medicine(const Permit& grant, Id r) const {
+    if (records[r].topic != Topic::medicines || records[r].stops || !records[r].has_content()) return false;
+    bool is_hidden = false;
+    for (Id other = records.size(); other-- > 0;) {
+      const Record& one = records[other];
+      if (one.topic != Topic::medicines || one.subject != records[r].subject) continue;
+      if (one.hospital != grant.hospital || !one.has_content() || one.is_lost) continue;
+      if (!one.stops && (other < r ? covers(grant, other) : is_chosen(grant, other))) return false;
+      is_hidden = is_hidden || (other < r && is_withheld(grant, other));
+    }
+    return is_hidden;
+  }
+
   // A hospital can judge only its own records.
   [[nodiscard]] bool is_withheld(const Permit& grant, std::optional<Id> r) const {
     if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_next_version(grant, *r)) return false;
@@ -100,7 +113,7 @@ struct Model {
     if (one.has_label() || is_refused(*r) || grant.unticked.contains(*r) || is_withheld(grant, one.replaces)) return true;
     if (!one.has_content()) return false;
     if (one.resends && (grant.unticked.contains(*one.resends) || (!grant.old.contains(*r) && is_refused(*one.resends)))) return true;
-    return is_withheld(grant, one.stops) || repeats_withheld_problem(grant, *r);
+    return is_withheld(grant, one.stops) || repeats_withheld_problem(grant, *r) || repeats_withheld_medicine(grant, *r);
   }
 
   [[nodiscard]] bool covers(const Permit& grant, Id r) const {

@@ -5,7 +5,9 @@
 #include <ranges>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/medicine_key.h"
 #include "core/clinical/mentions.h"
+#include "core/clinical/names.h"
 #include "core/clinical/proposal.h"
 
 namespace caduceus::clinical {
@@ -57,11 +59,19 @@ std::optional<Seconds> date_of_recording(const Entry& entry) {
   return is_stopped ? std::max(entry.lineage.asserted, entry.lineage.updated) : entry.lineage.asserted;
 }
 
+void note_medicine(const Entry& entry, RecordFacts& facts) {
+  if (entry.kind != Kind::medicine || entry.is_denial || entry.is_nameless) return;
+  const RecordFacts::Name key{std::string(medicine_key_prefix) + first_of({drug_word(entry.name), wording_key(entry.name)})};
+  facts.diagnoses.items.push_back(key);
+  if (entry.status == Status::current || entry.status == Status::planned) facts.mentions.items.push_back(key);
+}
+
 RecordFacts facts_of_entries(const Chart& record) {
   RecordFacts facts;
   for (const Entry& entry : record.entries) {
     if (entry.kind > Kind::other) continue;
     facts.topics |= topics_answered_by(entry);
+    note_medicine(entry, facts);
     if (const auto date = date_of_recording(entry))
       facts.recorded = std::max(facts.recorded.value_or(0), static_cast<std::uint64_t>(std::max<Seconds>(*date, 0)));
     if (std::string name = diagnosis_of(entry); !name.empty()) facts.diagnoses.items.push_back({std::move(name)});
@@ -161,9 +171,11 @@ Checked<void> FactFinder::find_mentions(const Read& read) {
   for (const auto& [i, words] : std::exchange(words_, {})) {
     RecordFacts& found = facts(i);
     for (const RecordFacts::Name& name : diagnoses_) {
-      if (has_whole_words(words, name.value)) found.mentions.items.push_back(name);
+      if (name.value.starts_with(medicine_key_prefix) || !has_whole_words(words, name.value)) continue;
+      found.mentions.items.push_back(name);
+      if (!found.version_of.items.empty()) found.new_mentions.items.push_back(name);
     }
-    if (!found.version_of.items.empty()) found.new_mentions = found.mentions;
+    sort_uniquely(found.mentions.items);
     for (const std::uint64_t number : found.version_of.items) {
       if (found.new_mentions.items.empty()) break;
       // The earlier version may be older than the diagnosis, so its own mentions do not tell.

@@ -1,5 +1,6 @@
 #include "core/roles/hospital/coverage.h"
 
+#include "core/clinical/medicine_key.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/file_analysis.h"
@@ -90,6 +91,7 @@ class GrantJudge {
       if (digest != RecordDigest{} && (is_resent || withheld_digests_.contains(digest))) one.is_named = true;
       const auto& diagnoses = one.facts.clinical.diagnoses.items;
       if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
+      if (one.is_chosen) note_shared(one);
       link_versions(one);
       for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) link_update(update);
     }
@@ -126,6 +128,20 @@ class GrantJudge {
       while (std::ranges::count_if(batch, [&](Case& one) { return widen(one); }) > 0) {
       }
     } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
+    for (const Case& one : batch) {
+      if (one.cover.is_in) note_shared(one);
+    }
+  }
+
+  void note_shared(const Case& one) {
+    shared_mentions_.insert(one.facts.clinical.mentions.items.begin(), one.facts.clinical.mentions.items.end());
+  }
+
+  // An allergy or an alert must not wait because a common medicine was given with it.
+  [[nodiscard]] bool repeats_hidden_medicine(const Case& one) const {
+    if ((one.facts.clinical.topics & (bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts))) != 0) return false;
+    return std::ranges::any_of(one.facts.clinical.mentions.items,
+                               [&](const auto& name) { return withheld_medicines_.contains(name) && !shared_mentions_.contains(name); });
   }
 
   // Returns whether the record has moved from out to held back, or from either to in.
@@ -141,9 +157,13 @@ class GrantJudge {
   bool withhold(Case& one) {
     if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
     one.withheld = why_withheld(one);
+    const bool is_repeat = !one.withheld && repeats_hidden_medicine(one);
+    if (is_repeat) one.withheld = HeldBackReason::updates_withheld;
     if (!one.withheld) return false;
     for (const auto& name : one.facts.clinical.diagnoses.items) {
-      if (!open_problems_.contains(name)) hidden_problems_.insert(name);
+      const bool is_medicine = name.value.starts_with(clinical::medicine_key_prefix);
+      if (is_medicine && !is_repeat) withheld_medicines_.insert(name);
+      if (!is_medicine && !open_problems_.contains(name)) hidden_problems_.insert(name);
     }
     return true;
   }
@@ -183,6 +203,7 @@ class GrantJudge {
     if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
     if (one.is_named) return HeldBackReason::withheld;
     if (has_hidden(one.facts.clinical.new_mentions)) return HeldBackReason::hidden_problem;
+    if (repeats_hidden_medicine(one)) return HeldBackReason::updates_withheld;
     const auto is_newly_excluded = [&](const Case* version) { return file_.excluded_since(*version->record) > made(); };
     if (is_newly_excluded(&one) || std::ranges::any_of(one.version_of, is_newly_excluded)) return HeldBackReason::excluded;
     return std::nullopt;
@@ -243,7 +264,7 @@ class GrantJudge {
   Bytes32 policy_;
   std::vector<Case> cases_;
   std::set<RecordDigest> withheld_digests_;
-  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
+  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_, withheld_medicines_, shared_mentions_;
   bool has_lost_cursor_ = false;
   FileCover found_;
 };

@@ -106,6 +106,21 @@ TEST_F(CoverageTest, ImportedHistoryMarksADenialAndStaysBack) {
   EXPECT_EQ(listed.at({1, 1}).outdated.items.size(), 1U);
 }
 
+TEST_F(CoverageTest, ARepeatOfAMedicineThatOnlyWithheldRecordsHaveIsHeldBack) {
+  write(clinical::bundle({taking("Dolutegravir 50 mg"), taking("Warfarin")}));
+  write(taking("Warfarin"));
+  unticked.push_back({{1, 1}, {}});
+  grant({{2, 1}});
+  const auto repeat = write(clinical::bundle({taking("dolutegravir 25 mg"), taking("Aspirin")}));
+  write(taking("Dolutegravir", "stopped", tag("ends", repeat)));
+  store({taking("Warfarin 3 mg"), taking("Aspirin")});
+  write(taking("Aspirin", "active", label()));
+  write(taking("Aspirin 75 mg"));
+  write(clinical::bundle({allergy_to("Penicillin"), taking("Dolutegravir")}));
+  EXPECT_EQ(states(), "-x--xx-xx");
+  EXPECT_EQ(reasons(), (std::vector{Why::updates_withheld, Why::updates_withheld, Why::labelled}));
+}
+
 TEST_F(CoverageTest, AChosenDiagnosisIsNotHidden) {
   store({problem("Asthma"), problem("Asthma", label())});
   grant({{1, 1}});
