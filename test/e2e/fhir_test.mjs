@@ -128,8 +128,8 @@ async function readAll(agent, name, id) {
   const file = net.path(`${name}.everything.json`);
   writeFileSync(file, JSON.stringify(everything));
   const checked = await net.call('emr', 'import', file);
-  const warned = checked.warnings.map(({ text }) => text).join(); // of the outcome that has the cutoff
-  expect(checked.refused.length === 0 && warned === "the server's remarks on the search were not imported",
+  const warned = checked.warnings.map(({ text }) => text).join(); // of the outcome that has the cutoff, and the records' DocumentReferences
+  expect(checked.refused.length === 0 && /^the server's remarks on the search were not imported,attachments that are only links[^:]*: \d+$/.test(warned),
     JSON.stringify([checked.refused, checked.warnings]).slice(0, 2000));
   return { id, token, count: there.length };
 }
