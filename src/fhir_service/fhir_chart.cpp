@@ -215,7 +215,7 @@ FhirResult<SecretBytes> FhirChart::bytes_of(const ReadableRecord& record) const 
 
 std::shared_ptr<const DoctorChart> FhirChart::chart_of(const std::string& patient) const {
   const auto whose = patient_with_id(view_, patient);
-  return whose ? caduceus::chart_of(session_, *whose) : std::make_shared<const DoctorChart>();
+  return whose ? caduceus::chart_of(session_, *whose, {}, request_.language) : std::make_shared<const DoctorChart>();
 }
 
 std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) {

@@ -232,8 +232,9 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
 }
 
 std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
-                                            const std::optional<TransactionHash>& emergency) {
-  const Language language = session.language();
+                                            const std::optional<TransactionHash>& emergency, std::optional<Language> asked) {
+  const Language language = asked.value_or(session.language());
+  const auto name_in_language = [&](const Identity& hospital) { return session.directory().names()->display_name(hospital, language); };
   const roles::WriteSet view = session.step();
   const TokenTerms everybody;
   const ReaderTerms terms = ReaderTerms::of(session, everybody);
@@ -244,7 +245,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     one.cutoff.reset();
     one.topics = 0;
   }
-  std::vector<clinical::Coverage> coverage = coverage_of(basis, language, hospital_names(session));
+  std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
   if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
     for (const HospitalStanding& one : standings_of(*opened, language, &session)) {
       if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
@@ -255,7 +256,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   std::map<Identity, std::string> names;
   for (ReadableRecord& one : records) {
     std::string& name = names[one.hospital];
-    if (name.empty()) name = session.display_name(one.hospital);
+    if (name.empty()) name = name_in_language(one.hospital);
     one.source.hospital_name = name;
     key += cache_key(one);
   }

@@ -28,9 +28,10 @@ struct DoctorChart {
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
                                    std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);
 // Covers all that the doctor may read of a patient now, for commands, pages and FHIR. It says what the hospitals of this
-// emergency have listed, or else those of the newest one.
+// emergency have listed, or else those of the newest one. By default it has the session's language, which another thread may change.
 [[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
-                                                          const std::optional<TransactionHash>& emergency = {});
+                                                          const std::optional<TransactionHash>& emergency = {},
+                                                          std::optional<Language> asked = {});
 
 // The input of the operations that show a chart, or a part of one.
 struct ChartScopeInput : OfflineInput {

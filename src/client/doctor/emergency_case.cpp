@@ -157,7 +157,6 @@ class CaseReader {
     std::vector<const Group*> asked;
     std::set<Identity> hospitals;
     for (const Group& group : groups) hospitals.insert(group.hospital);
-    for (const Identity& hospital : hospitals) session_.hospitals().connect_ahead(hospital);  // for the catalogues afterwards
     Keepers keepers(session_, {hospitals.begin(), hospitals.end()});
     const std::vector<Result<roles::EmergencyReading>> readings = backed(groups);
     for (std::size_t i = 0; i < groups.size(); ++i) {
