@@ -66,7 +66,9 @@ HospitalNames hospital_names(const DoctorSession& session) {
 Result<void> note_look(DoctorSession& session, const DoctorChart& chart, std::uint64_t version) {
   const bool has_records = std::ranges::any_of(chart.records, [](const ReadableRecord& one) { return !one.file.empty(); });
   roles::WriteSet step = session.step();
-  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records});
+  // A page may report a version from the middle of the first fetch, whose rest is no news.
+  const bool is_first = !step.get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{}).had_records;
+  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records && (!is_first || version >= chart.basis.version)});
   return session.write(step);
 }
 
