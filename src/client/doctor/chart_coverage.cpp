@@ -82,6 +82,7 @@ void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& ba
   if (names.empty()) return;
   const std::string listed = clinical::Formatter(chart.language).clauses({names.begin(), names.end()});
   chart.coverage.push_back({say(chart.language, Phrase::chart_outdated, {listed}), true});
+  chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 
 std::vector<std::string> followed_topics(std::uint16_t topics) {

@@ -36,6 +36,17 @@ TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
   EXPECT_TRUE(all.at(3).is_gap && all.at(3).text.starts_with("h2 has not confirmed its records since 2026-03-04"));
 }
 
+TEST_F(ChartCoverage, an_outdated_entry_is_named_in_the_banner_and_as_a_gap) {
+  basis.records.emplace_back().row.cover({}).outdated.items = {0};
+  clinical::ChartInput input;
+  input.sources.resize(1);
+  input.json_of = [](std::size_t /*source*/) { return R"({"resourceType":"Condition","code":{"text":"Gout"}})"; };
+  clinical::Chart chart = clinical::chart_of(input);
+  warn_of_outdated(chart, basis);
+  EXPECT_EQ(chart.coverage.at(0).text, "These entries may be outdated, so ask the patient: Gout.");
+  EXPECT_EQ(chart.patient_warnings, clinical::Texts{chart.coverage.at(0).text});
+}
+
 TEST_F(ChartCoverage, the_cutoff_is_the_first_gap_in_the_language_of_its_reader) {
   at("h1").cutoff = march(5);
   const DoctorChart made = chart_of(std::vector<ReadableRecord>(), Language::chinese, march(20), said(Language::chinese));

@@ -106,6 +106,7 @@ class ChartRefresh {
     }
     // The round reports a hospital that does not give the doctor's mail.
     if (calls.size() > open.size()) static_cast<void>(take_team_patients(session_, std::move(calls.back())));
+    if (!added.empty()) session_.directory().keep_current(session_.hospitals(), session_.chains().sup(), home);
     TRY(ListingOutcome further, list_rights(session_, std::move(added), options_));
     outcome.failures.merge(further.failures);
     outcome.add_troubles(session_, troubles_);
@@ -126,6 +127,18 @@ class ChartRefresh {
     return tidy_copies(session_);
   }
 
+  // A doctor who runs only commands has no rounds that would do this.
+  Result<void> verify_overdue(std::span<const ReadableRecord> records) {
+    constexpr std::uint64_t final_within = 600'000;  // ms
+    std::set<roles::agent::RightKey> due;
+    for (const ReadableRecord& one : records) {
+      const bool is_open = one.fetched && !(one.fetched->on_chain && one.fetched->on_chain->is_final);
+      if (is_open && !one.source.is_unconfirmed && one.since + final_within < session_.now()) due.insert({one.patient, one.hospital});
+    }
+    for (const roles::agent::RightKey& where : due) TRY_VOID(verify_copies(session_, where));
+    return {};
+  }
+
   Result<void> update_copies(const Identity& patient, bool with_documents) {
     using roles::agent::FetchCost;
     const FetchCost most = session_.open_charts.is_within(patient, stays_open, session_.now()) ? FetchCost::look : FetchCost::none;
@@ -134,6 +147,7 @@ class ChartRefresh {
       if (right.listing.contact == roles::agent::Contact::failed) silent.insert(right.key);
     }
     std::vector<ReadableRecord> wanted = readable_records(session_, patient);
+    if (!options_.is_background && silent.empty()) TRY_VOID(verify_overdue(wanted));
     std::erase_if(wanted, [&](const ReadableRecord& one) {
       return !one.is_fetchable(most) || silent.contains(one.fetch_by->right) || !(one.is_fhir || with_documents);
     });

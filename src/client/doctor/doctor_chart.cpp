@@ -86,6 +86,21 @@ void say_news(const DoctorSession& session, const clinical::ChartPresenter& pres
   }
 }
 
+// The doctor has read these records, and may have acted on them.
+void say_withdrawals(const DoctorChart& chart, const roles::agent::ChartLook& look, Report& report) {
+  const clinical::Formatter format(chart.chart.language);
+  for (std::size_t i = 0; i < chart.records.size(); ++i) {
+    const ReadableRecord& one = chart.records[i];
+    if (one.status != clinical::RecordStatus::withdrawn || one.file.empty() || !look.is_before(one.change)) continue;
+    clinical::Texts names{one.title};
+    const auto read = clinical::record_entries(chart.json_of(i), chart.chart.language, chart.chart.now);
+    for (const clinical::Entry& entry : read.entries) {
+      if (entry.kind <= clinical::Kind::problem) names.push_back(entry.name);
+    }
+    report.say("  " + format.labelled(shown_text(format.list(names), 256), status_text(format, one.status)));
+  }
+}
+
 struct RefreshChartInput {
   CardInput patient;
   bool with_documents = false;
@@ -314,6 +329,7 @@ DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, 
   }
   say_chart(presenter, report, extent);
   say_news(session, presenter, summary.new_records, report);
+  say_withdrawals(chart, look, report);
   return summary;
 }
 

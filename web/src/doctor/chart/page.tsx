@@ -195,7 +195,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
 
 // What is missing is said in full. What is there is counted, and explained in the fold.
 function Completeness({ of: chart, basis }: { of: DoctorSummary; basis: string }) {
-  const gaps = chart.gaps.filter((one) => one !== chart.cutoff?.text); // the banner has that one
+  const gaps = chart.gaps.filter((one) => one !== chart.cutoff?.text && !chart.patient.warnings.includes(one)); // the banner has those
   const line = (
     <>
       <Icon name={chart.is_complete ? "info" : "warning"} />
