@@ -66,7 +66,9 @@ HospitalNames hospital_names(const DoctorSession& session) {
 Result<void> note_look(DoctorSession& session, const DoctorChart& chart, std::uint64_t version) {
   const bool has_records = std::ranges::any_of(chart.records, [](const ReadableRecord& one) { return !one.file.empty(); });
   roles::WriteSet step = session.step();
-  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records});
+  // A page may report a version from the middle of the first fetch, whose rest is no news.
+  const bool is_first = !step.get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{}).had_records;
+  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records && (!is_first || version >= chart.basis.version)});
   return session.write(step);
 }
 
@@ -81,6 +83,21 @@ void say_news(const DoctorSession& session, const clinical::ChartPresenter& pres
       if (line.is_on_summary && names.contains(chart.sources[chart.entries[line.entry].source].name))
         report.say("  " + one_line(presenter.shown(line).text));
     }
+  }
+}
+
+// The doctor has read these records, and may have acted on them.
+void say_withdrawals(const DoctorChart& chart, const roles::agent::ChartLook& look, Report& report) {
+  const clinical::Formatter format(chart.chart.language);
+  for (std::size_t i = 0; i < chart.records.size(); ++i) {
+    const ReadableRecord& one = chart.records[i];
+    if (one.status != clinical::RecordStatus::withdrawn || one.file.empty() || !look.is_before(one.change)) continue;
+    clinical::Texts names{one.title};
+    const auto read = clinical::record_entries(chart.json_of(i), chart.chart.language, chart.chart.now);
+    for (const clinical::Entry& entry : read.entries) {
+      if (entry.kind <= clinical::Kind::problem) names.push_back(entry.name);
+    }
+    report.say("  " + format.labelled(shown_text(format.list(names), 256), status_text(format, one.status)));
   }
 }
 
@@ -232,8 +249,9 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
 }
 
 std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
-                                            const std::optional<TransactionHash>& emergency) {
-  const Language language = session.language();
+                                            const std::optional<TransactionHash>& emergency, std::optional<Language> asked) {
+  const Language language = asked.value_or(session.language());
+  const auto name_in_language = [&](const Identity& hospital) { return session.directory().names()->display_name(hospital, language); };
   const roles::WriteSet view = session.step();
   const TokenTerms everybody;
   const ReaderTerms terms = ReaderTerms::of(session, everybody);
@@ -244,7 +262,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     one.cutoff.reset();
     one.topics = 0;
   }
-  std::vector<clinical::Coverage> coverage = coverage_of(basis, language, hospital_names(session));
+  std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
   if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
     for (const HospitalStanding& one : standings_of(*opened, language, &session)) {
       if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
@@ -255,7 +273,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   std::map<Identity, std::string> names;
   for (ReadableRecord& one : records) {
     std::string& name = names[one.hospital];
-    if (name.empty()) name = session.display_name(one.hospital);
+    if (name.empty()) name = name_in_language(one.hospital);
     one.source.hospital_name = name;
     key += cache_key(one);
   }
@@ -311,6 +329,7 @@ DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, 
   }
   say_chart(presenter, report, extent);
   say_news(session, presenter, summary.new_records, report);
+  say_withdrawals(chart, look, report);
   return summary;
 }
 
