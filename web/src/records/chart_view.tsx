@@ -155,7 +155,7 @@ function Lines({ id, of: lines, sourceAddress }: { id: string; of: readonly Line
 
 const visibleEarlierValues = 3;
 
-export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: SourceAddress }) {
+export function ChartLine({ of: line, sourceAddress, mark }: { of: Line; sourceAddress: SourceAddress; mark?: ComponentChildren }) {
   const dating = line.facts.find(([, value]) => value === line.when); // "Since", which would repeat the date
   const visible = line.earlier.slice(0, line.value ? visibleEarlierValues : 0);
   const folded = line.earlier.slice(visible.length);
@@ -168,6 +168,7 @@ export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress
         <span>
           <bdi class="headline">{line.headline}</bdi>
           <Labels of={line} />
+          {mark && <> {mark}</>}
           <span class="hint">
             {line.range && <>{tell("range_is", { range: line.range })} · </>}
             {[dating ? `${dating[0]} ${whenOf(line)}` : whenOf(line), hospitalName(line.hospital)].filter(Boolean).join(" · ")}

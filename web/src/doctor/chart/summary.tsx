@@ -15,7 +15,7 @@ import { NewMark } from "./news.tsx";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
-const second: readonly Key[] = ["problems", "documents", "results", "vital_signs"];
+const second: readonly Key[] = ["documents", "results", "vital_signs"];
 const history: readonly Key[] = ["past_problems", "procedures"];
 
 export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
@@ -98,8 +98,7 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
             // Without a key, a focused Stop button would pass to another medicine when a line arrives above it.
             <li key={line.id || undefined} class={line.tone}>
               <Guard>
-                <ChartLine of={line} sourceAddress={scope.source} />
-                <NewMark record={line.record} scope={scope} />
+                <ChartLine of={line} sourceAddress={scope.source} mark={<NewMark record={line.record} scope={scope} />} />
                 {line.id && key !== "not_understood" && mayPrescribe() && <EndButton of={line} section={key} patient={scope.patient} />}
               </Guard>
             </li>
