@@ -62,6 +62,15 @@ TEST(context, the_items_of_one_order_are_no_versions_of_each_other) {
   EXPECT_THAT(charted({culture("MRSA"), culture("Sterile")}), Contains("results: Culture: MRSA"));
 }
 
+TEST(context, a_reused_id_or_a_mistyped_year_hides_nothing) {
+  EXPECT_THAT(charted({medicine("Request", "Hydrocortisone tablets", "'id':'1','status':'active','authoredOn':'2026-11-01'"),
+                       medicine("Request", "Hydrocortisone cream", "'id':'1','status':'stopped','authoredOn':'2026-12-01'")}),
+              Contains(StartsWith("medicines: Hydrocortisone tablets")));
+  const Chart chart = chart_from({observation("'code':{'text':'K'},'valueInteger':7,'effectiveDateTime':'2026-12-01'"),
+                                  observation("'code':{'text':'K'},'valueInteger':4,'effectiveDateTime':'2062-11-01'")});
+  EXPECT_THAT(texts(chart, Section::results), ElementsAre(AllOf(StartsWith("K: 4 — Not understood"), HasSubstr("2062")), "K: 7"));
+}
+
 TEST(context, results_in_words_keep_their_lines) {
   EXPECT_THAT(case_summary("a03"), ElementsAre("results: Lyme serology: Negative", "results: Heparin-PF4 antibody: Positive (abnormal)"));
   EXPECT_THAT(case_summary("a06"),

@@ -207,6 +207,16 @@ void label_dropped_lines(Chart& chart) {
   }
 }
 
+// A result with a mistyped year would head its series for decades. Clocks and time zones explain a day or two.
+void doubt_future_dates(Chart& chart) {
+  const Formatter format(chart.language);
+  for (Entry& result : chart.entries) {
+    if (!is_result(result) || result.value.empty() || seconds_of(result.time) <= chart.now + 2 * one_day) continue;
+    result.is_measurement = false;
+    result.not_understood.push_back(format.labelled(format.say("Date"_t), shown_time(result.time)));
+  }
+}
+
 }  // namespace
 
 void give_results_context(Chart& chart) { ResultContext(chart).give(); }
@@ -219,6 +229,7 @@ void assemble_reports(Chart& chart) {
     if (report != i && chart.fates[i] == Fate::shown) reports[report].push_back(i);
   }
   for (auto& [report, lines] : reports) assemble_report(chart, chart.entries[report], std::move(lines));
+  if (chart.now != 0) doubt_future_dates(chart);
 }
 
 bool is_blood_group(const Entry& entry) {

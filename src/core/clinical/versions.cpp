@@ -71,10 +71,23 @@ bool is_filed_apart(const Entry& one, const Entry& other) {
   return !a.empty() && !b.empty() && a != b;
 }
 
+// Many files count their ids from 1. An id alone makes no version of what has another wording, and another date or route.
+bool reuses_id(const Entry& one, const Entry& other) {
+  const auto has_only_id = [](const Entry& entry) {
+    const bool is_listed = entry.kind == Kind::medicine || entry.kind == Kind::problem;
+    return is_listed && entry.is_named && entry.lineage.identifiers.empty() && entry.lineage.version.value_or(1) <= 1;
+  };
+  const auto differ = [](const std::string& a, const std::string& b) { return !a.empty() && !b.empty() && a != b; };
+  if (!has_only_id(one) || !has_only_id(other) || (!one.lineage.address.empty() && one.lineage.address == other.lineage.address))
+    return false;
+  return wording_key(one.name) != wording_key(other.name) && (differ(one.time, other.time) || differ(one.route, other.route));
+}
+
 // Says whether two entries with one identifier and code are different items, as a prescription's cream and tablets are,
 // or the final results of two cultures under one order.
 bool is_other_item(const Entry& one, const Entry& other) {
-  if (one.lineage.id.empty() || other.lineage.id.empty() || one.lineage.id == other.lineage.id) return false;
+  if (one.lineage.id.empty() || other.lineage.id.empty()) return false;
+  if (one.lineage.id == other.lineage.id) return reuses_id(one, other);
   const auto is_final = [](const Entry& result) { return result.certainty == Certainty::confirmed && !is_revision(result); };
   if (is_result(one) && !one.is_derived && is_final(one) && is_final(other) && one.value != other.value) return true;
   if (one.kind != Kind::medicine && one.kind != Kind::problem) return false;
@@ -90,7 +103,8 @@ bool is_reworded(const Entry& revision, const Entry& earlier) {
     return false;
   const bool has_both_labels = !ours.id.empty() && ours.id == theirs.id && !ours.identifiers.empty() && !theirs.identifiers.empty();
   if (is_stub(revision) || has_both_labels || ours.version.value_or(1) > theirs.version.value_or(1)) return true;
-  return !is_event(revision) && !is_coded_apart(revision, earlier) && is_worded_alike(revision, earlier);
+  return !is_event(revision) && !is_coded_apart(revision, earlier) && !is_other_item(revision, earlier) &&
+         is_worded_alike(revision, earlier);
 }
 
 // Returns the names under which senders know a resource. They are reused too often to be trusted alone.
