@@ -387,9 +387,9 @@ class Versions {
       for (const std::string& key : may_link && !anchored.contains(root_of(i)) ? loose_keys(at(i), false) : Texts()) {
         const auto found = roots.find(key);
         if (found == roots.end() || found->second.size() != 1) continue;
-        if (key.starts_with('#') && is_filed_apart(at(i), at(*found->second.begin()))) continue;
-        if (is_other_item(at(i), at(*found->second.begin()))) continue;
-        links.emplace_back(i, *found->second.begin());
+        const std::size_t only = *found->second.begin();
+        if ((key.starts_with('#') && is_filed_apart(at(i), at(only))) || is_other_item(at(i), at(only))) continue;
+        links.emplace_back(i, only);
         break;
       }
     }

@@ -31,8 +31,8 @@ bool are_different_people(const clinical::Person& one, const clinical::Person& o
     return clinical::identifies({"(any)", number.value, number.type}, {}) &&
            std::ranges::count(other.identifiers, number.value, &clinical::Identifier::value) > 0;
   });
-  return match == clinical::Match::other_number ||
-         !(shares_number || (match == clinical::Match::other_name && clinical::is_similar_name(one.name(), other.name())));
+  const bool is_respelled = match == clinical::Match::other_name && clinical::is_similar_name(one.name(), other.name());
+  return match == clinical::Match::other_number || (!shares_number && !is_respelled);
 }
 
 }  // namespace caduceus::formats

@@ -21,9 +21,9 @@ std::vector<TransactionHash> records_to_confirm(const WriteSet& view, std::span<
 void take_statuses(WriteSet& step, const RightKey& where, std::span<const StatedStatus> statuses, std::span<const TransactionHash> asked) {
   std::map<TransactionHash, const StatedStatus*> stated;
   for (const TransactionHash& htxm : asked) stated[htxm] = nullptr;
-  for (const StatedStatus& one : statuses) stated[hash_of(one.terms)] = &one;
   std::map<TransactionHash, std::set<TransactionHash>> earlier;
   for (const StatedStatus& one : statuses) {
+    stated[hash_of(one.terms)] = &one;
     if (one.corrected_by) earlier[*one.corrected_by].insert(hash_of(one.terms));
   }
   for (Row& row : rows_beside(step, where)) {
@@ -36,9 +36,9 @@ void take_statuses(WriteSet& step, const RightKey& where, std::span<const Stated
       std::tie(row.writer, row.written) = std::tie(status->terms.doctor, status->terms.written);
       if (status->corrected_by) row.corrected_by = status->corrected_by;
     }
+    const Standing answered = status != nullptr ? Standing::listed : Standing::lost;
     for (Cover& cover : row.covers.items) {
-      if (found != stated.end() && !asked.empty() && cover.standing < Standing::omitted)
-        cover.standing = status != nullptr ? Standing::listed : Standing::lost;
+      if (found != stated.end() && !asked.empty() && cover.standing < Standing::omitted) cover.standing = answered;
     }
     put_row(step, std::move(row));
   }

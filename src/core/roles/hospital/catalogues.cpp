@@ -119,7 +119,7 @@ void send_prompts(WriteSet& step, const KnownRight& right, const Identity* liste
 
 Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital, const KnownRight& right, const Identity* lister) {
   const FileVersion version = file_version_of(step, right);
-  const CatalogueHead before = step.get(catalogue_heads, right.id).value_or(CatalogueHead{});
+  CatalogueHead before = step.get(catalogue_heads, right.id).value_or(CatalogueHead{});
   if (before.file == version) return before;
   const PatientFile file(step, hospital, version.first);
   const FileCover cover = cover_file(step, file, right);
