@@ -98,10 +98,14 @@ void fetch_accesses(Wallet& wallet, Synced& synced) {
   synced.accesses += std::max(before, count()) - before;
 }
 
+bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
+  constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
+  return cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
+}
+
 }  // namespace
 
 void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
-  constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
   bool has_asked = false, lacks_accesses = false;
   for (const Identity& hospital : pat::visited(wallet.step())) {
     const Time now = wall_clock();
@@ -114,7 +118,7 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     roles::WriteSet step = wallet.step();
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
-    const bool was_away = cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
+    const bool was_away = may_have_missed_mail(cursor, now);
     lacks_accesses = lacks_accesses || (accesses && (was_away || *accesses > pat::log_head_of(step, hospital).number));
     cursor.asked = now;
     if (accesses) cursor.complete = now;
