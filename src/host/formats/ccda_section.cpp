@@ -188,7 +188,7 @@ void SectionReader::leave_unread(Node act) {
   const Row* const row = text_.row_of(document_.target_of(act.child("text")), {});
   text_.cover(row, {});
   std::string words = row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text);
-  if (words.empty() && own == Listing::results) words = document_.concept_of(act.child("code")).name();
+  if (words.empty() && topic_of(kind) == Unread::Topic::results) words = document_.concept_of(act.child("code")).name();
   // What was given during a visit does not belong among the current medicines.
   const bool is_past = listing_ == Listing::given_medicines || listing_ == Listing::procedures || is_named(act, "observationMedia");
   derived_.unread.push_back({is_past ? Unread::Topic::other : topic_of(kind), std::move(words)});

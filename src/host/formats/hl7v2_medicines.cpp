@@ -179,7 +179,8 @@ void translate_prescription(Translation& to, Segments order, Segments from) {
                {"requester", {{"display", clinician_in(orc[12])}}},
                {"note", list_of("text", to.take_notes(from))}};
   if (from.front().name() == "ORC") {
-    request["note"].push_back(Json{{"text", clinical::joined({to.sender, orc[1].code(), orc[2].code(), orc[3].code()}, " ")}});
+    const std::string numbers = clinical::joined({orc[2].code(), orc[3].code()}, " / ");
+    request["note"].push_back(Json{{"text", clinical::joined({"Order", numbers, "as reported by", to.sender}, " ")}});
   } else {
     add_dosages(to, request, order, from);
     // Without a namespace, only the product shows that another system quotes the placer's number.

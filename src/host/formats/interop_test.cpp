@@ -104,6 +104,12 @@ TEST(interop, a_stay_is_listed_once_with_its_dates) {
   EXPECT_EQ((Texts{stay.time.substr(0, 10), stay.until.substr(0, 10), stay.reason}), (Texts{"2024-03-05", "2024-03-12", "Chest pain"}));
 }
 
+TEST(interop, a_bare_stop_and_an_unread_goal_say_what_they_are_about) {
+  EXPECT_THAT(records_of_files({sample_file("same-order-number.2.hl7")}).at(0).json, HasSubstr("Order 5001 as reported by "));
+  const std::string goal = with_text(cda_result("<value value='2' unit='g'/>"), "<observation>", "<observation moodCode='GOL'>");
+  EXPECT_THAT(section_lines("30954-2", goal), Contains(line_like("results: Unread part", "Troponin")));
+}
+
 TEST(interop, a_death_heads_the_chart) {
   EXPECT_THAT(chart({"death.hl7"}).patient_warnings, ElementsAre(line_like("", "2024-03-05")));
   EXPECT_THAT(lines({"death.hl7"}), IsEmpty());
