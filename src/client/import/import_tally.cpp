@@ -58,7 +58,7 @@ void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
       if (!outcome.code.empty()) note("warning", totals.warnings, {where, outcome.why}, 1);
       return;
     case repeat: ++totals.repeated; return;
-    case outdated: return skip(Skip::outdated, {where, ""});
+    case outdated: return skip(Skip::outdated, {where, outcome.why});
     case not_member:
       if (!outcome.code.empty() && outcome.code != "not_member") note("warning", totals.warnings, {where, outcome.why}, 1);
       return skip(Skip::not_member, ImportRemark());

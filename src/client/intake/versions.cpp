@@ -132,7 +132,13 @@ IntakeOutcome Versions::take(Version version) {
   const bool is_rebound = has_content && row.subject == subject_digest(version.subject);
   const bool is_old = version.action != IntakeAction::add && is_outdated(row, version.stamp);
   if (is_old && !is_repeat && !is_rebound) {
-    IntakeOutcome outdated = explained(Status::outdated, "outdated", Failure("a later version or a deletion has come already"), language);
+    const bool is_undecided = is_there && !version.stamp.is_before(row.stamp);
+    const Failure why =
+        is_undecided
+            ? Failure(
+                  "it differs from the stored version, and their meta does not show which is newer: if this one is, PUT it to the hospital's FHIR interface")
+            : Failure("a later version or a deletion has come already");
+    IntakeOutcome outdated = explained(Status::outdated, "outdated", why, language);
     outdated.location = name;
     return outdated;
   }
