@@ -136,9 +136,9 @@ void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
   });
   const auto by_time = static_cast<std::uint32_t>(now.value() / batch_pace);
   // The numbers of a hospital that was restored before can be ahead of the clock. Two restores of its backup must still differ.
-  const std::uint32_t since_restore = by_time - std::min(by_time, step.get(batches_before_restore, Byte{1}).value_or(by_time));
+  const std::uint32_t since_restore = by_time - std::min(by_time, step.get(batches_before_restore, Byte{2}).value_or(by_time));
   step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over + since_restore, by_time));
-  step.put(batches_before_restore, Byte{1}, by_time);
+  step.put(batches_before_restore, Byte{2}, by_time);
   set_restored(step, true);
 }
 
