@@ -27,7 +27,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Backup and recovery", "devices recovery recover backup restore change-passphrase replace-keys"},
     {"doctor", "Getting started", "start serve status sync directory init"},
     {"doctor", "Patients and consent", "patients meet ask grants fetch"},
-    {"doctor", "Reading records", "chart results timeline show"},
+    {"doctor", "Reading records", "chart results timeline show refresh seen"},
     {"doctor", "Writing records", "note allergy prescribe stop resolve draft check write written correct withdraw"},
     {"doctor", "Emergency access", "emergency finger pin"},
     {"doctor", "Connecting other systems", "token"},

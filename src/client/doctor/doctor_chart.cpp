@@ -107,7 +107,7 @@ struct RefreshChartInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_flag("--documents", with_documents, "Also fetch the letters and pictures that cost no use of a grant");
+    command.add_flag("--documents", with_documents, "Also fetch the reports and pictures that cost no use of a grant");
   }
 };
 struct SeenChartInput : OfflineInput {
