@@ -436,7 +436,7 @@ Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& rig
     return SecretBytes(as_bytes(json));
   };
   // Room for two or three items makes a short catalogue take several pages.
-  std::size_t room = rng_.below(4) == 0 ? 500 : roles::most_catalogue_bytes;
+  std::size_t room = rng_.below(4) == 0 ? 500 + query.missing.items.size() * sizeof(TransactionHash) : roles::most_catalogue_bytes;
   auto page = roles::answer_query(step, query, view, room);
   if (page || page.error() != Reject::hospital_busy) return page;
   TRY_VOID(roles::analyse_file(step, hospital, the_patient(), read, now()));

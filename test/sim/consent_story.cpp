@@ -259,6 +259,7 @@ class Story {
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
     ever_named_.insert(chart.named.begin(), chart.named.end());
     for (const Id r : chart.removed) expect(model_.may_see(reader, r) || ever_named_.contains(r), "only a listed record is removed", r);
+    ever_named_.insert(chart.removed.begin(), chart.removed.end());
     for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
     for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
     for (Id r = 0; r < model_.records.size(); ++r) {
