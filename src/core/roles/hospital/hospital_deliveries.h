@@ -27,7 +27,7 @@ struct TakenDelivery {
 inline constexpr Table<std::pair<Identity, Slot>, TakenDelivery> taken_deliveries{hospital_table::taken_deliveries};  // by doctor and slot
 inline constexpr Table<Identity, std::uint32_t> batches_of_patients{hospital_table::batches_of_patients};  // the newest one's number
 // Holds a number under 0: up to it, batches of any patient may have been given out before the hospital was restored from a backup.
-// Under 1 is the time of that restore, in units of batch_pace.
+// Under 2 is the time of that restore, in units of batch_pace.
 inline constexpr Table<Byte, std::uint32_t> batches_before_restore{hospital_table::batches_before_restore};
 // Holds bodies that a delivery is about to make its own, and bodies that are being erased on order. A crash in between, or blobs whose
 // service does not answer, leaves them here to be erased.
