@@ -26,6 +26,10 @@ inline constexpr std::string_view entry_tag = "caduceus:entry";
 
 // Says whether older readers derived the record.
 [[nodiscard]] bool has_older_derivation(std::string_view record);
+// Returns what each entry has that today's readers have unwrapped.
+[[nodiscard]] std::string current_enclosed_mark();
+// Says whether today's readers may find more in the record: it has an older derivation, or an attachment that nobody opened.
+[[nodiscard]] bool needs_new_reading(std::string_view record);
 
 inline constexpr std::array<std::string_view, 2> original_endings{".xml", ".hl7"};
 [[nodiscard]] constexpr std::string_view original_ending(std::string_view media_type) {

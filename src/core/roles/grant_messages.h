@@ -147,7 +147,26 @@ struct AskTeamPatients {
   static auto fields(auto& self, auto visit) { return visit(self.licence, self.after); }
 };
 
+struct SealedReading {
+  static constexpr std::size_t most_text = (4U << 20U) - 1024;
+  static constexpr std::string_view associated = "current reading";
+
+  std::uint32_t version = 0;  // of the hospital's readers
+  Blob<0, most_text + 64> sealed{};  // under the key of an AskOwn; empty if they find nothing new, or it is too long
+
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.sealed); }
+};
+// A patient's: one of their records as the hospital's readers derive it today (docs/documents.md, "Older records").
+struct AskReading {
+  using Answer = SealedReading;
+
+  RecordPlace place{};
+  Bytes32 nonce{};  // fresh
+
+  static auto fields(auto& self, auto visit) { return visit(self.place, self.nonce); }
+};
+
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
-using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks>;
+using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading>;
 
 }  // namespace caduceus::roles

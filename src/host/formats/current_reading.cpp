@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/clinical/base64.h"
 #include "core/clinical/original.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
@@ -15,30 +14,6 @@
 
 namespace caduceus::formats {
 namespace {
-
-bool may_be_read(std::string_view base64) {
-  constexpr std::size_t looked_at = 64;
-  std::string digits(base64.substr(0, looked_at));
-  std::erase(digits, '\\');
-  digits.resize(std::min(digits.size(), digits.find('"')) / 4 * 4);
-  std::string text(as_text(from_base64(digits).value_or(Bytes())));
-  // Without its zeros and marks, markup is ASCII in every encoding.
-  std::erase_if(text, [](unsigned char c) { return c <= ' ' || c >= 0x80; });
-  text = clinical::lower_case(text);
-  if (text.starts_with('<')) return text.starts_with("<?") || text.starts_with("<!-") || text.find("clinicaldoc") != std::string::npos;
-  return clinical::is_among(text.substr(0, 2), {"{\"", "[{", "pk"}) || clinical::is_among(text.substr(0, 3), {"msh", "fhs", "bhs"}) ||
-         clinical::is_among(text.substr(0, 8), {"mime-ver", "content-"});
-}
-
-// Looks only at the first bytes of each attachment, since a chart asks this of every record.
-bool has_unopened_attachment(std::string_view record) {
-  constexpr std::string_view key = R"(data":")";
-  if (record.starts_with(clinical::derived_beginning)) return false;
-  for (std::size_t at = record.find(key); at != std::string_view::npos; at = record.find(key, at + 1)) {
-    if (may_be_read(record.substr(at + key.size()))) return record.find(current_enclosed_mark()) == std::string_view::npos;
-  }
-  return false;
-}
 
 std::string entry_type(const RecordEntry& entry) { return fhir::text_member(entry.resource(), "resourceType"); }
 
@@ -144,8 +119,8 @@ std::string entry_origin(std::string_view full_url, std::string_view resource) {
 }
 
 std::string current_reading(std::string record) {
+  if (!clinical::needs_new_reading(record)) return record;
   const bool is_older = clinical::has_older_derivation(record);
-  if (!is_older && !has_unopened_attachment(record)) return record;
   const RecordBundle stored = RecordBundle::of(record);
   std::optional<RecordBundle> fresh = is_older ? derived_again(record, stored) : stored;
   Expansion expansion;

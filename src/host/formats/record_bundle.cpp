@@ -53,7 +53,7 @@ RecordBundle RecordBundle::of(std::string_view record) {
 }
 
 std::string RecordBundle::text() const {
-  const std::string version = "}," + current_enclosed_mark() + "],";
+  const std::string version = "}," + clinical::current_enclosed_mark() + "],";
   std::string all = before;
   for (const RecordEntry& entry : entries) {
     if (entry.within) all.append(enclosed_beginning()).append(std::to_string(*entry.within)).append(version);
@@ -61,10 +61,6 @@ std::string RecordBundle::text() const {
   }
   if (original.empty() && !entries.empty()) all.pop_back();
   return all.append(original).append(after);
-}
-
-std::string current_enclosed_mark() {
-  return R"({"url":"caduceus:derived","valueInteger":)" + std::to_string(clinical::derivation_version) + "}";
 }
 
 std::string current_derived_beginning() {

@@ -28,7 +28,5 @@ struct RecordBundle {
 
 // Returns what today's readers write before a derived record's first entry.
 [[nodiscard]] std::string current_derived_beginning();
-// Returns what each entry has that they have unwrapped.
-[[nodiscard]] std::string current_enclosed_mark();
 
 }  // namespace caduceus::formats

@@ -3,7 +3,10 @@
 
 #include "core/clinical/topics.h"
 #include "core/roles/catalogue_request.h"
+#include "host/formats/current_reading.h"
+#include "host/store/durable_file.h"
 #include "test/node/access_world.h"
+#include "test/paths.h"
 
 namespace caduceus {
 namespace {
@@ -129,6 +132,19 @@ TEST_F(RecordCataloguesTest, ATeamsGrantServesOnlyItsPresentStaff) {
   commit(world().revocation(doctor(), RevocationAction::add, NodeClock::wall() + 24 * hour, NodeClock::wall()));
   EXPECT_EQ(list(doctor(), query), "doctor_revoked");
   EXPECT_EQ(refusal(member, wrapped(wanted)), "doctor_revoked");
+}
+
+TEST_F(RecordCataloguesTest, APatientGetsTheCurrentReadingOfTheirOwnRecord) {
+  const SecretBytes file = caduceus::read_whole(checkout_path("test/documents/stored-lab-report.json"), 65'536).value();
+  const std::string stored(as_text(file.expose()));
+  keep({stored});
+  const roles::AskReading wanted{{2, 1}, world().rng.bytes<32>()};
+  const auto opened = caduceus::open(roles::own_record_key(agreement_->keys(), {wanted.place, wanted.nonce}),
+                                     as_bytes(roles::SealedReading::associated), answer_to(patient(), wanted).sealed.value);
+  EXPECT_EQ(as_text(opened.value().expose()), formats::current_reading(stored));
+  EXPECT_TRUE(answer_to(patient(), roles::AskReading{{1, 1}}).sealed.value.empty());
+  EXPECT_EQ(refusal(patient(), wrapped(roles::AskReading{{9, 1}})), "record_unknown");
+  EXPECT_EQ(refusal(doctor().identity(), wrapped(wanted)), "caller_other");
 }
 
 TEST_F(RecordCataloguesTest, AnAuthorsReadReachesThePatient) {

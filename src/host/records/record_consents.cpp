@@ -1,9 +1,12 @@
 #include "host/records/record_consents.h"
 
+#include "core/clinical/original.h"
+#include "core/crypto/aead.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/team_grants.h"
+#include "host/formats/current_reading.h"
 #include "host/records/record_access.h"
 
 namespace caduceus {
@@ -116,6 +119,28 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskMark
   answer(call, context_.step(), [this, licence = ask.licence, view, marks](Rng& /*random*/) -> Checked<Bytes> {
     TRY_VOID(check_standing(context_.ppub(), licence, view.now, view));
     return encode(marks);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskReading& ask) {
+  using roles::SealedReading;
+  TRY(const auto link, link_of_caller(call));
+  roles::WriteSet step = context_.step();
+  TRY(const auto record, roles::record_at(step, call.caller, ask.place));
+  if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
+  if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
+  roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());
+  answer(call, step, [this, link, ask, body = record.second.body](Rng& random) -> Checked<Bytes> {
+    TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
+    const std::string_view stored = as_text(whole.emr.expose());
+    const std::string text = formats::current_reading(std::string(stored));
+    SealedReading reading{clinical::derivation_version};
+    if (text != stored && text.size() <= SealedReading::most_text) {
+      const SecretKey key = roles::own_record_key(link->agreement.keys(), {ask.place, ask.nonce});
+      reading.sealed.value = seal(key, as_bytes(SealedReading::associated), as_bytes(text), random);
+    }
+    return encode(reading);
   });
   return {};
 }

@@ -1,5 +1,5 @@
 // Serves the questions of an AskConsent (core/roles/grant_messages.h): what a grant holds back, what authors have read,
-// and the grants of this hospital's care team.
+// the grants of this hospital's care team, and the current reading of a patient's own record.
 #pragma once
 
 #include "core/roles/grant_messages.h"
@@ -18,6 +18,7 @@ class RecordConsents {
 
  private:
   static constexpr std::uint64_t daily_bytes = 32U << 20U;  // of the requests by which one patient leaves terms or grants
+  static constexpr std::uint64_t daily_read_bytes = 1U << 30U;  // of the records that are derived again for one patient
   static constexpr std::size_t most_patients = 4096;
 
   // Each returns the refusal of a call that it will not answer.
@@ -27,6 +28,7 @@ class RecordConsents {
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskTeamGrants& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskTeamPatients& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskMarks& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskReading& ask);
 
   // Errors: caller_other unless the caller is a patient; visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> link_of_caller(const RecordCall& call);
@@ -42,6 +44,7 @@ class RecordConsents {
   RecordAnalyses& analyses_;
   std::function<bool()> has_room_;
   DailyBudget budget_{daily_bytes, most_patients};
+  DailyBudget reading_budget_{daily_read_bytes, most_patients};
 };
 
 }  // namespace caduceus
