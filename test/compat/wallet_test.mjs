@@ -169,11 +169,20 @@ async function useNewWallet(card) {
   await patientReads(xRay);
 }
 
+/** The old program derived no result from this report, and the browser has no readers of its own. */
+async function seesOldReportReadAgain() {
+  await until('the hospital has supplied the reading', async () => {
+    const { report } = await tab.page.evaluate(() => globalThis.askWorker('summary', '{"offline":true}'));
+    return report.results.length > 0 && !JSON.stringify(report).includes('only partly read');
+  });
+}
+
 async function main() {
   await net.settle();
   const oldModule = await servedModule();
   const card = await startOldWallet();
   await shareInOldWallet(card);
+  await net.write(card, 'lab-report.xml', readFileSync(new URL('../documents/lab-report.xml', import.meta.url), 'utf8'));
   assert.equal(await runningModule(), oldModule);
   await browser.close();
   console.log(`ok      the wallet of release ${release} has records, a grant and an access (module ${oldModule.slice(0, 16)})`);
@@ -190,6 +199,7 @@ async function main() {
   await net.whileMeddling(noNetwork, () => findEverything(card));
   console.log(`ok      the new wallet has everything (module ${newModule.slice(0, 16)})`);
   await useNewWallet(card);
+  await seesOldReportReadAgain();
   console.log('ok      the old grant works and can be revoked; a new grant and a new record work');
   assert.deepEqual(pageFaults, []);
 }

@@ -101,6 +101,9 @@ async function decidesAboutSingleRecords() {
   await app.button('Take back', recordCard('Added automatically').filter({ hasText: 'Warfarin' })).click();
   await app.sees('that you still take a medicine');
   await app.press('Close');
+  await app.button('Take back', recordCard('Chosen by you').filter({ hasText: 'Warfarin' })).click();
+  await app.sees('This stays shared with the care team of');
+  await app.press('Close');
   await app.button('Take back', recordCard('Depression')).click();
   await app.confirm('Take back');
   await recordCard('Depression').getByText('Taken back').waitFor();

@@ -120,7 +120,12 @@ async function thePatientDecides(grant) {
   assert.match(warned.medicines[0].text, /Ramipril.*may be outdated/);
   assert.doesNotMatch(JSON.stringify(warned), /overdose/);
   await patient('sync');
-  const held = (await patient('shared', grant)).records.filter((one) => one.state === 'held_back');
+  const { records } = await patient('shared', grant);
+  const corrected = (await patient('records')).records
+    .filter((one) => one.status === 'corrected')
+    .map((one) => `${one.hospital}:${one.place}`);
+  assert(corrected.length > 0 && !records.some((one) => corrected.includes(one.record)), 'a record has one row');
+  const held = records.filter((one) => one.state === 'held_back');
   assert.deepEqual(
     held.map((one) => one.reason),
     ['labelled'],

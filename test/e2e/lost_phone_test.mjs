@@ -90,6 +90,7 @@ async function checkNothingIsLost(code, accessesBefore) {
   const withoutNumbers = (rows) => rows.map((row) => ({ ...row, records: row.records.length, sentence: '' }));
   assert.deepEqual(withoutNumbers((await laptop('accesses')).accesses), withoutNumbers(accessesBefore));
   assert.match((await laptop('exclusions')).exclusions[0].title, /Knee scan/);
+  assert.equal((await laptop('offers')).offers[0].kind, 'renewal');
   assert.equal((await laptop('status')).name, 'Ann Lee');
 }
 
@@ -114,6 +115,10 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await tab.look();
   await tab.press('Got it');
   await tab.seesNoMore('Your other devices are signed out');
+  await tab.follow(/Share with .*Okafor again/);
+  await tab.sees('What you left out before stays unticked');
+  await tab.look();
+  await tab.to('Home');
   await writeAtH2(tab.card, 'Follow-up.txt');
   await net.ask(tab.card, 'aftercare');
   await tab.sees('aftercare');

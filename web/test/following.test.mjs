@@ -8,20 +8,14 @@ const { offeredRecords } = await load("patient/offer.tsx");
 
 const row = (record, more) => ({ record, hospital: record.split(":")[0], topics: [], updated_by: [], proposed: false, ...more });
 
-test("a hospital is not named if it is hidden, or if all that was asked for there is left out", () => {
+test("the hospitals that are ticked at first follow the choice of records", () => {
   const following = {
-    hospitals: ["chosen", "empty", "hidden", "private", "unticked", "off-topic"],
-    excluded: ["hidden"],
-    topics: ["problems"],
+    hospitals: ["chosen", "empty", "hidden", "private"],
+    usual: ["empty"],
+    usual_if_chosen: ["chosen", "empty", "private"],
   };
-  const records = [
-    row("chosen:1.1"),
-    row("chosen:2.1", { sensitive: true }),
-    row("private:1.1", { sensitive: true }),
-    row("unticked:1.1", { topics: ["problems"] }),
-    row("off-topic:1.1"),
-  ];
-  assert.deepEqual(usualHospitals({ following, records }, new Set(["chosen:1.1"])), ["chosen", "empty", "off-topic"]);
+  const records = [row("chosen:1.1"), row("hidden:1.1"), row("private:1.1")];
+  assert.deepEqual(usualHospitals({ following, records }, new Set(["chosen:1.1", "hidden:1.1"])), ["chosen", "empty"]);
 });
 
 test("an offer ticks an update, but nothing sensitive or held back", () => {

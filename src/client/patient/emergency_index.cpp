@@ -3,8 +3,8 @@
 #include <thread>
 
 #include "client/patient/emergency_choices.h"
+#include "client/patient/record_readings.h"
 #include "client/patient/wallet.h"
-#include "core/clinical/entry.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
 #include "core/roles/patient/index_conflicts.h"
@@ -53,18 +53,6 @@ Result<void> leave_slot_at(Wallet& wallet, const Identity& hospital, roles::Keep
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t calls_at_once = med::PoolLimits{}.account_calls;
-
-// Finds the words for a record's entry: its writer's, or else those of the clinical model. Date and title stand there anyway.
-std::vector<std::string> keywords_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
-  std::vector<std::string> words;
-  if (const auto note = pat::note_of(step, record.htxm())) {
-    for (const auto& word : note->keywords.items) words.push_back(word.value);
-  }
-  if (!words.empty() || record.notice.media_type.value != "application/fhir+json") return words;
-  const auto bytes = step.get(pat::record_bytes, record.htxm());
-  if (!bytes) return words;
-  return clinical::keywords_of(entries_of(clinical::Resources(as_text(bytes->value)), clinical::Formatter(Language::english), 0));
-}
 
 // Reads a value of her index on MED.
 template <class T>
@@ -188,7 +176,7 @@ Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
 
   std::vector<pat::RecordToIndex> records;
   const auto add = [&](pat::HeldRecord& record, std::uint32_t version) {
-    auto words = keywords_of(step, record);
+    auto words = record_keywords(step, record);
     const bool has_slot_token = !older.contains(record.name().hospital);
     records.push_back({std::move(record), std::move(words), version, has_slot_token});
   };

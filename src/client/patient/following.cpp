@@ -29,15 +29,26 @@ std::optional<Phrase> shortfall_at(Wallet& wallet, const Identity& hospital, boo
 
 }  // namespace
 
-FollowingOptions following_options(const Wallet& wallet, const ProposalScope& scope) {
+clinical::Topics usual_topics(const ProposalScope& scope) {
+  clinical::Topics topics = clinical::topics_to_follow(scope.wanted.topics);
+  if (scope.reader && scope.reader->role == Role::hospital) topics |= bit_of(clinical::Topic::documents);
+  return topics;
+}
+
+FollowingOptions following_options(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered) {
   const roles::WriteSet step = wallet.step();
+  // A proposal without topics proposes nothing, but following adds these.
+  const clinical::Topics added = scope.wanted.topics == 0 ? clinical::topics_to_follow(0) : clinical::Topics{};
   FollowingOptions options;
-  if (scope.wanted.to.empty())
-    options.topics = clinical::topic_keys_of(scope.wanted.topics != 0 ? scope.wanted.topics : clinical::summary_topics);
+  if (scope.wanted.to.empty()) options.topics = clinical::topic_keys_of(usual_topics(scope));
   for (const Identity& hospital : pat::visited(step)) {
     if (scope.hospital && scope.hospital != hospital) continue;
-    options.hospitals.push_back(short_name(hospital));
-    if (pat::is_excluded(step, hospital, roles::subject_of(hospital))) options.excluded.push_back(short_name(hospital));
+    const std::string& name = options.hospitals.emplace_back(short_name(hospital));
+    const bool withholds = std::ranges::any_of(offered, [&](const ProposedRecord& one) {
+      return one.hospital == name && (one.is_at_stake() || (clinical::topics_named(one.topics) & added) != 0);
+    });
+    if (pat::is_followed_by_default(step, hospital, withholds)) options.usual.push_back(name);
+    if (pat::is_followed_by_default(step, hospital, false)) options.usual_if_chosen.push_back(name);
   }
   step.for_each_under(pat::catalogue_support, {}, [&](const Identity& party, bool has_it) {
     if (has_it) options.upgraded.push_back(short_name(party));
@@ -61,7 +72,6 @@ Result<std::set<Identity>> linked_hospitals(const Wallet& wallet, const std::vec
 Result<void> follow_at(const Wallet& wallet, const ProposalScope& scope, const std::vector<std::string>& names,
                        pat::ConsentChoice& choice) {
   if (!scope.wanted.to.empty()) return wallet.fail(Phrase::follow_period_ends);
-  choice.topics = scope.wanted.topics;
   TRY(choice.followed, linked_hospitals(wallet, names));
   if (names.empty()) choice.followed = pat::hospitals_to_follow(wallet.step(), choice);
   if (scope.hospital && std::erase_if(choice.followed, [&](const Identity& one) { return one != *scope.hospital; }) > 0 && !names.empty())

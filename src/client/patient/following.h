@@ -5,20 +5,24 @@
 
 namespace caduceus {
 
+// Returns the topics that are followed unless the patient names some. A care team also gets the notes of the stay.
+[[nodiscard]] clinical::Topics usual_topics(const ProposalScope& scope);
+
 // What a page needs to offer following.
 struct FollowingOptions {
   std::vector<std::string> topics{};  // by default; none: the request's period has an end
   std::vector<std::string> hospitals{};  // that may be named
-  std::vector<std::string> excluded{};  // of those
+  std::vector<std::string> usual{}, usual_if_chosen{};  // followed by default: if no record there is chosen, and if one is
   std::vector<std::string> upgraded{};  // the doctors and hospitals that have the catalogue
   std::vector<std::string> warnings{};
-  CADUCEUS_KEYS(FollowingOptions, topics, hospitals, excluded, upgraded, warnings);
+  CADUCEUS_KEYS(FollowingOptions, topics, hospitals, usual, usual_if_chosen, upgraded, warnings);
 };
-[[nodiscard]] FollowingOptions following_options(const Wallet& wallet, const ProposalScope& scope);
+[[nodiscard]] FollowingOptions following_options(const Wallet& wallet, const ProposalScope& scope,
+                                                 const std::vector<ProposedRecord>& offered);
 
 // Errors: a hospital is unknown, or not linked.
 [[nodiscard]] Result<std::set<Identity>> linked_hospitals(const Wallet& wallet, const std::vector<std::string>& names);
-// Makes the choice follow the scope's topics at the named hospitals, or else at the usual ones. REQUIRES: its records are chosen.
+// Makes the choice follow at the named hospitals, or else at the usual ones. REQUIRES: its records are chosen.
 [[nodiscard]] Result<void> follow_at(const Wallet& wallet, const ProposalScope& scope, const std::vector<std::string>& names,
                                      roles::patient::ConsentChoice& choice);
 // Says in what the grants will fall short of the choice. It first probes hospitals that are not known to have the catalogue.

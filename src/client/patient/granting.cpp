@@ -110,6 +110,7 @@ Result<ConsentPlan> plan_unasked(const Wallet& wallet, const GrantInput& input, 
   if (!input.team.empty() && distance(now, *expires) > longest_team_grant) return wallet.fail(Phrase::team_too_long);
   TRY(const Identity reader, unasked_reader(wallet, input));
   ConsentPlan plan{{reader}, {reader, input.purpose, *expires, input.uses.value_or(1)}};
+  if (!input.team.empty()) plan.scope.wanted.topics = clinical::topics_to_follow(0);
   if (!input.hospital.empty()) {
     TRY(plan.scope.hospital, wallet.hospital(input.hospital));
   }
@@ -150,13 +151,19 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   if (is_unseen && has_topics) troubles = look_first(wallet, false).troubles;
   TRY(ConsentPlan plan, input.question.empty() ? plan_unasked(wallet, input, wall_clock()) : plan_answer(wallet, input, wall_clock()));
   clinical::Topics& topics = plan.scope.wanted.topics;
-  if (!input.topics.empty()) topics = clinical::topics_named(input.topics);
-  if (topics == 0 && has_topics) topics = clinical::summary_topics;
+  const clinical::Topics followed = input.topics.empty() ? usual_topics(plan.scope) : clinical::topics_named(input.topics);
+  // Whoever names records chose from the proposal for the request or team, so an old record of a further topic was not withheld.
+  const bool keeps_proposal = topics != 0 && (input.topics.empty() || !input.choice.records.empty());
+  if (has_topics && !keeps_proposal) topics = followed;
   const auto offered = plan.scope.hospital && topics == 0 ? std::vector<ProposedRecord>() : whole_proposal(wallet, plan.scope, troubles);
   TRY_VOID(choose_records(wallet, plan.scope, offered, input.choice, {}, plan.choice, troubles));
-  if (input.follows) TRY_VOID(follow_at(wallet, plan.scope, input.hospitals, plan.choice));
-  if (input.follows) warn_of_limits(wallet, offered, plan.choice, troubles);
-  if (!input.follows && plan.choice.chosen.empty()) return wallet.fail(Phrase::nothing_chosen);
+  if (input.follows) {
+    plan.choice.topics = followed;
+    TRY_VOID(follow_at(wallet, plan.scope, input.hospitals, plan.choice));
+    warn_of_limits(wallet, offered, plan.choice, troubles);
+  } else if (plan.choice.chosen.empty()) {
+    return wallet.fail(Phrase::nothing_chosen);
+  }
   return std::move(plan.choice);
 }
 
@@ -182,6 +189,8 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   if (!made && made.error() == Reject::policy_records && !output.shortfalls.empty())
     return wallet.fail(Phrase::refused_in_words, {wallet.say(Phrase::not_granted), clinical::joined(output.shortfalls, " ")});
   if (!made) return wallet.refused(Phrase::not_granted, made.error());
+  if (const auto until = own_representation(step).until; until && *until < choice.expires)
+    output.shortfalls.push_back(wallet.say(Phrase::ends_with_representation, {to_text(*until)}));
   const auto numbers = number_grants(step);
   TRY_VOID(wallet.commit(step));
 
@@ -197,9 +206,7 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   report.troubles.insert(report.troubles.end(), output.shortfalls.begin(), output.shortfalls.end());
   for (const pat::GrantView& one : *made)
     report.say(output.grants.emplace_back(given_grant(wallet, one, numbers.at(one.held.policy.id))).sentence);
-  if (std::ranges::any_of(*made, [](const pat::GrantView& one) { return one.topics() != 0; }))
-    report.say(wallet.say(Phrase::follow_price))
-        .say(wallet.say(Failure("Even at the same hospital, any new record that is not labelled may name what you left out.")));
+  if (std::ranges::any_of(*made, [](const pat::GrantView& one) { return one.topics() != 0; })) report.say(wallet.say(Phrase::follow_price));
   if (!output.sent) report.say(wallet.say(Phrase::grant_unsent));
   return output;
 }

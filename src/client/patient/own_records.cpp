@@ -8,6 +8,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_readings.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
@@ -88,7 +89,7 @@ void describe_row(const Wallet& wallet, const pat::HeldRecord& record, const Lon
                   PatientRecordRow& row, clinical::RecordSearch& search) {
   const clinical::Formatter format(wallet.language());
   const bool is_read = reads_all || (row.kind && row.kind != "Encounter" && row.kind != "Composition");
-  const bool has_entries = row.media_type.starts_with("application/fhir+json");
+  const bool has_entries = reads_as_fhir(wallet.step(), record);
   const bool has_text = is_read && (has_entries || row.media_type.starts_with("text/"));
   const std::string text = has_text ? held_text(wallet.step(), long_records, record.htxm()) : "";
   const clinical::Resources resources(has_entries ? std::string_view(text) : "");

@@ -25,7 +25,8 @@ struct PatientGrantRow {
   bool revoked = false;
   std::optional<bool> dismissed;  // null: not checked
   bool undelivered = false;  // the care team does not have it yet
-  CADUCEUS_KEYS(PatientGrantRow, given, used, state, revoked, dismissed, undelivered);
+  bool lapsed = false;  // its hospital has closed, or the link was replaced; the reader may still have copies
+  CADUCEUS_KEYS(PatientGrantRow, given, used, state, revoked, dismissed, undelivered, lapsed);
 };
 struct PatientGrants {
   std::vector<PatientGrantRow> grants;
@@ -68,6 +69,12 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
   return wallet.say(Phrase::grant_sentence, {reader, hospital, until, times_in_words(wallet.language(), policy.uses), purpose, what});
 }
 
+std::string grant_state_in_words(const Wallet& wallet, const pat::GrantView& grant, const PatientGrantRow& row, Time now) {
+  if (row.lapsed) return wallet.say(Phrase::grant_ended);
+  if (!grant.is_open(now) || grant.spends_uses()) return standing_in_words(wallet.language(), grant.held, row.used, now);
+  return wallet.say(row.undelivered ? Phrase::given_undelivered : Phrase::given_open);
+}
+
 Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   roles::WriteSet step = wallet.step();
@@ -87,17 +94,18 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
     const pat::GrantStanding standing = pat::standing_of(held[i], used, now);
     const pat::GrantView view = pat::view_of(step, held[i]);
     PatientGrantRow row{given_grant(wallet, view, numbers[i]), used, standing, held[i].revoked.has_value(), {}};
-    row.undelivered = view.is_open(now) && awaits_delivery(step, view);
+    row.lapsed = view.is_open(now) && pat::has_lapsed(step, view);
+    row.undelivered = view.is_open(now) && !row.lapsed && awaits_delivery(step, view);
     if (!input.is_offline && standing <= pat::GrantStanding::used_up) {
       if (!dismissals.contains(policy.doctor)) dismissals[policy.doctor] = is_dismissed(wallet, policy.doctor, freshness.troubles);
       row.dismissed = dismissals[policy.doctor];
     }
+    if (row.lapsed)
+      row.given.sentence = wallet.say(Phrase::grant_lapsed, {doctor_in_words(wallet, view.reader()), wallet.display_name(policy.hospital)});
     if (row.dismissed == true)
       row.given.sentence =
           wallet.say(Phrase::grant_to_dismissed, {doctor_in_words(wallet, policy.doctor), wallet.display_name(policy.hospital)});
-    rows.push_back({std::to_string(numbers[i]), standing_in_words(wallet.language(), held[i], used, now), row.given.sentence});
-    if (view.is_open(now) && !view.spends_uses())
-      rows.back().at(1) = wallet.say(row.undelivered ? Phrase::given_undelivered : Phrase::given_open);
+    rows.push_back({std::to_string(numbers[i]), grant_state_in_words(wallet, view, row, now), row.given.sentence});
     if (row.given.given_by)
       rows.push_back({"", "", wallet.say(Phrase::grant_given_by, {in_words(wallet.language(), *row.given.given_by)})});
     report.output.grants.push_back(std::move(row));
@@ -136,6 +144,10 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const GrantNumber& input
   report.say(wallet.say(Phrase::you_revoked, {doctor_in_words(wallet, pat::view_of(wallet.step(), named).reader()),
                                               clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
+  const auto doctor = wallet.step().get(pat::correspondents, named.policy.doctor);
+  if (doctor && pat::open_grants_by_reader(wallet.step(), wall_clock()).contains(doctor->relay))
+    report.troubles.push_back(
+        wallet.say(Phrase::still_on_team, {wallet.display_name(named.policy.doctor), wallet.display_name(doctor->relay)}));
   return report;
 }
 

@@ -5,9 +5,11 @@
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/record_heading.h"
 #include "core/roles/consent_request.h"
+#include "core/roles/patient/patient_succession.h"
 #include "core/roles/patient/sharing_choices.h"
 
 namespace caduceus {
@@ -37,12 +39,16 @@ struct RecordProposal {
   CADUCEUS_KEYS(RecordProposal, records, seen, following);
 };
 
-std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const PatientSummary& summary) {
+struct SourceMarks {
+  std::set<std::size_t> sensitive, partly_read;
+};
+SourceMarks source_marks(const roles::WriteSet& step, const PatientSummary& summary) {
   const std::set<TransactionHash> excluded = pat::excluded_records(step);
-  std::set<std::size_t> all;
+  SourceMarks all;
   for (std::size_t i = 0; i < summary.records.size(); ++i) {
-    const bool is_read = summary.chart.sources[i].content == clinical::Content::fhir;
-    if (excluded.contains(summary.records[i].htxm()) || (is_read && clinical::has_security_label(summary.json_of(step, i)))) all.insert(i);
+    const std::string json = summary.chart.sources[i].content == clinical::Content::fhir ? summary.json_of(step, i) : "";
+    if (excluded.contains(summary.records[i].htxm()) || clinical::has_security_label(json)) all.sensitive.insert(i);
+    if (clinical::needs_new_reading(json)) all.partly_read.insert(i);
   }
   return all;
 }
@@ -50,9 +56,19 @@ std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const Patie
 // Finds the records that the patient left out for a reader or took back, and has not shared with them since.
 class EarlierChoices {
  public:
-  EarlierChoices(const roles::WriteSet& step, const PatientSummary& summary) : step_(step), summary_(summary) {}
+  EarlierChoices(const roles::WriteSet& step, const PatientSummary& summary) : step_(step), summary_(summary) {
+    for (const pat::HeldRecord& record : summary.records) {
+      const auto versions = pat::versions_up_to(step, record.htxm());
+      const auto first = versions.size() > 1 ? step.get(pat::records_by_hash, versions.back()) : std::nullopt;
+      if (first) first_versions_.emplace(record.name(), *first);
+    }
+  }
 
   std::set<std::size_t> withheld_sources(const Identity& reader) {
+    const pat::EarlierConsent earlier = step_.get(pat::earlier_consents, reader).value_or(pat::EarlierConsent{});
+    for (const TransactionHash& htxm : earlier.left_out.items) {
+      if (const auto name = step_.get(pat::records_by_hash, htxm)) withheld_.insert(first_version_of(*name));
+    }
     std::map<Time, std::vector<pat::GrantView>> decisions;
     for (pat::HeldGrant& held : pat::grants_of(step_)) {
       if (held.policy.doctor != reader && held.policy.doctor != care_team()) continue;
@@ -65,43 +81,55 @@ class EarlierChoices {
     }
     std::set<std::size_t> all;
     for (std::size_t i = 0; i < summary_.records.size(); ++i) {
-      if (withheld_.contains(summary_.records[i].name()) || pat::is_taken_back(step_, reader, summary_.records[i])) all.insert(i);
+      if (withheld_.contains(first_version_of(summary_.records[i].name())) || pat::is_taken_back(step_, reader, summary_.records[i]))
+        all.insert(i);
     }
     return all;
   }
 
  private:
+  // A choice about one version is a choice about the record.
+  [[nodiscard]] pat::RecordName first_version_of(const pat::RecordName& name) const {
+    const auto found = first_versions_.find(name);
+    return found == first_versions_.end() ? name : found->second;
+  }
+
   void add_left_out(const pat::GrantView& grant) {
     const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
-    for (const WithheldRecord& one : named.records.items) withheld_.insert(pat::RecordName{grant.hospital(), one.place});
+    for (const WithheldRecord& one : named.records.items) withheld_.insert(first_version_of({grant.hospital(), one.place}));
     // A hospital where everything was left out has no grant, so the proposal is made again.
     roles::RequestScope scope{grant.topics(), {}, {}};
-    if (scope.topics == 0 && grant.reader().role == Role::hospital) scope.topics = clinical::summary_topics;
+    if (grant.reader().role == Role::hospital) scope.topics = clinical::topics_to_follow(0);
     if (const auto request = step_.get(pat::questions, grant.held.question)) scope = request->scoped.value.value_or(pat::HeldScope{}).scope;
     if (scope.topics == 0 || !answered_.insert(pat::consent_id(grant.held)).second) return;
     auto& offered = by_scope_[encode(scope)];
     if (offered.empty()) offered = propose(summary_.chart, clinical_scope(scope), {});
     for (std::size_t i = 0; i < offered.size(); ++i) {
       if (offered[i].is_proposed && summary_.records[i].notice.terms.written < grant.held.made)
-        withheld_.insert(summary_.records[i].name());
+        withheld_.insert(first_version_of(summary_.records[i].name()));
     }
   }
 
   void remove_shared(const pat::GrantView& grant) {
-    for (const RecordPlace& place : grant.chosen()) withheld_.erase({grant.hospital(), place});
+    for (const RecordPlace& place : grant.chosen()) withheld_.erase(first_version_of({grant.hospital(), place}));
     if (!grant.terms) return;
     const auto said = step_.get(pat::reported_coverage, grant.held.policy.id).value_or(pat::ReportedCoverage{});
-    for (const RecordPlace& place : said.answer.added.items) withheld_.erase({grant.hospital(), place});
+    for (const RecordPlace& place : said.answer.added.items) withheld_.erase(first_version_of({grant.hospital(), place}));
     const Bytes32 policy = policy_hash(grant.held.policy);
-    std::erase_if(withheld_, [&](const pat::RecordName& name) {
+    const auto is_released = [&](const pat::RecordName& name) {
       const auto record = name.hospital == grant.hospital() ? step_.get(pat::held_records, name) : std::nullopt;
       return record && pat::is_released(step_, policy, *record);
-    });
+    };
+    std::erase_if(withheld_, is_released);
+    for (const auto& [name, first] : first_versions_) {
+      if (withheld_.contains(first) && is_released(name)) withheld_.erase(first);
+    }
   }
 
   const roles::WriteSet& step_;
   const PatientSummary& summary_;
-  pat::RecordNames withheld_;
+  pat::RecordNames withheld_;  // by their first versions
+  std::map<pat::RecordName, pat::RecordName> first_versions_;  // of corrections
   std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope_;
   std::set<pat::QuestionId> answered_;
 };
@@ -112,6 +140,11 @@ std::string proposal_note(Language language, const ProposedRecord& row, const cl
   if (row.sensitive) return say(language, Phrase::proposal_sensitive);
   if (row.unread) return say(language, Phrase::proposal_unread);
   return row.proposed && !row.fits ? say(language, Phrase::proposal_update) : "";
+}
+
+std::string content_note(Language language, bool is_partly_read, bool has_text) {
+  if (is_partly_read) return say(language, Phrase::proposal_partly_read);
+  return has_text ? say(language, Phrase::proposal_has_text) : "";
 }
 
 // A wallet without records has seen "none".
@@ -171,9 +204,9 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
   report.troubles = look_first(wallet, input.is_offline).troubles;
   TRY(const ProposalScope scope, scope_asked_for(wallet, input));
   report.output.seen = seen_text(wallet.step());
-  report.output.following = following_options(wallet, scope);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
   report.output.records = proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
+  report.output.following = following_options(wallet, scope, report.output.records);
   for (const ProposedRecord& one : report.output.records) {
     report.say((one.proposed ? "[x] " : "[ ] ") + one.record + "  " + one.date + "  " + one.title);
     for (const std::string& line : {one.contents, one.note}) {
@@ -190,9 +223,10 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
 std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                          Language language, Time now) {
   const PatientSummary summary = for_choosing(step, summary_of(step, std::move(long_records), language, now));
-  std::set<std::size_t> sensitive = sensitive_sources(step, summary), withheld;
+  auto [sensitive, partly_read] = source_marks(step, summary);
+  std::set<std::size_t> withheld;
   if (scope.reader) withheld = EarlierChoices(step, summary).withheld_sources(*scope.reader);
-  std::erase_if(withheld, [&](std::size_t source) { return sensitive.contains(source); });
+  for (const std::size_t source : sensitive) withheld.erase(source);
   sensitive.insert(withheld.begin(), withheld.end());
   auto proposals = propose(summary.chart, scope.wanted, sensitive);
   const auto entries = entries_by_source(summary.chart);
@@ -215,7 +249,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
                        {},
                        {}};
     row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
-                                 one.has_text ? say(language, Phrase::proposal_has_text) : ""},
+                                 content_note(language, partly_read.contains(i), one.has_text)},
                                 " ");
     row.topics = clinical::topic_keys_of(one.topics);
     row.problems = std::move(one.problems);
@@ -223,6 +257,14 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
     for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);
     all.push_back(std::move(row));
   }
+  return all;
+}
+
+std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const PatientSummary& summary, const Identity& reader) {
+  const std::set<std::size_t> sources = EarlierChoices(step, summary).withheld_sources(reader);
+  std::vector<TransactionHash> all;
+  all.reserve(sources.size());
+  for (const std::size_t source : sources) all.push_back(summary.records[source].htxm());
   return all;
 }
 
@@ -318,7 +360,7 @@ Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, co
     troubles.push_back(wallet.say(Failure(
         "The care team will not see these allergies, alerts or medicines, which could make treatment unsafe: {0}.", {one_line(omitted)})));
   }
-  const auto is_withheld = [&](const ProposedRecord& one) { return (one.proposed || one.sensitive) && !names.contains(one.record); };
+  const auto is_withheld = [&](const ProposedRecord& one) { return one.is_at_stake() && !names.contains(one.record); };
   TRY(choice.withheld, records_among(wallet, scope, offered, is_withheld, input.without));
   return read_seen(wallet, input.seen, choice);
 }

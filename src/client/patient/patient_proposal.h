@@ -23,6 +23,9 @@ struct ProposedRecord {
   std::vector<std::string> topics{};  // as in clinical::topic_keys
   CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
                 dangers, topics);
+
+  // Such a record counts as withheld unless it is chosen.
+  [[nodiscard]] bool is_at_stake() const { return proposed || sensitive; }
 };
 
 struct ProposalScope {
@@ -35,6 +38,9 @@ struct ProposalScope {
 // Lists the current records in the scope's hospitals, the newest first.
 [[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                                        Language language, Time now);
+// Returns the records that the patient left out for a doctor or care team, or took back, the newest first.
+[[nodiscard]] std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const PatientSummary& summary,
+                                                             const Identity& reader);
 
 void declare_topics(const Command& command, std::vector<std::string>& keys);
 

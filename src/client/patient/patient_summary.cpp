@@ -7,6 +7,7 @@
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_readings.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
@@ -66,6 +67,13 @@ struct OwnChart {
 bool is_fhir(const pat::HeldRecord& record) { return record.notice.media_type.value.starts_with("application/fhir+json"); }
 bool is_long(const pat::HeldRecord& record) { return record.notice.size > roles::RecordNotice::most_inline; }
 
+Result<void> fetch_long_record(Wallet& wallet, const pat::HeldRecord& record, LongRecords& all) {
+  TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
+  const std::string stored(as_text(content.bytes));
+  all.emplace(record.htxm(), fetch_reading(wallet, record, stored).value_or(stored));
+  return {};
+}
+
 clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& record, const roles::Revisions& revisions) {
   const roles::RecordNotice& notice = record.notice;
   const roles::RecordState state = pat::state_of(step, revisions, record);
@@ -80,7 +88,9 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
   }
   source.origin = roles::origin_of(notice.terms.doctor);
   const bool is_notice = state == roles::RecordState::withdrawal || roles::is_desk_notice(notice.terms.doctor);
-  source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;
+  source.content = is_notice                     ? clinical::Content::notice
+                   : reads_as_fhir(step, record) ? clinical::Content::fhir
+                                                 : clinical::Content::document;
   return source;
 }
 
@@ -133,13 +143,12 @@ Result<Reported<OwnResults>> own_results(Wallet& wallet, const OwnResultsInput& 
 Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
-  if (!is_fhir(record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
+  if (!reads_as_fhir(wallet.step(), record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
   if (input.is_offline && is_long(record)) return wallet.refused(Phrase::no_bytes, Reject::too_long);
-  TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
   LongRecords own;
-  if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
-  auto report = record_report(clinical::Resources(formats::current_reading(std::string(as_text(content.bytes)))),
-                              source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
+  if (!wallet.step().get(pat::record_bytes, record.htxm())) TRY_VOID(fetch_long_record(wallet, record, own));
+  const clinical::Resources resources(held_text(wallet.step(), own, record.htxm()));
+  auto report = record_report(resources, source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
                               summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
   report.troubles = freshness.troubles;
   return report;
@@ -147,14 +156,15 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
 
 }  // namespace
 
+bool is_long_fhir(const pat::HeldRecord& record) { return is_fhir(record) && is_long(record); }
+
 LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles) {
   const roles::Revisions revisions = pat::revisions_of(wallet.step());
   LongRecords all;
   for (const pat::HeldRecord& record : pat::records_of(wallet.step())) {
-    if (!is_fhir(record) || !is_long(record) || record.erased || has_ended(pat::state_of(wallet.step(), revisions, record))) continue;
-    const auto content = content_of(wallet, to_string(record.name()));
-    if (content) all.emplace(record.htxm(), as_text(content->bytes));
-    if (!content) troubles.push_back(to_string(record.name()) + ": " + wallet.say(content.error()));
+    if (!is_long_fhir(record) || record.erased || has_ended(pat::state_of(wallet.step(), revisions, record))) continue;
+    const auto fetched = fetch_long_record(wallet, record, all);
+    if (!fetched) troubles.push_back(to_string(record.name()) + ": " + wallet.say(fetched.error()));
   }
   return all;
 }
@@ -164,7 +174,8 @@ std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t sou
 }
 
 std::string held_text(const roles::WriteSet& step, const LongRecords& long_records, const TransactionHash& htxm) {
-  if (const auto found = long_records.find(htxm); found != long_records.end()) return formats::current_reading(found->second);
+  if (const auto found = long_records.find(htxm); found != long_records.end()) return found->second;
+  if (const RecordReading reading = held_reading(step, htxm); !reading.text.value.empty()) return std::string(as_text(reading.text.value));
   const auto bytes = step.get(pat::record_bytes, htxm);
   return bytes ? formats::current_reading(std::string(as_text(bytes->value))) : std::string();
 }
@@ -197,7 +208,8 @@ PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary)
   for (std::size_t i = 0; i < chart.sources.size(); ++i) {
     clinical::Source& source = chart.sources[i];
     source.title = plain_title(format, source.title);
-    if (summary.records[i].notice.media_type.value.starts_with("text/")) source.letters = one_line(summary.json_of(step, i));
+    if (source.content != clinical::Content::fhir && summary.records[i].notice.media_type.value.starts_with("text/"))
+      source.letters = one_line(summary.json_of(step, i));
     if (!with_letters.contains(i)) continue;
     const clinical::Resources resources(summary.json_of(step, i));
     for (const clinical::Entry& entry : entries_of(resources, format, chart.now)) source.letters += attached_text(entry);

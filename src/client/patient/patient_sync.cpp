@@ -13,6 +13,7 @@
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
+#include "client/patient/record_readings.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet.h"
 #include "client/patient/wallet_backup.h"
@@ -214,6 +215,7 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   if (mail) send_revocations(wallet, synced.troubles);
   synced.checked_grants = look_after_consents(wallet, synced.troubles);
+  renew_readings(wallet, synced);
   TRY_VOID(mail);
   look_after_disputes(wallet, asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
@@ -283,9 +285,9 @@ struct PatientSyncOutput {
   bool enrol_again = false;
   std::string directory{};  // changes when a name does
   std::uint64_t replica = 0;  // changes when any device changes what they share
-  std::size_t checked_grants = 0, unconfirmed_sharing = 0;
+  std::size_t checked_grants = 0, unconfirmed_sharing = 0, derived_again = 0;
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, anchored, unconfirmed_exclusions, not_in_index,
-                unsent, being_revoked, setup, enrol_again, directory, replica, checked_grants, unconfirmed_sharing);
+                unsent, being_revoked, setup, enrol_again, directory, replica, checked_grants, unconfirmed_sharing, derived_again);
 };
 
 // Adds what changes without a letter: a page asks again when a round has another report than the one before.
@@ -326,6 +328,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
       .say(wallet.say(Phrase::new_replies), synced.replies)
       .say(wallet.say(Phrase::open_questions), synced.questions);
   report.output.checked_grants = synced.checked_grants;
+  report.output.derived_again = synced.derived_again;
   add_standing(wallet.step(), report.output);
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);

@@ -3,9 +3,11 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/access_report.h"
 #include "client/patient/emergency_choices.h"
+#include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
+#include "client/patient/sharing_offers.h"
 #include "client/patient/wallet_names.h"
 #include "core/base/sort_by.h"
 #include "core/roles/patient/patient_locks.h"
@@ -132,6 +134,7 @@ class KeyReplacer {
     pat::note_what_ends(state_, old, wall_clock());
     roles::WriteSet step = wallet_.step();
     pat::carry_over(step, old, before(), accesses);
+    carry_over_consents(step, old, wall_clock());
     carry_over_names(step, old, wallet_.rng());
     step.put(pat::key_replacements, before(), state_);
     return wallet_.commit(step);
@@ -216,6 +219,9 @@ Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   const std::vector<std::string> moved = short_names_of(state.moved.items), waiting = short_names_of(state.waiting.items);
   report.add({"hospitals", "", moved}).add({"waiting", "", waiting});
   if (!moved.empty()) report.say(wallet.say(Phrase::replace_done, {ShownValue(moved).text()}));
+  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock())) {
+    if (one.kind == OfferKind::renewal) report.say(wallet.say(Phrase::offer_renewal, {doctor_in_words(wallet, one.reader)}));
+  }
   for (const Identity& hospital : state.unread.items) report.say(wallet.say(Phrase::replace_unread, {short_name(hospital)}));
   if (moved.empty() && waiting.empty()) report.say(wallet.say(Phrase::replace_nothing));
   if (!waiting.empty()) report.missing = wallet.say(Phrase::replace_waits, {ShownValue(waiting).text()});

@@ -31,7 +31,8 @@ struct SharedRecordRow {
       reason{};
   std::string why{};  // state and reason in words
   std::optional<Time> read{};  // when it last went out
-  CADUCEUS_KEYS(SharedRecordRow, record, title, state, reason, why, read);
+  std::string others{};  // who else has it, in words
+  CADUCEUS_KEYS(SharedRecordRow, record, title, state, reason, why, read, others);
 };
 struct SharedRecordList {
   Flattened<GrantReader> reader;
@@ -61,6 +62,20 @@ std::map<pat::RecordName, Time> last_reads(const roles::WriteSet& step, std::spa
   return all;
 }
 
+// A take-back is for all versions, so a correction stands for the earlier ones that are shared alike.
+void fold_versions(const roles::WriteSet& step, pat::SharedRecords& all, std::map<pat::RecordName, Time>& reads) {
+  for (const auto& [name, one] : all) {
+    const auto record = pat::record_at(step, name);
+    if (!record || pat::note_of(step, record->htxm()).value_or(roles::RecordNote{}).withdraws) continue;
+    for (const TransactionHash& version : pat::versions_up_to(step, record->htxm())) {
+      const auto earlier = all.find(step.get(pat::records_by_hash, version).value_or(name));
+      if (earlier == all.end() || earlier->first == name || earlier->second.is_covered() != one.is_covered()) continue;
+      if (reads.contains(earlier->first)) reads.try_emplace(name, reads.at(earlier->first));
+      all.erase(earlier);
+    }
+  }
+}
+
 // A title such as "Medicine started" does not tell the patient what went out unseen.
 std::map<std::string, std::string> unseen_contents(const Wallet& wallet, const pat::SharedRecords& shared) {
   std::map<std::string, std::string> all;
@@ -69,6 +84,13 @@ std::map<std::string, std::string> unseen_contents(const Wallet& wallet, const p
     if (!row.contents.empty()) all.emplace(row.record, one_line(row.contents));
   }
   return all;
+}
+
+std::string others_in_words(const Wallet& wallet, const std::set<Identity>& readers) {
+  clinical::Texts names;
+  names.reserve(readers.size());
+  for (const Identity& one : readers) names.push_back(doctor_in_words(wallet, one));
+  return names.empty() ? "" : wallet.say(Phrase::others_can_read, {clinical::Formatter(wallet.language()).list(names)});
 }
 
 bool has_unsent_change(const roles::WriteSet& step, const pat::GrantView& grant) {
@@ -82,9 +104,11 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
   TRY(std::vector<pat::GrantView> consent, input.grant.consent(wallet, Phrase::no_such_grant));
   roles::WriteSet step = wallet.step();  // which is dropped
   pat::SharedRecords all = pat::shared_records(step, consent);
-  const auto reads = last_reads(step, consent);
+  auto reads = last_reads(step, consent);
   for (const auto& [name, time] : reads) all.try_emplace(name, pat::SharedRecord{pat::SharedState::added});
+  fold_versions(step, all, reads);
   const auto contents = unseen_contents(wallet, all);
+  const pat::OtherReaders others(step, consent.front().reader(), wall_clock());
   Reported<SharedRecordList> report;
   report.output.reader = grant_reader(consent.front().reader());
   std::vector<std::vector<std::string>> rows;
@@ -93,14 +117,16 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
     SharedRecordRow row{to_string(name), record ? record->notice.title.value : "", one.state};
     if (one.reason) row.reason = *one.reason;
     row.why = wallet.say(shared_phrase(one));
+    row.others = others_in_words(wallet, others.of(name));
     if (reads.contains(name)) row.read = reads.at(name);
     rows.push_back({row.record, row.why, row.read ? wallet.say(Phrase::shared_read, {to_text(*row.read)}) : "", one_line(row.title)});
     if (contents.contains(row.record)) rows.push_back({"", "", "", contents.at(row.record)});
+    if (!one.is_covered() && !row.others.empty()) rows.push_back({"", "", "", row.others});
     report.output.records.push_back(std::move(row));
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::nothing_here));
-  std::erase_if(consent, [](const pat::GrantView& one) { return !one.is_open(wall_clock()); });
+  std::erase_if(consent, [&](const pat::GrantView& one) { return !one.is_open(wall_clock()) || pat::has_lapsed(step, one); });
   for (const pat::GrantView& grant : pat::unchecked_grants(step, consent)) {
     report.output.unchecked.push_back(short_name(grant.hospital()));
     report.say(wallet.say(Phrase::coverage_unchecked, {wallet.display_name(grant.hospital())}));
@@ -121,9 +147,15 @@ struct TakeBackInput {
     command.add_flag("--without-updates", may_lack_updates, "Take a record back even if it stops or corrects one that stays shared");
   }
 };
+struct StillSharedRecord {
+  std::string record;
+  Flattened<GrantReader> reader;
+  CADUCEUS_KEYS(StillSharedRecord, record, reader);
+};
 struct TakenBackRecords {
   std::vector<std::string> taken_back;
-  CADUCEUS_KEYS(TakenBackRecords, taken_back);
+  std::vector<StillSharedRecord> still_shared;
+  CADUCEUS_KEYS(TakenBackRecords, taken_back, still_shared);
 };
 
 // Compares what the reader has under all grants with what `after` leaves of it.
@@ -139,16 +171,6 @@ Result<void> check_take_back(Wallet& wallet, const roles::WriteSet& after, const
   return {};
 }
 
-// A take-back is for one reader, and the doctor may also be on a care team.
-void warn_of_own_team(const Wallet& wallet, const Identity& reader, Reported<TakenBackRecords>& report) {
-  const auto doctor = reader.role == Role::doctor ? wallet.step().get(pat::correspondents, reader) : std::nullopt;
-  if (!doctor) return;
-  const std::set<std::string> shared = names_shared_with(wallet.step(), doctor->relay);
-  if (std::ranges::none_of(report.output.taken_back, [&](const std::string& one) { return shared.contains(one); })) return;
-  report.troubles.push_back(wallet.say(Failure("Staff of {0} can still read some of these, because you also share them with its care team.",
-                                               {wallet.display_name(doctor->relay)})));
-}
-
 // A hospital of an earlier release would acknowledge a take-back, and ignore it.
 Result<void> require_catalogue(Wallet& wallet, const Identity& hospital) {
   if (pat::has_catalogue(wallet.step(), hospital)) return {};
@@ -161,6 +183,10 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   TRY(const std::vector<pat::GrantView> consent, input.grant.consent(wallet, Phrase::not_taken_back));
   const Identity& reader = consent.front().reader();
   if (consent.front().lacks_terms() && reader == care_team()) return wallet.fail(Phrase::terms_unknown);
+  // An agent of an earlier release would keep its copy, and could no longer fetch the other records.
+  const bool has_only_lists = std::ranges::none_of(consent, [](const pat::GrantView& one) { return is_catalogue_grant(one.held.policy); });
+  if (has_only_lists && !pat::has_catalogue(wallet.step(), reader))
+    return wallet.fail(Phrase::no_take_back_there, {wallet.display_name(reader)});
   TRY(const pat::RecordNames names, records_named(wallet, {}, input.records));
   if (names.empty()) return wallet.fail(Phrase::nothing_chosen);
   std::set<Identity> hospitals;
@@ -179,9 +205,15 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   share_changes(wallet);
   if (!is_confirmed) return failure(clinical::joined(report.troubles, " "));
   check_coverage(wallet, report.troubles);
-  warn_of_own_team(wallet, reader, report);
   report.say(wallet.say(Phrase::you_took_back, {doctor_in_words(wallet, reader), clinical::joined(report.output.taken_back, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
+  const roles::WriteSet after = wallet.step();
+  const pat::OtherReaders others(after, reader, wall_clock());
+  for (const pat::RecordName& name : names) {
+    const std::set<Identity> readers = others.of(name);
+    if (!readers.empty()) report.say(to_string(name), others_in_words(wallet, readers));
+    for (const Identity& one : readers) report.output.still_shared.push_back({to_string(name), grant_reader(one)});
+  }
   return report;
 }
 

@@ -3,9 +3,11 @@
 
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_readings.h"
 #include "core/crypto/hash.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_news.h"
+#include "core/roles/patient/patient_succession.h"
 #include "core/roles/patient/shared_records.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -40,11 +42,15 @@ class OfferFinder {
         add_if_held_back(all, name, known->second);
         continue;
       }
-      const auto cursor = decided.find(name.hospital);
-      const bool is_later = cursor == decided.end() ? record.notice.terms.written >= all.front().held.made : cursor->second < name.place;
-      if (!is_later || is_declined(longest, OfferKind::update, name) || pat::is_taken_back(step_, longest.reader(), record)) continue;
+      if (is_declined(longest, OfferKind::update, name) || !is_news(record, decided, all.front().held.made) ||
+          pat::is_taken_back(step_, longest.reader(), record))
+        continue;
       if (!needed) needed = needed_records();
-      if (needed->contains(to_string(name)) || corrects_shared(record)) add(longest, OfferKind::update, name);
+      if (needed->contains(to_string(name)) || corrects_shared(record)) {
+        add(longest, OfferKind::update, name);
+      } else if (is_long_fhir(record)) {
+        add(longest, OfferKind::large, name);
+      }
     }
   }
 
@@ -62,7 +68,7 @@ class OfferFinder {
   void add(const pat::GrantView& grant, OfferKind kind, const pat::RecordName& name) {
     if (is_declined(grant, kind, name)) return;
     const Bytes32 id = offer_id(grant.held, kind, name.hospital);
-    if (!offers_.contains(id)) offers_[id] = {kind, grant.held, grant.reader(), name.hospital};
+    if (!offers_.contains(id)) offers_[id] = {id, kind, grant.held.policy.id, grant.reader(), name.hospital};
     if (kind != OfferKind::hospital) offers_[id].records.insert(name.place);
   }
 
@@ -77,7 +83,7 @@ class OfferFinder {
     for (const pat::GrantView& grant : all) {
       if (grant.topics() == 0) continue;
       following = &grant;
-      if (pat::withheld_by(step_, grant)) followed.insert(grant.hospital());
+      if (!pat::has_lapsed(step_, grant)) followed.insert(grant.hospital());
     }
     if (following == nullptr) return;
     for (const Identity& hospital : pat::hospitals_to_follow(step_, {})) {
@@ -94,6 +100,13 @@ class OfferFinder {
       if (withheld) cursors.emplace(grant.hospital(), withheld->after.value_or(catalogue_place));
     }
     return cursors;
+  }
+
+  // Says whether the patient could not know what the record says when they first decided.
+  [[nodiscard]] bool is_news(const pat::HeldRecord& record, const pat::NewestRecords& decided, Time made) const {
+    const auto cursor = decided.find(record.name().hospital);
+    if (cursor == decided.end() ? record.notice.terms.written >= made : cursor->second < record.notice.place) return true;
+    return held_reading(step_, record.htxm()).found_more > made;
   }
 
   [[nodiscard]] bool corrects_shared(const pat::HeldRecord& record) const {
@@ -129,12 +142,24 @@ class OfferFinder {
   std::map<Bytes32, SharingOffer> offers_;
 };
 
+// Returns until when each consent of earlier keys is offered. A grant under the present keys settles it.
+std::map<Identity, Time> renewals_of(const roles::WriteSet& step) {
+  std::map<Identity, Time> all;
+  step.for_each_under(pat::earlier_consents, {}, [&](const Identity& reader, const pat::EarlierConsent& one) {
+    all[reader] = one.offered_until;
+    return true;
+  });
+  for (pat::HeldGrant& held : pat::grants_of(step)) all[pat::view_of(step, std::move(held)).reader()] = {};
+  all.erase(care_team());
+  return all;
+}
+
 struct SharingOfferRow {
   std::string offer;
-  OneOf<"held_back", "update", "hospital"> kind;
+  OneOf<"held_back", "update", "hospital", "large", "renewal"> kind;
   std::string grant;
   Flattened<GrantReader> reader;
-  std::string hospital;
+  std::string hospital{};
   std::vector<std::string> records{};
   CADUCEUS_KEYS(SharingOfferRow, offer, kind, grant, reader, hospital, records);
 };
@@ -144,23 +169,33 @@ struct SharingOffers {
   CADUCEUS_KEYS(SharingOffers, offers, as_of);
 };
 
-Result<Reported<SharingOffers>> list_offers(Wallet& wallet, const ListInput& input) {
+SharingOfferRow say_offer(const Wallet& wallet, const SharingOffer& one, Report& report) {
   constexpr std::size_t digits = 8;
-  constexpr std::array phrases{Phrase::offer_held_back, Phrase::offer_update, Phrase::offer_hospital};
+  constexpr std::array phrases{Phrase::offer_held_back, Phrase::offer_update, Phrase::offer_hospital, Phrase::offer_large};
+  SharingOfferRow row{to_hex(one.id), one.kind, "", grant_reader(one.reader)};
+  const std::string reader = doctor_in_words(wallet, one.reader), id = row.offer.substr(0, digits);
+  if (one.kind == OfferKind::renewal) {
+    report.say(wallet.say(Phrase::offer_renewal, {reader}));
+    report.say("  " +
+               (row.reader.team ? wallet.say(Phrase::how_to_renew_team, {*row.reader.team, id}) : wallet.say(Phrase::how_to_renew, {id})));
+    return row;
+  }
+  row.grant = to_hex(one.grant);
+  row.hospital = short_name(one.hospital);
+  const std::vector<RecordPlace> places(one.records.begin(), one.records.end());
+  for (const RecordPlace& place : places) row.records.push_back(to_string(pat::RecordName{one.hospital, place}));
+  report.say(wallet.say(phrases.at(static_cast<std::size_t>(one.kind)),
+                        {reader, wallet.display_name(one.hospital), records_in_words(wallet.step(), one.hospital, places)}));
+  const std::string option = places.empty() ? "--hospitals " + row.hospital : "--records " + clinical::joined(row.records, ",");
+  report.say("  " + wallet.say(Phrase::how_to_take_offer, {row.grant.substr(0, digits), option, id}));
+  return row;
+}
+
+Result<Reported<SharingOffers>> list_offers(Wallet& wallet, const ListInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   Reported<SharingOffers> report;
-  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock())) {
-    SharingOfferRow row{to_hex(offer_id(one.grant, one.kind, one.hospital)), one.kind, to_hex(one.grant.policy.id),
-                        grant_reader(one.reader), short_name(one.hospital)};
-    const std::vector<RecordPlace> places(one.records.begin(), one.records.end());
-    for (const RecordPlace& place : places) row.records.push_back(to_string(pat::RecordName{one.hospital, place}));
-    report.say(wallet.say(
-        phrases.at(static_cast<std::size_t>(one.kind)),
-        {doctor_in_words(wallet, one.reader), wallet.display_name(one.hospital), records_in_words(wallet.step(), one.hospital, places)}));
-    const std::string option = places.empty() ? "--hospitals " + row.hospital : "--records " + clinical::joined(row.records, ",");
-    report.say("  " + wallet.say(Phrase::how_to_take_offer, {row.grant.substr(0, digits), option, row.offer.substr(0, digits)}));
-    report.output.offers.push_back(std::move(row));
-  }
+  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock()))
+    report.output.offers.push_back(say_offer(wallet, one, report));
   if (report.output.offers.empty()) report.say(wallet.say(Phrase::nothing_here));
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
@@ -180,11 +215,11 @@ Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferIn
   roles::WriteSet step = wallet.step();
   const std::vector<SharingOffer> all = sharing_offers(step, wall_clock());
   std::set<Bytes32> ids;
-  for (const SharingOffer& one : all) ids.insert(offer_id(one.grant, one.kind, one.hospital));
+  for (const SharingOffer& one : all) ids.insert(one.id);
   const auto id = choose_id(input.offer, ids);
   if (!id) return wallet.fail(Phrase::which_offer);
   for (const SharingOffer& one : all) {
-    if (offer_id(one.grant, one.kind, one.hospital) == *id) decline_offer(step, one);
+    if (one.id == *id) decline_offer(step, one);
   }
   TRY_VOID(wallet.commit(step));
   Reported report(DeclinedOffer{to_hex(*id)});
@@ -195,24 +230,46 @@ Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferIn
 }  // namespace
 
 std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) {
-  std::map<Identity, std::vector<pat::GrantView>> by_reader;
-  for (const pat::GrantView& grant : pat::open_grants(step, now)) {
-    if (!grant.lacks_terms()) by_reader[grant.reader()].push_back(grant);
+  std::vector<SharingOffer> offers;
+  if (own_representation(step).has_ended(now)) return offers;
+  if (const auto by_reader = pat::open_grants_by_reader(step, now); !by_reader.empty()) {
+    OfferFinder finder(step, now);
+    for (const auto& [reader, all] : by_reader) finder.add_reader(all);
+    offers = finder.offers();
   }
-  if (by_reader.empty()) return {};
-  OfferFinder finder(step, now);
-  for (const auto& [reader, all] : by_reader) finder.add_reader(all);
-  return finder.offers();
+  for (const auto& [reader, until] : renewals_of(step)) {
+    if (now < until) offers.push_back({hash({as_bytes("renewal"), encode(reader)}), OfferKind::renewal, {}, reader});
+  }
+  return offers;
 }
 
 void decline_offer(roles::WriteSet& step, const SharingOffer& offer) {
-  step.put(pat::declined_offers, offer_id(offer.grant, offer.kind, offer.hospital),
-           offer.records.empty() ? catalogue_place : *offer.records.rbegin());
+  if (offer.kind != OfferKind::renewal)
+    return step.put(pat::declined_offers, offer.id, offer.records.empty() ? catalogue_place : *offer.records.rbegin());
+  pat::EarlierConsent earlier = step.get(pat::earlier_consents, offer.reader).value_or(pat::EarlierConsent{});
+  earlier.offered_until = {};
+  step.put(pat::earlier_consents, offer.reader, earlier);
 }
 
 void note_following_wish(roles::WriteSet& step, const pat::HeldGrant& grant, const Identity& hospital, bool is_wanted) {
-  if (!is_wanted) return decline_offer(step, {OfferKind::hospital, grant, {}, hospital});
-  step.erase(pat::declined_offers, offer_id(grant, OfferKind::hospital, hospital));
+  const Bytes32 id = offer_id(grant, OfferKind::hospital, hospital);
+  if (!is_wanted) return decline_offer(step, {id, OfferKind::hospital});
+  step.erase(pat::declined_offers, id);
+}
+
+void carry_over_consents(roles::WriteSet& step, const roles::WriteSet& old, Time now) {
+  const std::vector<pat::GrantView> open = pat::open_grants(old, now);
+  std::optional<PatientSummary> summary;
+  for (const auto& [reader, until] : renewals_of(old)) {
+    if (step.get(pat::earlier_consents, reader)) continue;
+    if (!summary) summary = summary_of(old, {}, Language::english, now);
+    pat::EarlierConsent earlier{until, {records_kept_from(old, *summary, reader)}};
+    earlier.left_out.items.resize(std::min(earlier.left_out.items.size(), pat::EarlierConsent::most_left_out));
+    for (const pat::GrantView& grant : open) {
+      if (grant.reader() == reader) earlier.offered_until = std::max(earlier.offered_until, grant.held.policy.expires);
+    }
+    step.put(pat::earlier_consents, reader, earlier);
+  }
 }
 
 void add_offers(std::vector<Operation<Wallet>>& table) {

@@ -9,11 +9,14 @@ enum class OfferKind : std::uint8_t {
   held_back,
   update,  // a correction, a stop or a new allergy that no grant brings to the reader
   hospital,  // where a consent that follows does not
+  large,  // a later record that is too long for the wallet to look into
+  renewal,  // of a consent that ended with earlier keys; it has no grant and no hospital
 };
 
 struct SharingOffer {
+  Bytes32 id{};
   OfferKind kind = OfferKind::held_back;
-  roles::patient::HeldGrant grant{};  // of the consent that would be extended
+  roles::patient::PolicyId grant{};  // of the consent that would be extended
   Identity reader{};
   Identity hospital{};
   std::set<RecordPlace> records{};
@@ -23,6 +26,8 @@ struct SharingOffer {
 void decline_offer(roles::WriteSet& step, const SharingOffer& offer);
 // Notes whether the patient wants this grant's consent to follow at a hospital. If not, that is never offered.
 void note_following_wish(roles::WriteSet& step, const roles::patient::HeldGrant& grant, const Identity& hospital, bool is_wanted);
+// Lets a wallet with new keys offer the old one's consents again, and leave out the same records. It can be repeated.
+void carry_over_consents(roles::WriteSet& step, const roles::WriteSet& old, Time now);
 
 void add_offers(std::vector<Operation<Wallet>>& table);
 

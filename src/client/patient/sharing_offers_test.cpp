@@ -1,5 +1,7 @@
 #include "client/patient/sharing_offers.h"
 
+#include "client/patient/record_readings.h"
+#include "core/clinical/original.h"
 #include "test/consenting_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -17,6 +19,9 @@ struct OffersToShare : ConsentingWallet {
     std::map<OfferKind, Numbers> all;
     for (const SharingOffer& one : sharing_offers(view(), Sharing::now)) all[one.kind] = one.records;
     return all;
+  }
+  std::vector<ProposedRecord> proposal_in(const WriteSet& wallet) {
+    return proposal_for(wallet, {doctor_id, {}, {clinical::all_topics}}, {}, Language::english, Sharing::now);
   }
   void decline() {
     change([&](WriteSet& one) { decline_offer(one, sharing_offers(one, Sharing::now).at(0)); });
@@ -64,10 +69,12 @@ TEST_F(OffersToShare, have_what_was_held_back_but_not_what_went_out) {
 }
 
 TEST_F(OffersToShare, have_a_hospital_whose_link_was_replaced) {
-  must(give(choice_of({}, clinical::all_topics)));
+  const GrantView given = must(give(choice_of({}, clinical::all_topics))).at(0);
+  EXPECT_FALSE(has_lapsed(view(), given));
   EXPECT_TRUE(offered().empty());
   change([&](WriteSet& one) { one.erase(visits, hospital_id); });
   visit();
+  EXPECT_TRUE(has_lapsed(view(), given));
   EXPECT_TRUE(offered().contains(OfferKind::hospital));
   decline();
   EXPECT_TRUE(offered().empty());
@@ -87,6 +94,78 @@ TEST_F(OffersToShare, leave_out_of_the_next_proposal_what_was_kept_from_that_rea
   EXPECT_EQ(proposed(hospital_id), 3);
   extend(given, {unticked.name(), regretted.name()});
   EXPECT_EQ(proposed(doctor_id), 3);
+}
+
+TEST_F(OffersToShare, leave_out_the_correction_of_an_unticked_record) {
+  const HeldRecord unticked = arrives(allergy("Abacavir"));
+  ConsentChoice choice = choice_of({arrives().name()});
+  choice.withheld = {unticked.name()};
+  const GrantView given = must(give(choice)).at(0);
+  const HeldRecord corrected = arrives(allergy("Nevirapine"), &unticked);
+  EXPECT_FALSE(proposal_in(view()).at(0).proposed);
+  extend(given, {corrected.name()});
+  EXPECT_TRUE(proposal_in(view()).at(0).proposed);
+}
+
+TEST_F(OffersToShare, have_a_later_record_that_is_too_long_to_check) {
+  must(give(choice_of({arrives().name()})));
+  RecordNotice large = notice({2, 1}, 1);
+  large.media_type = {"application/fhir+json"};
+  large.size = RecordNotice::most_inline + 1;
+  large.emr.reset();
+  ASSERT_EQ(take(large), true);
+  EXPECT_EQ(offered()[OfferKind::large], Numbers{large.place});
+}
+
+TEST_F(OffersToShare, have_an_allergy_that_a_newer_derivation_finds) {
+  const HeldRecord old =
+      arrives(std::string(clinical::derived_beginning) + "'code':'cda'}]},'entry':[{'resource':{'resourceType':'Patient'}}]}");
+  change([&](WriteSet& one) { one.put(indexed_records, old.htxm(), IndexedRecord{0, 0, true, {EntryForm{}}}); });
+  EXPECT_NE(proposal_in(view()).at(0).note.find("partly read"), std::string::npos);
+  must(give(choice_of({arrives().name()})));
+  EXPECT_TRUE(offered().empty() && records_to_write_anew(view()).empty());
+  const std::string_view today = R"({"resourceType":"AllergyIntolerance","meta":{"security":[{"code":"R"}]},"code":{"text":"Abacavir"}})";
+  change([&](WriteSet& one) { keep_reading(one, old.htxm(), today, Sharing::now + 1); });
+  EXPECT_EQ(offered()[OfferKind::update], Numbers{old.notice.place});
+  EXPECT_TRUE(proposal_in(view()).at(1).sensitive);
+  EXPECT_EQ(records_to_write_anew(view()).size(), 1U);
+  EXPECT_EQ(record_keywords(view(), old), std::vector<std::string>{"Allergy: Abacavir"});
+}
+
+TEST_F(OffersToShare, have_a_consent_of_earlier_keys_without_what_was_left_out) {
+  ConsentChoice choice = choice_of({arrives(allergy("Latex")).name()}, clinical::all_topics);
+  choice.withheld = {arrives(allergy("Abacavir")).name()};
+  const GrantView given = must(give(choice)).at(0);
+  WriteSet successor = view();
+  successor.erase(grants, given.held.policy.id);
+  carry_over_consents(successor, view(), Sharing::now);
+  EXPECT_FALSE(proposal_in(successor).at(0).proposed);
+  EXPECT_TRUE(proposal_in(successor).at(1).proposed);
+  EXPECT_TRUE(sharing_offers(successor, choice.expires).empty());
+
+  const MemoryTables empty;
+  WriteSet third(empty);
+  carry_over_consents(third, successor, Sharing::now);
+  const SharingOffer offer = sharing_offers(third, Sharing::now).at(0);
+  EXPECT_TRUE(offer.kind == OfferKind::renewal && offer.reader == doctor_id);
+  decline_offer(third, offer);
+  carry_over_consents(third, successor, Sharing::now);
+  EXPECT_TRUE(sharing_offers(third, Sharing::now).empty());
+  must(give_consent(successor, self, choice, Sharing::now, world.rng));
+  EXPECT_TRUE(sharing_offers(successor, Sharing::now).empty());
+}
+
+TEST_F(OffersToShare, a_take_back_leaves_other_readers_their_versions) {
+  const HeldRecord first = arrives();
+  ConsentChoice ward = choice_of({first.name()});
+  ward.reader = hospital_id;
+  must(give(ward));
+  const HeldRecord second = arrives("{}", &first), other = arrives();
+  must(give(choice_of({second.name(), other.name()})));
+  takes_back(second);
+  EXPECT_EQ(OtherReaders(view(), doctor_id, Sharing::now).of(second.name()), std::set{hospital_id});
+  EXPECT_TRUE(OtherReaders(view(), doctor_id, Sharing::now).of(other.name()).empty());
+  EXPECT_TRUE(OtherReaders(view(), doctor_id, ward.expires).of(second.name()).empty());
 }
 
 }  // namespace

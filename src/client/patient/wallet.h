@@ -74,6 +74,7 @@ class Wallet final : public Session {
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
   Time names_asked;  // when refresh_names() last asked
+  Time readings_tried{};  // when renew_readings() last went through all records
   Time consents_troubled;  // when look_after_consents() last failed
   Time slot_compared;  // when follow_other_devices() last found all well
   Time backup_fetched;  // when it last looked for a keyslot or a code that another device has announced

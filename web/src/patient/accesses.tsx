@@ -25,8 +25,8 @@ export function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
       (error: Error) => ({ at: Date.now(), isComplete: false, troubles: [error.message] }),
     );
     last = answer;
-    setAsked(answer);
     await onAsked();
+    setAsked(answer);
   };
   useEffect(() => {
     if (!last) void ask();

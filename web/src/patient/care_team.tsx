@@ -14,14 +14,17 @@ import type { Chosen } from "./record_picker.tsx";
 import { useProposal, useSelection } from "./selection.tsx";
 import { GrantedPage } from "./sharing.tsx";
 
-export function CareTeamPage() {
+export function CareTeamPage({ hospital }: { hospital?: string }) {
   const { report: status, error: statusError } = useReport("status", { offline: true });
-  const [team, setTeam] = useHistoryState(`team for ${status?.identity}`, status?.hospitals[0] ?? "");
+  const [team, setTeam] = useHistoryState(
+    `team for ${status?.identity}`,
+    status?.hospitals.find((one) => one === hospital) ?? status?.hospitals[0] ?? "",
+  );
   const [days, setDays] = useHistoryState("days", "7");
-  const { report, error } = useProposal(team ? { all: true, reader: team, topics: ["summary"] } : undefined);
+  const { report, error } = useProposal(team ? { all: true, reader: team, topics: ["summary", "procedures"] } : undefined);
   const owner = `${status?.identity} at ${team}`;
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
-  const following = useFollowing({ owner, reader: team, isTeam: true, proposal: report, chosen });
+  const following = useFollowing({ owner, reader: team, isTeam: true, isScoped: true, proposal: report, chosen });
   const [granted, setGranted] = useState<GivenConsent>();
   const allow = async () => {
     const terms = { team, days: Number(days), purpose: sayPatient("usual_purpose") };

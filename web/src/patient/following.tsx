@@ -1,5 +1,5 @@
 // The choice to keep a reader up to date, and what a consent follows.
-import type { FollowingOptions, GivenGrant, ProposedRecord, RecordProposal } from "../api_types.ts";
+import type { GivenGrant, ProposedRecord, RecordProposal } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Notice, Tick, Troubles } from "../parts/index.ts";
@@ -16,15 +16,10 @@ export const topicsAmong = (keys: readonly string[]) => allTopics.filter((one) =
 const isAtStake = (one: ProposedRecord, topics: readonly string[]) =>
   one.proposed || one.sensitive || one.topics.some((topic) => topics.includes(topic));
 
-// Returns the hospitals that are ticked at first. Naming one where everything is left out would tell the reader of it.
+// Returns the hospitals that are ticked at first. The wallet has decided both cases for each.
 export function usualHospitals({ following, records }: RecordProposal, chosen: Chosen): string[] {
-  return following.hospitals.filter((hospital) => {
-    const there = records.filter((one) => one.hospital === hospital);
-    return (
-      !following.excluded.includes(hospital) &&
-      (!there.some((one) => isAtStake(one, following.topics)) || there.some((one) => chosen.has(one.record)))
-    );
-  });
+  const withChosen = new Set(records.filter((one) => chosen.has(one.record)).map((one) => one.hospital));
+  return following.hospitals.filter((one) => (withChosen.has(one) ? following.usual_if_chosen : following.usual).includes(one));
 }
 
 function HiddenConditions({ of: { records }, chosen, topics }: { of: RecordProposal; chosen: Chosen; topics: readonly string[] }) {
@@ -37,15 +32,17 @@ interface Input {
   owner: string; // as for useSelection
   reader?: string; // unknown while it is in a file
   isTeam?: boolean;
+  isScoped?: boolean; // the proposal has topics of its own
   proposal?: RecordProposal;
   chosen: Chosen;
 }
 
+const none: string[] = [];
 type Ticks = Record<string, boolean>; // those that the patient has changed
 
-export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input) {
+export function useFollowing({ owner, reader, isTeam, isScoped, proposal, chosen }: Input) {
   const [ticks, setTicks] = useHistoryState<Ticks>(`following for ${owner}`, {});
-  const options: FollowingOptions = proposal?.following ?? { topics: [], hospitals: [], excluded: [], upgraded: [], warnings: [] };
+  const options = proposal?.following ?? { topics: none, hospitals: none, upgraded: none, warnings: none };
   const isUpgraded = (name: string) => options.upgraded.includes(name);
   const isOffered = options.topics.length > 0 && (!reader || isUpgraded(reader));
   const isOn = isOffered && !!ticks.follow;
@@ -65,6 +62,7 @@ export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input)
   const fields = (
     <>
       {isOffered && tick("follow", say(isTeam ? "follow_team" : "follow"), isOn, say("price"))}
+      {isOffered && !isOn && <p class="hint">{say(isTeam ? "frozen_team" : "frozen")}</p>}
       {!isOffered && options.topics.length > 0 && <p class="hint">{say("old_reader")}</p>}
       {isOn && (
         <>
@@ -79,7 +77,7 @@ export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input)
               tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")),
             )}
           </fieldset>
-          {proposal && <HiddenConditions of={proposal} chosen={chosen} topics={topics} />}
+          {proposal && <HiddenConditions of={proposal} chosen={chosen} topics={isScoped ? [] : topics} />}
         </>
       )}
       <Troubles of={{ troubles: options.warnings }} />
@@ -88,9 +86,9 @@ export function useFollowing({ owner, reader, isTeam, proposal, chosen }: Input)
   return { isOn, input, send, fields };
 }
 
-export function Followed({ of: grants }: { of: readonly GivenGrant[] }) {
+export function Followed({ of: grants }: { of: readonly (GivenGrant & { lapsed?: boolean })[] }) {
   if (grants.some((one) => !one.terms_known)) return <Notice tone="warning">{say("may_follow")}</Notice>;
-  const following = grants.filter((one) => one.follows.length > 0);
+  const following = grants.filter((one) => one.follows.length > 0 && !one.lapsed);
   if (following.length === 0) return <p class="hint">{say("does_not_follow")}</p>;
   const hospitals = formatList([...new Set(following.map((one) => hospitalName(one.hospital)))].sort());
   const topics = formatList(topicsAmong(following.flatMap((one) => one.follows)).map((one) => sayConsent(`topic_${one}`)));

@@ -81,7 +81,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const doctor = doctorName(request.doctor);
   const { report, ...rest } = useProposal({ question });
   const { chosen, input, fields } = useSelection(question, report?.records ?? [], (one) => one.proposed);
-  const following = useFollowing({ owner: question, reader: request.doctor, proposal: report, chosen });
+  const following = useFollowing({ owner: question, reader: request.doctor, isScoped: !!request.scope, proposal: report, chosen });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);

@@ -8,7 +8,7 @@ import { say } from "../words/patient.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
-import { call, described, isRevocable, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
+import { call, described, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
@@ -46,8 +46,7 @@ export function HomePage() {
 }
 
 function Offers() {
-  const isSharing = useReport("grants", { offline: true }).report?.grants.some(isRevocable);
-  const offers = useReport("offers", isSharing ? { offline: true } : undefined).report?.offers ?? [];
+  const offers = useReport("offers", { offline: true }).report?.offers ?? [];
   return (
     <Menu>
       {offers.map((one) => (
@@ -55,7 +54,7 @@ function Offers() {
           key={one.offer}
           href={addressOf("sharing", "offer", one.offer)}
           icon="share"
-          title={say("offer", { doctor: readerName(one) })}
+          title={say(one.kind === "renewal" ? "offer_again" : "offer", { doctor: readerName(one) })}
           hint={say(`offer_${one.kind}`, { hospital: hospitalName(one.hospital), n: one.records.length })}
         />
       ))}
@@ -123,7 +122,11 @@ function RecentReaders() {
       {report && recent.length === 0 && <p class="quiet">{say("nobody_read")}</p>}
       <Menu>
         {recent.map((one) => (
-          <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={formatTime(one.time)} />
+          <MenuLink
+            href={addressOf("sharing", "history")}
+            title={sentenceOf(one)}
+            hint={[formatTime(one.time), one.grant && hospitalName(one.hospital)].filter(Boolean).join(" · ")}
+          />
         ))}
       </Menu>
       <Completeness onAsked={again} />

@@ -29,7 +29,7 @@ export function sharing([what, which, doctor]: Path) {
   if (what === "answer" && which) return <AnswerPage question={which} />;
   if (what === "offer" && which) return <OfferPage id={which} />;
   if (what === "records" && which) return <SharedRecordsPage grant={which} />;
-  if (what === "team") return <CareTeamPage />;
+  if (what === "team") return <CareTeamPage hospital={which} />;
   if (what === "history") return <HistoryPage />;
   if (what === "card") return <OwnCardPage />;
   return what === "give" ? <GivePage first={which} forDoctor={doctor} /> : <SharingPage />;

@@ -13,7 +13,7 @@ import { coveredIn } from "./shared_records.tsx";
 export function OfferPage({ id }: { id: string }) {
   const { report, error } = useReport("offers", { offline: true });
   const offer = report?.offers.find((one) => one.offer === id);
-  if (offer) return <Offer of={offer} />;
+  if (offer) return offer.kind === "renewal" ? <Renewal of={offer} /> : <Offer of={offer} />;
   return (
     <Page title={sayPatient("sharing")} up={["home"]}>
       <Troubles of={{ error }} />
@@ -39,10 +39,36 @@ export function offeredRecords(offer: SharingOfferRow, all: readonly ProposedRec
     .filter((one) => !covered.has(one.record) && (named.has(one.record) || updates.has(one.record)))
     .map((one) => ({
       ...one,
+      fits: offer.kind === "hospital" ? one.fits : named.has(one.record),
       note: reasons.get(one.record) ?? one.note,
-      proposed: !one.sensitive && !reasons.has(one.record) && named.has(one.record) && (offer.kind === "update" || one.proposed),
+      proposed:
+        !one.sensitive && !one.unread && !reasons.has(one.record) && named.has(one.record) && (offer.kind === "update" || one.proposed),
       updated_by: one.updated_by.filter((name) => !covered.has(name)),
     }));
+}
+
+function Decline({ of: { offer } }: { of: SharingOfferRow }) {
+  const decline = async () => {
+    await call("decline-offer", { offer });
+    go("home");
+  };
+  return <Button onPress={decline}>{say("decline")}</Button>;
+}
+
+// A doctor has to meet the new keys first. A care team does not.
+function Renewal({ of: offer }: { of: SharingOfferRow }) {
+  const { team } = offer;
+  return (
+    <Page title={sayPatient("offer_again", { doctor: readerName(offer) })} up={["home"]} lead={sayPatient("offer_renewal")}>
+      {!team && <p>{say("renew_how")}</p>}
+      <div class="actions">
+        <a class="button main" href={team ? addressOf("sharing", "team", team) : addressOf("sharing", "card")}>
+          {team ? say("team_title") : sayPatient("own_card")}
+        </a>
+        <Decline of={offer} />
+      </div>
+    </Page>
+  );
 }
 
 function Offer({ of: offer }: { of: SharingOfferRow }) {
@@ -58,17 +84,13 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
     await call("extend", { grant, ...input(kind === "hospital"), hospitals, seen: report?.seen });
     go("sharing", "records", grant);
   };
-  const decline = async () => {
-    await call("decline-offer", { offer: offer.offer });
-    go("home");
-  };
   const lead = sayPatient(`offer_${kind}`, { hospital: hospitalName(hospital), n: offer.records.length });
   return (
     <Page title={sayPatient("offer", { doctor: readerName(offer) })} up={["home"]} lead={lead}>
       <Troubles of={{ error: error || shared.error }} />
       {!records && !error && !shared.error && <Loading />}
       {records && (
-        <Form send={say("share")} onSend={share} beside={<Button onPress={decline}>{say("decline")}</Button>}>
+        <Form send={say("share")} onSend={share} beside={<Decline of={offer} />}>
           {records.length > 0 && fields}
           {kind === "hospital" && (
             <p>

@@ -14,7 +14,7 @@ export function Requests() {
         <RequestCard key={request.question} of={request} />
       ))}
       {report?.agreeing.map((doctor) => (
-        <Notice key={doctor}>{tell("agreeing", { doctor: loggedName(doctor) })}</Notice>
+        <Notice key={doctor}>{tell("agreeing", { doctor })}</Notice>
       ))}
     </>
   );

@@ -1,7 +1,7 @@
 // Each record of a consent: whether it went out, and a way to take it back or to share it.
 import { useState } from "preact/hooks";
 import type { ProposedRecord, SharedRecordList, SharedRecordRow } from "../api_types.ts";
-import { formatList, formatTime } from "../format.ts";
+import { formatDay, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { tell as tellConsent } from "../words/consent.ts";
@@ -68,10 +68,14 @@ function SharedCard({ of: row, current, onDecide }: { of: SharedRecordRow; curre
       actions={(current || isCovered(row)) && <Button onPress={onDecide}>{say(isCovered(row) ? "take_back" : "share")}</Button>}
     >
       <p class="hint" dir="auto">
-        {[hospitalName(row.record.split(":")[0] ?? ""), current?.contents].filter(Boolean).join(" · ")}
+        {[current && formatDay(current.date), hospitalName(row.record.split(":")[0] ?? ""), current?.contents].filter(Boolean).join(" · ")}
       </p>
       <p>{row.why}</p>
-      <span class="tag">{row.read ? sayPatient("last_read", { time: formatTime(row.read) }) : sayPatient("not_read")}</span>
+      {isCovered(row) && current?.sensitive && <p class="hint">{current.note}</p>}
+      {!isCovered(row) && row.others && <p>{row.others}</p>}
+      {(row.read || isCovered(row)) && (
+        <span class="tag">{row.read ? sayPatient("last_read", { time: formatTime(row.read) }) : sayPatient("not_read")}</span>
+      )}
     </Card>
   );
 }
@@ -105,6 +109,7 @@ function Decision({ of: row, grant, all, covered, onClose }: DecisionInput) {
         {takesBack && dangers.length > 0 && (
           <Notice tone="warning">{tellConsent("dangers_left_out", { names: formatList(dangers) })}</Notice>
         )}
+        {takesBack && row.others && <Notice title={row.others}>{say("take_back_others")}</Notice>}
         <p>{takesBack ? say("take_back_why") : sayPatient("seen_stays")}</p>
       </Form>
     </Dialog>

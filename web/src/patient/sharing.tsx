@@ -50,6 +50,7 @@ function useDismissed(isWanted: boolean): readonly string[] {
 export function SharingPage() {
   const { report, again, error } = useReport("grants", { offline: true });
   const [stopped, setStopped] = useState<readonly PatientGrantRow[]>();
+  const [troubles, setTroubles] = useState<string[]>([]);
   const answers = answersOf(report?.grants ?? []).reverse();
   const open = answers.filter(isOpen);
   const over = answers.filter((answer) => !isOpen(answer));
@@ -60,7 +61,12 @@ export function SharingPage() {
   const stop = async (some: readonly Answer[]) => {
     const failures: unknown[] = [];
     setStopped(undefined);
-    for (const [first] of some) await call("revoke", { grant: first!.grant }).catch((reason) => failures.push(reason));
+    for (const [first] of some) {
+      await call("revoke", { grant: first!.grant }).then(
+        (answer) => setTroubles(answer.troubles),
+        (reason) => failures.push(reason),
+      );
+    }
     await again();
     if (failures.length > 0) throw failures[0];
     setStopped(some.flat());
@@ -69,8 +75,8 @@ export function SharingPage() {
   return (
     <Page title={say("sharing")}>
       {stopped && <Notice tone="good">{tell("taken_back", factsOf(stopped))}</Notice>}
+      <Troubles of={{ error, troubles }} />
       <Requests />
-      <Troubles of={{ error }} />
       {!report && !error && <Loading />}
       {report && open.length === 0 && (
         <Empty title={say("no_grants")}>
@@ -112,6 +118,8 @@ interface PersonInput {
 function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
   const grants = answers.flat();
   const waiting = grants.filter((grant) => grant.state === "being_revoked");
+  const served = new Set(grants.filter((grant) => !grant.lapsed).map((grant) => grant.hospital));
+  const lapsed = grants.filter((grant) => !served.has(grant.hospital));
   const { doctor, team } = grants[0]!;
   const hasLeft = dismissed.includes(doctor);
   const reads = accesses?.filter(
@@ -133,6 +141,7 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
       <p class="quiet">{[doctorSpeciality(doctor), hospitalName(listedDoctor(doctor)?.hospital ?? "")].filter(Boolean).join(" · ")}</p>
       {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(grants))}</Notice>}
       {waiting.length > 0 && <Notice tone="warning">{tell("being_revoked", factsOf(waiting))}</Notice>}
+      {lapsed.length > 0 && <Notice tone="warning">{sayFollowing("lapsed", factsOf(lapsed))}</Notice>}
       {grants.some((grant) => grant.undelivered) && <Notice tone="warning">{sayFollowing("unconfirmed")}</Notice>}
       {reads && <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>}
       {answers.map((answer) => (

@@ -144,7 +144,6 @@ export function ShutOutNotice({ person }: Input) {
       {!isDone && <HeldUp person={person} />}
       {shutOut.stage !== "enrolling" && (
         <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
-          {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(memberName)) })}</p>}
           <p>{say("show_new_code")}</p>
           <p>
             <strong>{say("family_title")}</strong> {say("family_still_open")}

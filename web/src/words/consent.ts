@@ -8,20 +8,20 @@ export const { say, tell, table } = wordsOf({
   everywhere: ["{scope}, from all your hospitals", "您在所有医院的{scope}"],
   records_at: ["records at {hospital}", "{hospital}的病历"],
   suggested: [
-    "The records that fit are selected for you. Each is shared whole. The doctor is not told what you leave out, but may notice that something is missing.",
+    "The records that fit are selected for you. Each is shared whole. The reader is not told what you leave out, but may notice that something is missing.",
     "已为您勾选符合请求的病历，每份病历均整份共享。未勾选的内容不会告知医生，但医生可能察觉有所缺失。",
   ],
   none_suggested: [
-    "Select the records that you want to share. The doctor is not told what you leave out.",
+    "Select the records that you want to share. The reader is not told what you leave out.",
     "请勾选您愿意共享的病历。未勾选的内容不会告知医生。",
   ],
   find: ["Search these records", "搜索这些病历"],
-  discloses: ["The doctor will learn of these conditions", "医生将得知以下健康问题"],
+  discloses: ["The reader will learn of these conditions", "对方将得知以下健康问题"],
   discloses_hint: [
     "Untick one to leave out the records that name it. A PDF or picture, other words for it, or a medicine may still reveal it.",
     "取消勾选即不共享写有该问题的病历，但医生仍可能从 PDF、图片、其他叫法或用药中得知。",
   ],
-  discloses_dangers: ["The doctor will see these allergies, warnings and medicines: {names}.", "医生将看到以下过敏、警示和用药：{names}。"],
+  discloses_dangers: ["The reader will see these allergies, warnings and medicines: {names}.", "对方将看到以下过敏、警示和用药：{names}。"],
   shares_a_record: [
     "The records that name {name} also name a condition that you unticked, so they stay out.",
     "写有{name}的病历还写有您已取消勾选的问题，因此仍不共享。",

@@ -8,6 +8,14 @@ export const { say, tell, table } = wordsOf({
     "Any new record that is not labelled sensitive can be read before you see it, and may name something that you left out, even at the same hospital.",
     "此后的新病历除非被标为敏感，否则可能在您看到之前就被查看，也可能提到您未共享的内容，即使在同一家医院也是如此。",
   ],
+  frozen: [
+    "Without this, the doctor sees a new allergy or a stopped medicine only once you share it.",
+    "不勾选的话，新的过敏或停药记录要等您共享后医生才能看到。",
+  ],
+  frozen_team: [
+    "Without this, the next shift does not see new results, notes or stopped medicines.",
+    "不勾选的话，接班的医护人员看不到新的检查结果、病程记录或停药记录。",
+  ],
   topics: ["New records about", "新病历的类别"],
   hospitals: ["New records from", "新病历的来源医院"],
   hospitals_hint: [
@@ -33,6 +41,10 @@ export const { say, tell, table } = wordsOf({
     "The hospital has not confirmed this yet, so it is not in effect. This app keeps trying while it is open.",
     "医院尚未确认，因此还未生效。本应用打开期间会继续尝试。",
   ],
+  lapsed: [
+    "Nothing more comes from {hospital} under this consent, because it has closed or you were linked to it again. Those records have to be shared again.",
+    "{hospital}已关闭或已与您重新关联，对方无法再凭此授权从该院获得病历。这些病历需要重新共享。",
+  ],
 
   team_title: ["Share with a care team", "授权诊疗团队"],
   team_hint: ["For a stay in hospital", "适用于住院期间"],
@@ -48,6 +60,10 @@ export const { say, tell, table } = wordsOf({
   team_allow: ["Let the team read {n} {n|record|records}", "允许诊疗团队查看 {n} 份病历"],
 
   offer_gone: ["There is nothing left to decide here", "此处已没有需要决定的内容"],
+  renew_how: [
+    "Show or send the doctor your new card, and answer their request. What you left out before stays unticked.",
+    "请向医生出示或发送您的新就诊卡，再答复医生的请求。您之前未共享的病历仍不会被勾选。",
+  ],
   share: ["Share", "共享"],
   decline: ["Do not share", "不共享"],
 
@@ -57,8 +73,12 @@ export const { say, tell, table } = wordsOf({
   unchecked: ["{hospitals} may have added newer records that are not listed yet.", "{hospitals}可能已加入更新的病历，此处尚未列出。"],
   take_back: ["Take back", "收回"],
   take_back_why: [
-    "The reader's app deletes its copy. What they have seen, saved or written themselves stays with them.",
-    "对方的应用会删除副本，但对方已经看过、另存或自己书写的内容无法收回。",
+    "The reader's app deletes its copy. What they have seen, saved or written themselves stays with them. To keep it from emergency doctors too, open the record and hide it.",
+    "对方的应用会删除副本，但对方已经看过、另存或自己书写的内容无法收回。如果也不想让急救医生看到，请打开这份病历并将其隐藏。",
+  ],
+  take_back_others: [
+    "You can take it back from each of them under Sharing. A care team includes every doctor of its hospital.",
+    "您可以在“共享”中分别收回。诊疗团队包括该院的所有医生。",
   ],
   take_back_update: [
     "This record stops or corrects another one that stays shared. The reader may think, for example, that you still take a medicine.",

@@ -75,7 +75,6 @@ export const { say, table } = wordsOf({
   new_code_next: ["Your old recovery code no longer works. Next you get a new one.", "原恢复码已失效，下一步将为您生成新的恢复码。"],
   go_on: ["Continue", "继续"],
   left_to_do: ["What is left to do", "还需办理的事项"],
-  ended_grants: ["Sharing with {names} has ended. They can ask you again.", "对{names}的授权已终止，医生可以重新申请。"],
   show_new_code: [
     "At your next visit, let your doctor scan your new code under Sharing.",
     "下次就诊时，请让医生扫描“共享”中您的新二维码。",

@@ -27,6 +27,15 @@ export const { say, tell, table } = wordsOf({
     "{hospital} recorded an allergy, or changed something that you shared. Without it, the doctor sees outdated information.",
     "{hospital}记录了新的过敏，或更改了您共享过的内容。不共享的话，医生看到的是过时的信息。",
   ],
+  offer_large: [
+    "{hospital} added a large record, which may have an allergy or change a medicine.",
+    "{hospital}新增了较大的病历，其中可能有过敏记录或用药变更。",
+  ],
+  offer_again: ["Share with {doctor} again?", "是否重新向{doctor}共享病历？"],
+  offer_renewal: [
+    "Sharing ended when the other devices were signed out. They get no new records, not even an allergy.",
+    "其他设备退出后，授权已随之终止。对方收不到任何新病历，包括过敏记录。",
+  ],
   offer_hospital: ["New records at {hospital} are not shared automatically yet.", "{hospital}的新病历目前不会自动共享。"],
   new_records: ["New records", "新病历"],
   nothing_new: ["You have no new records", "没有新病历"],

@@ -141,7 +141,7 @@ Checked<void> close_as_granted(WriteSet& step, const PatientSelf& self, const Co
 // Takes out of the choice what this grant covers, or can be made to cover. Each release costs an entry on SUP.
 Checked<void> extend_grant(WriteSet& step, const GrantView& grant, ConsentChoice& choice, Time now) {
   constexpr std::size_t most_released = 16;
-  if (grant.terms && !withheld_by(step, grant)) return {};
+  if (has_lapsed(step, grant)) return {};
   for (const RecordPlace& place : grant.chosen()) choice.chosen.erase({grant.hospital(), place});
   if (grant.topics() != 0) choice.followed.erase(grant.hospital());
   const std::vector<RecordPlace> added = numbers_at(choice.chosen, grant.hospital());
@@ -174,6 +174,14 @@ std::vector<GrantView> open_grants(const WriteSet& step, Time now) {
   return all;
 }
 
+std::map<Identity, std::vector<GrantView>> open_grants_by_reader(const WriteSet& step, Time now) {
+  std::map<Identity, std::vector<GrantView>> all;
+  for (const GrantView& grant : open_grants(step, now)) {
+    if (!grant.lacks_terms()) all[grant.reader()].push_back(grant);
+  }
+  return all;
+}
+
 // The id is derived, so a device that knows a grant only from a backup or an audit log groups it, too.
 ConsentId consent_id(const HeldGrant& grant) {
   if (grant.question != QuestionId{}) return grant.question;
@@ -202,6 +210,10 @@ std::optional<Withheld> withheld_by(const WriteSet& step, const GrantView& grant
   return *std::move(withheld);
 }
 
+bool has_lapsed(const WriteSet& step, const GrantView& grant) {
+  return grant.terms ? !withheld_by(step, grant) : step.get(departures, grant.hospital()).has_value();
+}
+
 NewestRecords newest_records(const WriteSet& step) {
   NewestRecords all;
   step.for_each_under(records_by_hash, {}, [&](const TransactionHash& /*htxm*/, const RecordName& name) {
@@ -212,11 +224,15 @@ NewestRecords newest_records(const WriteSet& step) {
   return all;
 }
 
+bool is_followed_by_default(const WriteSet& step, const Identity& hospital, bool is_wholly_withheld) {
+  return !is_wholly_withheld && !is_excluded(step, hospital, subject_of(hospital));
+}
+
 std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice) {
   std::set<Identity> all;
   for (const Identity& hospital : visited(step)) {
     const bool is_withheld = numbers_at(choice.chosen, hospital).empty() && !numbers_at(choice.withheld, hospital).empty();
-    if (!is_withheld && !is_excluded(step, hospital, subject_of(hospital))) all.insert(hospital);
+    if (is_followed_by_default(step, hospital, is_withheld)) all.insert(hospital);
   }
   return all;
 }

@@ -30,10 +30,14 @@ struct GrantView {
 [[nodiscard]] GrantView view_of(const WriteSet& step, HeldGrant held);
 // Returns the open grants, the oldest first.
 [[nodiscard]] std::vector<GrantView> open_grants(const WriteSet& step, Time now);
+// Leaves out those whose terms this device lacks.
+[[nodiscard]] std::map<Identity, std::vector<GrantView>> open_grants_by_reader(const WriteSet& step, Time now);
 [[nodiscard]] ConsentId consent_id(const HeldGrant& grant);
 [[nodiscard]] std::vector<GrantView> grants_in(const WriteSet& step, const ConsentId& id);
 // Returns nothing without the terms, and if the hospital has closed or the link was replaced, which ends the grant.
 [[nodiscard]] std::optional<Withheld> withheld_by(const WriteSet& step, const GrantView& grant);
+// Says whether the grant is known to have ended in one of these two ways.
+[[nodiscard]] bool has_lapsed(const WriteSet& step, const GrantView& grant);
 
 // The number of the newest record at each hospital that has any.
 using NewestRecords = std::map<Identity, RecordPlace>;
@@ -51,7 +55,9 @@ struct ConsentChoice {
   std::set<Identity> followed{};  // the hospitals whose later records of these topics are covered
   std::optional<NewestRecords> seen{};  // when the patient chose; nothing: as the wallet is now
 };
-// Returns the linked hospitals, except those that are excluded, and those where something is withheld and nothing chosen.
+// A hospital is wholly withheld if something there is withheld and nothing chosen. Following it would tell the reader of it.
+[[nodiscard]] bool is_followed_by_default(const WriteSet& step, const Identity& hospital, bool is_wholly_withheld);
+// Returns the linked hospitals at which this choice follows by default.
 [[nodiscard]] std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice);
 
 // A grant before any cryptography. A list grant has only `terms.chosen`.

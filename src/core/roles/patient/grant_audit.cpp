@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -77,7 +78,8 @@ bool GrantAudit::is_uncovered(const Audited& one, const HeldRecord& record) cons
     const auto version = name ? step_.get(held_records, *name) : std::nullopt;
     const auto json = version ? held_fhir(step_, *version) : std::nullopt;
     if (!json || json->find(clinical::update_tag) != std::string::npos) return false;
-    if (is_named(one, *version)) return is_labelled && !clinical::has_security_label(*json);
+    // Today's readers may find the label in the earlier version, too.
+    if (is_named(one, *version)) return is_labelled && !clinical::has_security_label(*json) && !clinical::needs_new_reading(*json);
   }
   return true;
 }

@@ -26,6 +26,17 @@ struct EarlierAccess {
 // By that identity and H(value).
 inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_accesses{patient_table::earlier_accesses};
 
+// What the patient had decided about a doctor or care team under earlier keys.
+struct EarlierConsent {
+  static constexpr std::size_t most_left_out = 16'000;  // fits a row of the replica
+
+  Time offered_until{};  // when it would have ended; zero once the patient has declined to renew it
+  List<TransactionHash, most_left_out> left_out{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.offered_until, self.left_out); }
+};
+inline constexpr Table<Identity, EarlierConsent> earlier_consents{patient_table::earlier_consents};
+
 // How far a replacement is, and what ends with it.
 struct KeyReplacement {
   List<Identity, 1024> waiting{};  // hospitals at which the old keys still work

@@ -30,8 +30,9 @@
   X(251, catalogue_devices, local, shared)                                                    \
   X(157, newest_code, local, shared)                                                          \
   X(194, email_choices, local, shared)                                                        \
-  /* Accesses under earlier keys, and error reports. */                                       \
+  /* Accesses and consents under earlier keys, and error reports. */                          \
   X(160, earlier_accesses, backed_up, shared)                                                 \
+  X(246, earlier_consents, backed_up, shared)                                                 \
   X(214, own_error_reports, backed_up, shared)                                                \
   X(215, error_report_outcomes, backed_up, shared)                                            \
   X(216, error_answers, backed_up, shared)                                                    \
@@ -74,6 +75,7 @@
   X(225, held_doctor_names, cache, per_device)                                                \
   X(226, doctor_name_salt, cache, per_device)                                                 \
   X(249, reported_coverage, cache, per_device)                                                \
+  X(245, record_readings, cache, per_device)                                                  \
   X(229, record_losses, cache, per_device)                                                    \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \

@@ -84,4 +84,21 @@ SharedRecords shared_records(const WriteSet& step, std::span<const GrantView> al
   return shared;
 }
 
+OtherReaders::OtherReaders(const WriteSet& step, const Identity& reader, Time now) : step_(step) {
+  for (const auto& [other, given] : open_grants_by_reader(step, now)) {
+    if (other == reader) continue;
+    for (const auto& [name, one] : shared_records(step, given)) {
+      const auto record = one.is_covered() || one.state == SharedState::being_taken_back ? step.get(held_records, name) : std::nullopt;
+      if (record) by_first_version_[versions_up_to(step, record->htxm()).back()].insert(other);
+    }
+  }
+}
+
+std::set<Identity> OtherReaders::of(const RecordName& name) const {
+  const auto record = step_.get(held_records, name);
+  if (!record) return {};
+  const auto found = by_first_version_.find(versions_up_to(step_, record->htxm()).back());
+  return found == by_first_version_.end() ? std::set<Identity>() : found->second;
+}
+
 }  // namespace caduceus::roles::patient

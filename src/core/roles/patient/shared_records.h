@@ -34,4 +34,16 @@ using SharedRecords = std::map<RecordName, SharedRecord>;
 // REQUIRES: the grants have one reader.
 [[nodiscard]] SharedRecords shared_records(const WriteSet& step, std::span<const GrantView> all);
 
+// Says who has some version of a record under an open grant, apart from one reader.
+class OtherReaders {
+ public:
+  OtherReaders(const WriteSet& step, const Identity& reader, Time now);
+
+  [[nodiscard]] std::set<Identity> of(const RecordName& name) const;
+
+ private:
+  const WriteSet& step_;
+  std::map<TransactionHash, std::set<Identity>> by_first_version_;
+};
+
 }  // namespace caduceus::roles::patient

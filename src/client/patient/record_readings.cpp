@@ -1,0 +1,116 @@
+#include "client/patient/record_readings.h"
+
+#include "client/patient/consent_upkeep.h"
+#include "core/clinical/entry.h"
+#include "core/clinical/original.h"
+#include "core/crypto/aead.h"
+#include "core/roles/patient/patient_index.h"
+#include "core/roles/record_origin.h"
+#include "host/formats/current_reading.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+constexpr std::uint32_t reading_version = clinical::derivation_version;
+using ReadingKey = std::pair<TransactionHash, std::uint32_t>;  // with the version
+constexpr roles::Table<ReadingKey, RecordReading> record_readings{roles::patient_table::record_readings};
+
+std::vector<std::string> derived_keywords(std::string_view text) {
+  if (text.empty()) return {};
+  return clinical::keywords_of(entries_of(clinical::Resources(text), clinical::Formatter(Language::english), 0));
+}
+
+std::vector<std::string> written_keywords(const roles::WriteSet& step, const TransactionHash& htxm) {
+  std::vector<std::string> words;
+  if (const auto note = pat::note_of(step, htxm)) {
+    for (const auto& word : note->keywords.items) words.push_back(word.value);
+  }
+  return words;
+}
+
+// Earlier releases stored some clinical files as they came.
+bool awaits_readers(std::string_view media_type, std::string_view text) {
+  if (text.starts_with('{')) return clinical::needs_new_reading(text);
+  return clinical::is_among(media_type, {"application/hl7-v3+xml", "application/zip"}) ||
+         clinical::is_among(text.substr(0, 4), {"MSH|", "FHS|", "BHS|"});
+}
+
+bool lacks_reading(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  return !record.erased && roles::origin_of(record.notice.terms.doctor) != roles::RecordOrigin::patient &&
+         !step.has_under(record_readings, encode(ReadingKey(record.htxm(), reading_version)));
+}
+
+}  // namespace
+
+RecordReading held_reading(const roles::WriteSet& step, const TransactionHash& htxm) {
+  return step.get(record_readings, ReadingKey(htxm, reading_version)).value_or(RecordReading{});
+}
+
+bool reads_as_fhir(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  return record.notice.media_type.value.starts_with("application/fhir+json") || !held_reading(step, record.htxm()).text.value.empty();
+}
+
+void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::string_view text, Time now) {
+  RecordReading reading;
+  if (text.size() <= roles::SealedReading::most_text) reading.text.value.assign(text.begin(), text.end());
+  const std::vector<std::string> written = written_keywords(step, htxm);
+  if (std::ranges::any_of(derived_keywords(text), [&](const std::string& word) { return std::ranges::count(written, word) == 0; })) {
+    reading.found_more = now;
+    pat::write_anew(step, htxm);
+  }
+  for (ReadingKey older(htxm, 1); older.second < reading_version; ++older.second) {
+    if (step.get(record_readings, older)) step.erase(record_readings, older);
+  }
+  step.put(record_readings, ReadingKey(htxm, reading_version), reading);
+}
+
+std::vector<std::string> record_keywords(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  std::vector<std::string> words = derived_keywords(as_text(held_reading(step, record.htxm()).text.value));
+  for (std::string& word : written_keywords(step, record.htxm())) words.push_back(std::move(word));
+  if (!words.empty() || record.notice.media_type.value != "application/fhir+json") return words;
+  return derived_keywords(as_text(step.get(pat::record_bytes, record.htxm()).value_or(pat::RecordBytes{}).value));
+}
+
+std::optional<std::string> fetch_reading(Wallet& wallet, const pat::HeldRecord& record, std::string stored) {
+  const pat::RecordName name = record.name();
+  std::string own = formats::current_reading(std::move(stored));
+  if (!awaits_readers(record.notice.media_type.value, own)) return own;
+  if (!pat::has_catalogue(wallet.step(), name.hospital) || !wallet.hospitals().is_reached(name.hospital)) return std::nullopt;
+  const roles::AskReading ask{name.place, wallet.rng().bytes<32>()};
+  const auto response = wallet.hospitals().exchange(name.hospital, consent_question(ask));
+  const auto link = pat::visit_at(wallet.step(), name.hospital);
+  if (!response || !link) return std::nullopt;
+  const auto answer = RecordsClient::decoded<roles::SealedReading>(name.hospital, *response);
+  if (!answer || answer->version < reading_version) return std::nullopt;
+  if (answer->sealed.value.empty()) return own;
+  const auto opened =
+      open(roles::own_record_key(link->keys(), {ask.place, ask.nonce}), as_bytes(roles::SealedReading::associated), answer->sealed.value);
+  return opened ? std::optional(std::string(as_text(opened->expose()))) : std::nullopt;
+}
+
+void renew_readings(Wallet& wallet, Synced& synced) {
+  constexpr std::uint64_t longest_round = 2000, pause = 60'000;  // ms
+  const Time begun = wall_clock();
+  if (synced.records == 0 && distance(wallet.readings_tried, begun) < pause) return;
+  wallet.readings_tried = begun;
+  roles::WriteSet step = wallet.step();
+  for (const pat::HeldRecord& record : pat::records_of(step)) {
+    if (!step.writes().empty() && distance(begun, wall_clock()) > longest_round) {
+      wallet.readings_tried = {};
+      break;
+    }
+    const auto bytes = lacks_reading(step, record) ? step.get(pat::record_bytes, record.htxm()) : std::nullopt;
+    if (!bytes) continue;
+    auto text = fetch_reading(wallet, record, std::string(as_text(bytes->value)));
+    if (!text) continue;
+    if (*text == as_text(bytes->value)) text->clear();
+    if (!text->empty()) ++synced.derived_again;
+    keep_reading(step, record.htxm(), *text, begun);
+  }
+  if (step.writes().empty()) return;
+  if (const auto kept = wallet.commit(step); !kept) synced.troubles.push_back(wallet.say(kept.error()));
+}
+
+}  // namespace caduceus
