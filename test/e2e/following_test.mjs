@@ -106,7 +106,8 @@ async function theNightShiftReads() {
   await net.of('kim', 'doctor', 'start', (await net.of('h4', 'hospital', 'invite', ...nurse)).invitation);
   await patient('sync');
   await patient('grant', '--team', 'h4', '--follow', '--purpose', 'ward stay', '--days', '7');
-  const [{ patient: known }] = (await net.of('kim', 'doctor', 'patients')).patients;
+  const [{ patient: known, name, birth_date }] = (await net.of('kim', 'doctor', 'patients')).patients;
+  assert.deepEqual([name, birth_date], ['Agnes Quennell', person.birthDate], 'only h2 has registered the name');
   const look = () => net.of('kim', 'doctor', 'chart', '--known', known);
   expectTrueChart((await look()).summary, '6.8 mmol/L');
   assert.deepEqual((await chart('dr-chen')).allergies, [], "another hospital's doctor");

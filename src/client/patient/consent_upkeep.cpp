@@ -1,8 +1,11 @@
 #include "client/patient/consent_upkeep.h"
 
 #include "client/patient/own_entry.h"
+#include "client/patient/patient_summary.h"
 #include "client/patient/record_history.h"
+#include "core/base/shown_text.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/shared_records.h"
 
 namespace caduceus {
@@ -29,12 +32,20 @@ Result<TeamDelivery> send_to_team(Wallet& wallet, const Identity& team, const ro
   return delivery;
 }
 
+roles::StatedName name_for_team(const Wallet& wallet) {
+  const roles::WriteSet step = wallet.step();
+  if (const auto names = registered_names(step); !names.empty()) return {{names.front().known_as.value}, names.front().born};
+  const clinical::Person recorded = summary_of(step, {}, wallet.language(), wall_clock()).chart.patient;
+  if (recorded.names.empty()) return {step.get(pat::own_names, Byte{0}).value_or(Text<0, 256>{})};
+  return {{shown_text(recorded.name(), 256)}, {shown_text(recorded.birth_date, 10)}};
+}
+
 Result<roles::KeepTeamGrant> team_request(Wallet& wallet, const pat::GrantView& grant) {
   if (grant.held.revocation) return roles::KeepTeamGrant{{}, {{policy_hash(grant.held.policy)}}};
   TRY(const roles::Party team, wallet.party(grant.reader()));
   const auto content = pat::grant_content(wallet.step(), grant);
   if (!content) return wallet.refused(Phrase::not_granted, content.error());
-  return roles::KeepTeamGrant{roles::seal_team_grant(team, *content, wallet.rng())};
+  return roles::KeepTeamGrant{roles::seal_team_grant(team, *content, wallet.rng()), {}, name_for_team(wallet)};
 }
 
 Result<void> deliver_to_team(Wallet& wallet, const pat::GrantView& grant) {

@@ -10,7 +10,7 @@ namespace caduceus::roles {
 struct CatalogueGrantContent {
   ByteArray<16> question{};  // that it answers; zeros: none
   ByteArray<16> consent{};  // the same in all grants that the patient gave in one step
-  List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included
+  List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included, and those that cannot serve a team
   CatalogueGrant grant{};
 
   static auto fields(auto& self, auto visit) { return visit(self.question, self.consent, self.hospitals, self.grant); }
@@ -93,14 +93,22 @@ struct AskAuthorReads {
 constexpr std::size_t most_team_grants = 256;  // of one patient at the team's hospital
 using PolicyHashes = List<Bytes32, most_team_grants>;
 
+// Names a patient whom the team's hospital has not registered by name.
+struct StatedName {
+  Text<0, 256> name{};
+  Text<0, 10> born{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.born); }
+};
 // A patient's, to the team's hospital. The answer names the patient's grants that it holds afterwards.
 struct KeepTeamGrant {
   using Answer = PolicyHashes;
 
   std::optional<SealedTo> grant{};
   PolicyHashes revoked{};
+  StatedName patient{};  // with a grant
 
-  static auto fields(auto& self, auto visit) { return visit(self.grant, self.revoked); }
+  static auto fields(auto& self, auto visit) { return visit(self.grant, self.revoked, self.patient); }
 };
 
 struct TeamGrants {
@@ -123,7 +131,7 @@ struct AskTeamGrants {
 
 struct TeamPatient {
   Identity patient{};
-  Text<0, 256> name{};  // in the hospital's register
+  Text<0, 256> name{};  // in the hospital's register, or else as the wallet stated it
   Text<0, 10> born{};
   Time until{};
 

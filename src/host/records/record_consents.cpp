@@ -70,7 +70,7 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::KeepTea
         if (!policy) return context_.refuse(call, policy.error());
         roles::WriteSet step = context_.step();
         for (const Bytes32& revoked : ask.revoked.items) roles::drop_team_grant(step, call.caller, revoked);
-        const auto kept = *policy ? roles::keep_team_grant(step, **policy, *ask.grant, context_.now()) : Checked<void>();
+        const auto kept = *policy ? roles::keep_team_grant(step, **policy, *ask.grant, context_.now(), ask.patient) : Checked<void>();
         if (!kept) return context_.refuse(call, kept.error());
         answer(call, step, [held = roles::team_grants_of(step, call.caller, context_.now())](Rng& /*random*/) { return encode(held); });
       });

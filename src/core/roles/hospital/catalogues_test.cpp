@@ -213,7 +213,8 @@ TEST_F(CataloguesTest, ATeamsHospitalHoldsAGrantUntilItEnds) {
   grant({});
   const SealedTo sealed{{}, {Bytes(28)}};
   EXPECT_EQ(keep_team_grant(step, policy, sealed, Time(0)).error(), Reject::policy_period);
-  EXPECT_TRUE(keep_team_grant(step, policy, sealed, now) && keep_team_grant(step, policy, sealed, now));
+  EXPECT_TRUE(keep_team_grant(step, policy, sealed, now) && keep_team_grant(step, policy, sealed, now, {{"Ann Lee"}, {}}));
+  EXPECT_EQ(team_patients(step, {}, now).patients.items.at(0).name.value, "Ann Lee");
   EXPECT_EQ(team_grants_for(step, {{}, patient}, now).grants.items.size(), 1U);
   EXPECT_TRUE(team_grants_for(step, {{}, patient, team_grants_of(step, patient, now)}, now).grants.items.empty());
   EXPECT_EQ(team_patients(step, {}, now).patients.items.at(0).until, policy.expires);

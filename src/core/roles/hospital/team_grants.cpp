@@ -7,69 +7,75 @@
 namespace caduceus::roles {
 namespace {
 
-using TeamGrantEnd = std::pair<Bytes32, Time>;  // H(policy), and when it expires
-using TeamGrantEnds = List<TeamGrantEnd, most_team_grants>;
+struct HeldTeamGrant {
+  Bytes32 policy{};  // its hash
+  Time expires{};
+  StatedName patient{};
 
-constexpr Table<Identity, TeamGrantEnds> team_grants{hospital_table::team_grants};
+  static auto fields(auto& self, auto visit) { return visit(self.policy, self.expires, self.patient); }
+};
+using HeldTeamGrants = List<HeldTeamGrant, most_team_grants>;
+
+constexpr Table<Identity, HeldTeamGrants> team_grants{hospital_table::team_grants};
 constexpr Table<PolicyKey, SealedTo> team_grant_bodies{hospital_table::team_grant_bodies};
 
-TeamGrantEnds held_team_grants(const WriteSet& step, const Identity& patient) {
-  return step.get(team_grants, patient).value_or(TeamGrantEnds{});
+HeldTeamGrants held_team_grants(const WriteSet& step, const Identity& patient) {
+  return step.get(team_grants, patient).value_or(HeldTeamGrants{});
 }
 
-void drop_team_grants_if(WriteSet& step, const Identity& patient, const std::function<bool(const TeamGrantEnd&)>& goes) {
-  TeamGrantEnds held = held_team_grants(step, patient);
-  for (const TeamGrantEnd& one : held.items) {
-    if (goes(one)) step.erase(team_grant_bodies, {patient, one.first});
+void drop_team_grants_if(WriteSet& step, const Identity& patient, const std::function<bool(const HeldTeamGrant&)>& goes) {
+  HeldTeamGrants held = held_team_grants(step, patient);
+  for (const HeldTeamGrant& one : held.items) {
+    if (goes(one)) step.erase(team_grant_bodies, {patient, one.policy});
   }
   if (std::erase_if(held.items, goes) == 0) return;
   held.items.empty() ? step.erase(team_grants, patient) : step.put(team_grants, patient, held);
 }
 
-std::vector<TeamGrantEnd> team_grants_in_force(const WriteSet& step, const Identity& patient, Time now) {
+std::vector<HeldTeamGrant> team_grants_in_force(const WriteSet& step, const Identity& patient, Time now) {
   if (has_representation_ended(step, patient, now)) return {};
-  std::vector<TeamGrantEnd> all = held_team_grants(step, patient).items;
-  std::erase_if(all, [&](const TeamGrantEnd& one) { return now >= one.second || is_revoked(step, {patient, one.first}); });
+  std::vector<HeldTeamGrant> all = held_team_grants(step, patient).items;
+  std::erase_if(all, [&](const HeldTeamGrant& one) { return now >= one.expires || is_revoked(step, {patient, one.policy}); });
   return all;
 }
 
 }  // namespace
 
-Checked<void> keep_team_grant(WriteSet& step, const Policy& policy, const SealedTo& sealed, Time now) {
+Checked<void> keep_team_grant(WriteSet& step, const Policy& policy, const SealedTo& sealed, Time now, const StatedName& stated) {
   constexpr std::uint64_t clock_ahead = 86'400'000;  // ms
   if (policy.expires > now + longest_team_grant + clock_ahead) return reject(Reject::policy_period);
   const Bytes32 id = policy_hash(policy);
-  drop_team_grants_if(step, policy.patient, [&](const TeamGrantEnd& one) { return one.first == id || now >= one.second; });
-  TeamGrantEnds held = held_team_grants(step, policy.patient);
+  drop_team_grants_if(step, policy.patient, [&](const HeldTeamGrant& one) { return one.policy == id || now >= one.expires; });
+  HeldTeamGrants held = held_team_grants(step, policy.patient);
   if (held.items.size() == most_team_grants) return reject(Reject::too_long);
-  held.items.emplace_back(id, policy.expires);
+  held.items.push_back({id, policy.expires, stated});
   step.put(team_grants, policy.patient, held);
   step.put(team_grant_bodies, {policy.patient, id}, sealed);
   return {};
 }
 
 void drop_team_grant(WriteSet& step, const Identity& patient, const Bytes32& policy) {
-  drop_team_grants_if(step, patient, [&](const TeamGrantEnd& one) { return one.first == policy; });
+  drop_team_grants_if(step, patient, [&](const HeldTeamGrant& one) { return one.policy == policy; });
 }
 
 void drop_team_grants(WriteSet& step, const Identity& patient) {
-  drop_team_grants_if(step, patient, [](const TeamGrantEnd& /*one*/) { return true; });
+  drop_team_grants_if(step, patient, [](const HeldTeamGrant& /*one*/) { return true; });
 }
 
 PolicyHashes team_grants_of(const WriteSet& step, const Identity& patient, Time now) {
   PolicyHashes all;
-  for (const TeamGrantEnd& one : team_grants_in_force(step, patient, now)) all.items.push_back(one.first);
+  for (const HeldTeamGrant& one : team_grants_in_force(step, patient, now)) all.items.push_back(one.policy);
   return all;
 }
 
 TeamGrants team_grants_for(const WriteSet& step, const AskTeamGrants& ask, Time now) {
   TeamGrants found;
   std::size_t bytes = 0;
-  for (const TeamGrantEnd& one : team_grants_in_force(step, ask.patient, now)) {
-    if (std::ranges::count(ask.known.items, one.first) > 0) continue;
+  for (const HeldTeamGrant& one : team_grants_in_force(step, ask.patient, now)) {
+    if (std::ranges::count(ask.known.items, one.policy) > 0) continue;
     found.is_all = bytes + 2 * SealedTo::limit <= EncodedAnswer::most_bytes;
     if (!found.is_all) break;
-    bytes += found.grants.items.emplace_back(step.get(team_grant_bodies, {ask.patient, one.first}).value()).sealed.value.size();
+    bytes += found.grants.items.emplace_back(step.get(team_grant_bodies, {ask.patient, one.policy}).value()).sealed.value.size();
   }
   return found;
 }
@@ -81,11 +87,11 @@ TeamPatients team_patients(const WriteSet& step, const std::optional<Identity>& 
   do {
     const ConsoleCursor cursor = std::exchange(next, {});
     for (const auto& row : read_page(step, team_grants, {}, cursor, next)) {
-      const std::vector<TeamGrantEnd> grants = team_grants_in_force(step, row.first, now);
+      const std::vector<HeldTeamGrant> grants = team_grants_in_force(step, row.first, now);
       if (row.first == after || grants.empty()) continue;
       const PatientName name = step.get(names_of_patients, row.first).value_or(PatientName{});
-      found.patients.items.push_back(
-          {row.first, {name.known_as.value}, name.born, std::ranges::max(grants, {}, &TeamGrantEnd::second).second});
+      const StatedName shown = name.known_as.value.empty() ? grants.back().patient : StatedName{{name.known_as.value}, name.born};
+      found.patients.items.push_back({row.first, shown.name, shown.born, std::ranges::max(grants, {}, &HeldTeamGrant::expires).expires});
     }
     found.is_all = next.value.empty();
   } while (!found.is_all && found.patients.items.empty());
@@ -96,7 +102,7 @@ ConsoleCursor sweep_team_grants(WriteSet& step, const ConsoleCursor& cursor, Tim
   constexpr std::size_t patients_at_once = 32;
   ConsoleCursor next;
   for (const auto& row : read_page(step, team_grants, {}, cursor, next, patients_at_once))
-    drop_team_grants_if(step, row.first, [&](const TeamGrantEnd& one) { return now >= one.second; });
+    drop_team_grants_if(step, row.first, [&](const HeldTeamGrant& one) { return now >= one.expires; });
   return next;
 }
 

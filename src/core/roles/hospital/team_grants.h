@@ -9,7 +9,8 @@ namespace caduceus::roles {
 
 // Keeps a grant as it was sealed to this hospital. REQUIRES: open_team_grant() gave this policy.
 // Errors: policy_period if it ends later than a team's grant may; too_long above most_team_grants.
-[[nodiscard]] Checked<void> keep_team_grant(WriteSet& step, const Policy& policy, const SealedTo& sealed, Time now);
+[[nodiscard]] Checked<void> keep_team_grant(WriteSet& step, const Policy& policy, const SealedTo& sealed, Time now,
+                                            const StatedName& stated = {});
 // `policy` is H(policy).
 void drop_team_grant(WriteSet& step, const Identity& patient, const Bytes32& policy);
 void drop_team_grants(WriteSet& step, const Identity& patient);

@@ -6,6 +6,23 @@
 namespace caduceus::roles::patient {
 namespace {
 
+// The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
+using UnservedHospitals = List<Identity, 1024>;
+constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};
+
+std::set<Identity> unserved_in(const WriteSet& step, const ConsentId& consent) {
+  const UnservedHospitals kept = step.get(unserved_hospitals, consent).value_or(UnservedHospitals{});
+  return {kept.items.begin(), kept.items.end()};
+}
+
+void note_unserved(WriteSet& step, const ConsentId& consent, const ConsentChoice& choice) {
+  std::set<Identity> named = choice.followed;
+  for (const RecordName& one : choice.chosen) named.insert(one.hospital);
+  std::erase_if(named, [&](const Identity& hospital) { return has_catalogue(step, hospital); });
+  named.merge(unserved_in(step, consent));
+  if (!named.empty()) step.put(unserved_hospitals, consent, UnservedHospitals{{named.begin(), named.end()}});
+}
+
 std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& hospital) {
   std::vector<RecordPlace> all;
   for (const RecordName& one : records) {
@@ -120,6 +137,7 @@ Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& 
     step.put(grants, grant.held.policy.id, grant.held);
     made.push_back(std::move(grant));
   }
+  if (choice.reader.role == Role::hospital) note_unserved(step, consent_id(made.front().held), choice);
   TRY_VOID(send_catalogue_grants(step, self, made, answered, now, rng));
   return made;
 }
@@ -292,7 +310,8 @@ Checked<CatalogueGrantContent> grant_content(const WriteSet& step, const GrantVi
   std::ranges::transform(factors, pointers.begin(), [](const Secret<Scalar>& one) { return &one; });
   CatalogueGrantContent content{{}, consent_id(grant.held)};
   TRY(content.grant, make_catalogue_grant(grant.held.policy, *grant.terms, link, pointers));
-  std::set<Identity> hospitals{grant.hospital()};
+  std::set<Identity> hospitals = unserved_in(step, content.consent);
+  hospitals.insert(grant.hospital());
   for (const HeldGrant& other : grants_of(step)) {
     if (other.made == grant.held.made && consent_id(other) == content.consent) hospitals.insert(other.policy.hospital);
   }

@@ -229,6 +229,17 @@ TEST_F(Consents, for_a_team_are_for_its_staff_only) {
   EXPECT_EQ(give(choice).error(), Reject::policy_period);
 }
 
+TEST_F(Consents, name_to_a_team_the_hospital_that_cannot_serve_it) {
+  const Identity older{Role::hospital, {"older"}, 1};
+  ConsentChoice choice = choice_of({}, clinical::all_topics);
+  choice.reader = hospital_id;
+  choice.followed.insert(older);
+  const auto given = must(give(choice));
+  ASSERT_EQ(given.size(), 1U);
+  const auto named = must(grant_content(view(), given[0])).hospitals.items;
+  EXPECT_EQ(std::set(named.begin(), named.end()), choice.followed);
+}
+
 TEST_F(Consents, are_not_needed_by_an_author_whose_read_is_listed) {
   const auto asked = must(AuthorRequester::begin(world.ppub, world.doctor.signing, world.licence, hospital_id, self.identity(),
                                                  {{arrives().notice.place}}, Sharing::now, world.rng));

@@ -18,6 +18,7 @@
   X(69, questions, backed_up, shared, 13)                                                     \
   X(70, grants, backed_up, shared, 6)                                                         \
   X(255, grant_terms, backed_up, shared)                                                      \
+  X(240, unserved_hospitals, backed_up, shared)                                               \
   X(254, catalogue_support, backed_up, shared)                                                \
   X(253, own_choices, backed_up, shared)                                                      \
   X(252, declined_offers, backed_up, shared)                                                  \
