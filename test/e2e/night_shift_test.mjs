@@ -39,7 +39,10 @@ async function handsOver() {
   const accept = ['emergency', 'accept', '--handover', sent.handover];
   await refused('backing_unconfirmed', 'kim', ...accept);
   await kim('pin', ...net.withPin);
+  const receipts = async () => (await lee('emergency', 'handovers')).sent.map((one) => one.is_accepted);
+  assert.deepEqual(await receipts(), [false]);
   const accepted = await kim(...accept, ...net.withPin);
+  assert.deepEqual(await receipts(), [true]);
   assert.equal((await kim('emergency', 'cases')).cases[0].until, (await lee('emergency', 'cases')).cases[0].until);
   const { summary } = await kim('emergency', 'read', '--case', accepted.case, '--all', '--out', net.path('read'), ...net.withPin);
   assert.equal(summary.allergies.map((one) => one.name).join(), 'Penicillin');

@@ -2,6 +2,7 @@
 #include "core/roles/doctor/case_handover.h"
 
 #include "core/roles/doctor/catalogue_refresh.h"
+#include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "test/hospital_tables.h"
@@ -16,9 +17,10 @@ struct CaseHandoverTest : testing::Test, HospitalTables {
   const IdentityKeys first = enrol({Role::doctor, {"dr-day"}, 1});
   const SignedLicence first_licence = license(first.signing.identity);
   const SealingKey own = SealingKey::random(doctor.signing.identity, rng);
-  const DoctorSelf sender{net, ppub, first, sealing, first_licence};
+  const SealingKey first_sealing = SealingKey::random(first.signing.identity, rng);
+  const DoctorSelf sender{net, ppub, first, first_sealing, first_licence};
   const DoctorSelf colleague{net, ppub, doctor, own, licence};
-  Party from{first.signing.verification_key(), sealing.public_key, ward};
+  Party from{first.signing.verification_key(), first_sealing.public_key, ward};
   Party to{doctor.signing.verification_key(), own.public_key, ward};
   MemoryTables senders, colleagues;
   WriteSet sending{senders}, receiving{colleagues};
@@ -40,7 +42,7 @@ struct CaseHandoverTest : testing::Test, HospitalTables {
     const auto waiting = sweep_handovers(receiving, now);
     EmergencyCase opened = begin_handed_case(receiving, colleague, waiting.at(0), now, rng);
     opened.committed.emplace();
-    keep_handed_case(receiving, waiting[0], opened);
+    keep_handed_case(receiving, colleague, waiting[0], opened, rng);
     return opened;
   }
   [[nodiscard]] EmergencyView on_sup(const EmergencyTerms& terms) const {
@@ -101,6 +103,22 @@ TEST_F(CaseHandoverTest, EveryHospitalIsNamedAndNoTokenOfTheIndexIsPassed) {
   EXPECT_TRUE(sweep_handovers(receiving, now).empty()) << "a repeated message is not offered again";
   expire_cases(receiving, original.until() + 1);
   EXPECT_TRUE(open_cases(receiving).empty());
+}
+
+TEST_F(CaseHandoverTest, TheSenderGetsAReceiptThatOnlyTheColleagueCanSign) {
+  accept();
+  ASSERT_EQ(doctor_letters(receiving).size(), 1U);
+  const Envelope envelope = doctor_letters(receiving)[0].second.envelope;
+  const auto receipt = std::get<ReferralTaken>(must(open_letter(first_sealing, envelope)).content);
+  const auto is_accepted = [&] { return sending.get(sent_handovers, receipt.question).value().is_accepted; };
+  send_letter(sending, sender, from, receipt, now, rng);
+  EXPECT_FALSE(receive_letter(sending, sender, doctor_letters(sending).back().second.envelope, now, rng));
+  EXPECT_FALSE(is_accepted());
+  EXPECT_TRUE(receive_letter(sending, sender, envelope, now, rng));
+  send();
+  EXPECT_TRUE(is_accepted());
+  sweep_handovers(sending, original.until());
+  EXPECT_EQ(receive_letter(sending, sender, envelope, now, rng).error(), Reject::request_unknown);
 }
 
 TEST_F(CaseHandoverTest, IsRefusedByName) {

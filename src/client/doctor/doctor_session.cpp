@@ -116,11 +116,11 @@ bool says_patient_moved(const Result<roles::RecordResponse>& response) {
 
 }  // namespace
 
-Result<void> DoctorSession::post(std::set<Identity>* moved) {
+Result<void> DoctorSession::post(std::set<Identity>* moved, const Identity* only) {
   std::string trouble;
   std::set<Identity> silent;  // a relay that did not answer is not waited for again
   for (const auto& [number, letter] : roles::doctor_letters(step())) {
-    if (silent.contains(letter.relay)) continue;
+    if (silent.contains(letter.relay) || (only != nullptr && letter.relay != *only)) continue;
     const auto done = deposit_letter(hospitals_, letter, step().get(roles::announced_requests, number).has_value());
     if (!done) silent.insert(letter.relay);
     if (!done || !std::holds_alternative<roles::Done>(*done)) {

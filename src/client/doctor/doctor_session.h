@@ -69,7 +69,8 @@ class DoctorSession final : public Session {
 
   // Leaves the letters of the outbox at their relays. Failure: a relay does not take its letters; the others have theirs.
   // A message to a patient who has replaced their keys is dropped, and the patient is added to `moved`.
-  [[nodiscard]] Result<void> post(std::set<Identity>* moved = nullptr);
+  // With `only`, no other mailbox host is waited for.
+  [[nodiscard]] Result<void> post(std::set<Identity>* moved = nullptr, const Identity* only = nullptr);
   // Collects and reads the mail. Returns how many letters there were. One that is refused is told of (tell()), dropped,
   // and not counted.
   [[nodiscard]] Result<std::size_t> collect();

@@ -6,6 +6,7 @@
 #include "client/doctor/referrals.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/case_handover.h"
+#include "core/roles/doctor/patient_names.h"
 #include "core/roles/doctor/record_catalogue.h"
 #include "core/roles/grant_messages.h"
 
@@ -27,15 +28,21 @@ struct HandoverRow {
   Time until;
   CADUCEUS_KEYS(HandoverRow, handover, from, to, patient, patient_name, until);
 };
+struct SentHandoverRow {
+  std::string to, patient;
+  bool is_accepted = false;
+  std::string sentence;
+  CADUCEUS_KEYS(SentHandoverRow, to, patient, is_accepted, sentence);
+};
 struct HandoverRows {
   std::vector<HandoverRow> handovers;
-  CADUCEUS_KEYS(HandoverRows, handovers);
+  std::vector<SentHandoverRow> sent;
+  CADUCEUS_KEYS(HandoverRows, handovers, sent);
 };
 
 HandoverRow handover_row(const roles::HandedEmergency& one) {
-  return {
-      to_hex(handover_id(one)),         to_string(one.from), to_string(one.origin.chain.colleagues.items.back()), to_string(one.patient),
-      one_line(one.patient_name.value), one.origin.until};
+  return {to_hex(handover_id(one)), to_string(one.from.key.identity), to_string(one.origin.chain.colleagues.items.back()),
+          to_string(one.patient),   one_line(one.patient_name.value), one.origin.until};
 }
 
 Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandOverCaseInput& input) {
@@ -46,7 +53,7 @@ Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandO
   const auto handed = roles::hand_over(change, session.self(), opened, colleague, session.now(), session.random());
   if (!handed) return session.refused(session.say(Phrase::the_case, {one_line(input.of_case)}), handed.error());
   TRY_VOID(session.write(change));
-  TRY_VOID(session.post());
+  TRY_VOID(session.post(nullptr, &colleague.relay));
   Reported report(handover_row(*handed));
   report.say(session.say(Phrase::handover_sent, {session.display_name(colleague.key.identity), to_text(opened.until())}));
   for (const roles::agent::Right& right : roles::agent::rights_of(session.step(), opened.patient)) {
@@ -70,9 +77,19 @@ Result<Reported<HandoverRows>> list_handovers(DoctorSession& session, const Offl
   for (const roles::HandedEmergency& one : all) {
     const HandoverRow& row = report.output.handovers.emplace_back(handover_row(one));
     report.say(session.say(Phrase::handover_line, {row.handover.substr(0, 8), row.patient_name.empty() ? row.patient : row.patient_name,
-                                                   session.display_name(one.from), to_text(row.until)}));
+                                                   session.display_name(one.from.key.identity), to_text(row.until)}));
   }
-  if (all.empty()) report.say(session.say(Phrase::nothing_here));
+  const roles::WriteSet view = session.step();
+  view.for_each_under(roles::sent_handovers, {}, [&](const ByteArray<16>& /*id*/, const roles::SentHandover& one) {
+    if (one.until <= session.now()) return true;
+    const Identity& to = one.colleague.key.identity;
+    const std::string sentence =
+        session.say(one.is_accepted ? Phrase::handover_accepted : Phrase::handover_waits, {session.display_name(to)});
+    report.output.sent.push_back({to_string(to), to_string(one.patient), one.is_accepted, sentence});
+    report.say(one_line(shown_name(view, one.patient).value_or(to_string(one.patient))) + "  " + sentence);
+    return true;
+  });
+  if (all.empty() && report.output.sent.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
 }
 
@@ -97,8 +114,9 @@ Result<roles::EmergencyCase> accept_handover(DoctorSession& session, const Accep
   session.tell(session.say(Phrase::hospital_backs));
   TRY(opened.committed, back(session, watch, opened.terms, pin));
   roles::WriteSet kept = session.step();
-  roles::keep_handed_case(kept, handed, opened);
+  roles::keep_handed_case(kept, session.self(), handed, opened, session.random());
   TRY_VOID(session.write(kept));
+  if (const auto posted = session.post(nullptr, &handed.from.relay); !posted) session.tell(session.say(posted.error()));
   return opened;
 }
 
@@ -116,7 +134,8 @@ Result<std::vector<Bytes32>> handed_marks(DoctorSession& session, const roles::E
 void add_handovers(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "emergency hand-over", "Hand an open emergency access to a colleague at your hospital",
                             "doctor emergency hand-over --dir dr-lee --case 3f… --to dr-kim.h1", hand_case_over));
-  table.push_back(operation(Effect::reads, "emergency handovers", "List the emergency accesses that colleagues have handed to you",
+  table.push_back(operation(Effect::reads, "emergency handovers",
+                            "List the emergencies handed to you, and whether colleagues have accepted yours",
                             "doctor emergency handovers --dir dr-kim", list_handovers));
 }
 

@@ -4,6 +4,8 @@
 #define CADUCEUS_CONSENT_PHRASES(X)                                                                                                                            \
   X(bad_request_period, "give --from and --to as 2020, 2020-03 or 2020-03-15, with --from not after --to")                                                     \
   X(handover_sent, "Sent to {0}. Make sure that they accept it; it ends for both of you at {1}.")                                                              \
+  X(handover_waits, "{0} has not confirmed the hand-over yet.")                                                                                                \
+  X(handover_accepted, "{0} has accepted the hand-over.")                                                                                                      \
   X(handover_lacks, "Your colleague may not get the records of {0}. Tell them what is important there.")                                                       \
   X(handover_line, "{0}  {1}, from {2}, until {3}")                                                                                                            \
   X(handover_missing, "no hand-over {0} is waiting: it may have ended, or been accepted already")                                                              \

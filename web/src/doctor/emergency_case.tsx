@@ -9,7 +9,7 @@ import { say as sayChart } from "../words/chart.ts";
 import { say } from "../words/doctor.ts";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
-import { HandOver } from "./hand_over.tsx";
+import { HandOver, HandoverReceipts } from "./hand_over.tsx";
 import { RecordTitle } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
 import { Missing, nameOf, read, useReading } from "./reading.tsx";
@@ -140,6 +140,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
         {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
       <HandOver id={of.case} />
+      <HandoverReceipts patient={of.patient} />
       <HospitalAnswers of={of.hospitals} />
       <Troubles of={{ troubles }} />
       {reading && (

@@ -6,7 +6,7 @@ import { directory, doctorName, listedDoctor } from "../names.ts";
 import { Button, Dialog, Form, Notice, Select, Troubles } from "../parts/index.ts";
 import { say } from "../words/handover.ts";
 import { useColleagues } from "./colleagues.ts";
-import { call } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
 
 export function HandOver({ id }: { id: string }) {
   const [isOpen, setOpen] = useState(false);
@@ -18,6 +18,17 @@ export function HandOver({ id }: { id: string }) {
           <HandOverForm id={id} />
         </Dialog>
       )}
+    </>
+  );
+}
+
+export function HandoverReceipts({ patient }: { patient: string }) {
+  const sent = useReport("emergency-handovers", { offline: true }).report?.sent.filter((one) => one.patient === patient);
+  return (
+    <>
+      {sent?.map((one) => (
+        <Notice tone={one.is_accepted ? "good" : "warning"}>{one.sentence}</Notice>
+      ))}
     </>
   );
 }

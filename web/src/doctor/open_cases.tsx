@@ -4,6 +4,7 @@ import { formatTime } from "../format.ts";
 import { Card } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
+import { HandoverReceipts } from "./hand_over.tsx";
 import { HandedCases } from "./handed_cases.tsx";
 import { patientName } from "./names.tsx";
 import { useReport } from "./operations.ts";
@@ -31,6 +32,7 @@ function OpenCase({ of }: { of: CaseRow }) {
   return (
     <Card tone="bad" title={tell("case_of", { name: patientName(of.patient_name) })} actions={goOn}>
       <p>{say("case_until", { time: formatTime(of.until) })}</p>
+      <HandoverReceipts patient={of.patient} />
     </Card>
   );
 }

@@ -11,16 +11,33 @@ namespace {
 
 constexpr std::string_view handed_emergency_use = "hand-over";
 
+ByteArray<16> handover_receipt_id(const HandedEmergency& handed) {
+  ByteArray<16> id{};
+  std::copy_n(handover_id(handed).begin(), id.size(), id.begin());
+  return id;
+}
+
+template <class K, class V>
+void erase_handovers_if(WriteSet& step, const Table<K, V>& table, const auto& has_ended) {
+  std::vector<K> ended;
+  step.for_each_under(table, {}, [&](const K& id, const V& one) {
+    if (has_ended(one)) ended.push_back(id);
+    return true;
+  });
+  for (const K& id : ended) step.erase(table, id);
+}
+
 }  // namespace
 
-Bytes32 handover_id(const HandedEmergency& handed) { return hash({encode(handed.from), encode(handed.origin.chain)}); }
+Bytes32 handover_id(const HandedEmergency& handed) { return hash({encode(handed.from.key.identity), encode(handed.origin.chain)}); }
 
 Checked<HandedEmergency> hand_over(WriteSet& step, const DoctorSelf& self, const EmergencyCase& opened, const Party& colleague, Time now,
                                    Rng& rng) {
   const Identity& to = colleague.key.identity;
   if (to.role != Role::doctor || to == self.identity() || colleague.relay != opened.terms.hospital) return reject(Reject::handover_other);
   if (now >= opened.until()) return reject(Reject::emergency_expired);
-  HandedEmergency handed{self.identity(), opened.patient, {shown_name(step, opened.patient).value_or("")}, opened.terms.reason};
+  const Party from{self.keys.signing.verification_key(), self.sealing.public_key, self.hospital()};
+  HandedEmergency handed{from, opened.patient, {shown_name(step, opened.patient).value_or("")}, opened.terms.reason};
   handed.origin = opened.origin.value.value_or(CaseOrigin{{opened.htxu(), opened.nonce}, opened.until()});
   HandoverChain& chain = handed.origin.chain;
   if (chain.colleagues.items.size() == HandoverChain::most) return reject(Reject::handover_limit);
@@ -36,6 +53,8 @@ Checked<HandedEmergency> hand_over(WriteSet& step, const DoctorSelf& self, const
   }
   const SealedHandover sealed{seal_to(to, colleague.sealing, handed_emergency_use, encode_secret(handed).expose(), rng)};
   send_letter(step, self, colleague, sealed, now, rng);
+  if (const auto id = handover_receipt_id(handed); !step.get(sent_handovers, id))
+    step.put(sent_handovers, id, {opened.patient, colleague, opened.until()});
   return handed;
 }
 
@@ -44,9 +63,10 @@ Checked<void> take_handover(WriteSet& step, const DoctorSelf& self, const Party&
   TRY(const SecretBytes plain, open_sealed(self.sealing, handed_emergency_use, std::get<SealedHandover>(letter.content).sealed));
   TRY(HandedEmergency handed, decode<HandedEmergency>(plain.expose()));
   const HandoverChain& chain = handed.origin.chain;
-  if (handed.from != letter.from || handed.patient.role != Role::patient) return reject(Reject::letter_parties);
+  if (handed.from.key.identity != letter.from || handed.patient.role != Role::patient) return reject(Reject::letter_parties);
   if (from.relay != self.hospital() || chain.colleagues.items.back() != self.identity()) return reject(Reject::handover_other);
   if (now >= handed.origin.until) return reject(Reject::emergency_expired);
+  handed.from = from;
   handed.origin.until = std::min(handed.origin.until, now + case_life);
   const auto is_same = [&](const EmergencyCase& one) { return one.origin.value && one.origin.value->chain == chain; };
   if (std::ranges::none_of(open_cases(step), is_same)) step.put(waiting_handovers, handover_id(handed), handed);
@@ -54,13 +74,13 @@ Checked<void> take_handover(WriteSet& step, const DoctorSelf& self, const Party&
 }
 
 std::vector<HandedEmergency> sweep_handovers(WriteSet& step, Time now) {
+  erase_handovers_if(step, sent_handovers, [&](const SentHandover& one) { return one.until <= now; });
+  erase_handovers_if(step, waiting_handovers, [&](const HandedEmergency& one) { return one.origin.until <= now; });
   std::vector<HandedEmergency> waiting;
-  std::vector<Bytes32> ended;
-  step.for_each_under(waiting_handovers, {}, [&](const Bytes32& id, HandedEmergency one) {
-    now < one.origin.until ? waiting.push_back(std::move(one)) : ended.push_back(id);
+  step.for_each_under(waiting_handovers, {}, [&](const Bytes32& /*id*/, HandedEmergency one) {
+    waiting.push_back(std::move(one));
     return true;
   });
-  for (const Bytes32& id : ended) step.erase(waiting_handovers, id);
   return waiting;
 }
 
@@ -75,7 +95,7 @@ EmergencyCase begin_handed_case(WriteSet& step, const DoctorSelf& self, const Ha
   return opened;
 }
 
-void keep_handed_case(WriteSet& step, const HandedEmergency& handed, const EmergencyCase& opened) {
+void keep_handed_case(WriteSet& step, const DoctorSelf& self, const HandedEmergency& handed, const EmergencyCase& opened, Rng& rng) {
   step.erase(waiting_handovers, handover_id(handed));
   step.put(doctor_cases, opened.htxu(), opened);
   agent::add_emergency(step, opened);
@@ -83,6 +103,17 @@ void keep_handed_case(WriteSet& step, const HandedEmergency& handed, const Emerg
               {AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, handed.reason, {}, {}});
   if (!handed.patient_name.value.empty() && !shown_name(step, handed.patient))
     step.put(patient_labels, handed.patient, {handed.patient_name, {}, false});
+  send_letter(step, self, handed.from, ReferralTaken{handover_receipt_id(handed)}, opened.terms.ts3, rng);
+}
+
+Checked<void> take_handover_receipt(WriteSet& step, const DoctorSelf& self, const Letter& letter) {
+  const ByteArray<16>& id = std::get<ReferralTaken>(letter.content).question;
+  auto sent = step.get(sent_handovers, id);
+  if (!sent) return reject(Reject::request_unknown);
+  TRY_VOID(verify(self.ppub, sent->colleague.key, letter));
+  sent->is_accepted = true;
+  step.put(sent_handovers, id, *sent);
+  return {};
 }
 
 }  // namespace caduceus::roles

@@ -1,6 +1,7 @@
 #include "core/roles/doctor/doctor_referrals.h"
 
 #include "core/roles/consent_request.h"
+#include "core/roles/doctor/case_handover.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus::roles {
@@ -27,7 +28,7 @@ Checked<void> receive_from_colleague(WriteSet& step, const DoctorSelf& self, con
   const auto* const taken = std::get_if<ReferralTaken>(&letter.content);
   if (taken == nullptr) return reject(Reject::letter_kind);
   auto sent = step.get(sent_referrals, taken->question);
-  if (!sent) return reject(Reject::request_unknown);
+  if (!sent) return take_handover_receipt(step, self, letter);
   TRY_VOID(verify(self.ppub, sent->colleague.key, letter));
   sent->is_taken = true;
   step.put(sent_referrals, taken->question, *sent);

@@ -53,6 +53,7 @@
   X(48, doctor_fetches, local)                                                          \
   X(49, doctor_cases, local)                                                            \
   X(199, waiting_handovers, local)                                                      \
+  X(198, sent_handovers, local)                                                         \
   X(50, doctor_readings, local)                                                         \
   X(51, doctor_asked_readings, local)                                                   \
   /* A restored referral would send the patient its consent request again. */           \
