@@ -146,7 +146,10 @@ async function thePatientDecides(grant) {
   assert.doesNotMatch(JSON.stringify(without), /overdose/);
   assert.match(without.gaps.join(), /no longer shared with you/);
   await patient('revoke', '--grant', grant);
-  assert.doesNotMatch(JSON.stringify(await chart(family)), /Penicillin/);
+  const ended = await chart(family);
+  assert.doesNotMatch(JSON.stringify(ended), /Penicillin/);
+  assert.deepEqual([ended.patient.name, ended.patient.birth_date], ['Agnes Quennell', person.birthDate]);
+  for (const { gaps } of [ended, await doctor(family, 'timeline')]) assert.match(gaps.join(), /A consent for .* ended on or before \d{4}-/);
   await assert.rejects(fetchAll(net, family, [{ grant }]), /grant_revoked/);
 }
 

@@ -547,7 +547,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
     if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
   }
-  found.lacks_records = basis.lacks_ended || basis.lacks_gone;
+  found.lacks_records = !basis.ended.empty() || basis.lacks_gone;
 }
 
 std::set<Read> Parties::served_reads() const {

@@ -63,10 +63,16 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
   std::vector<clinical::Coverage> all;
   if (auto cutoff = earliest_cutoff(basis, language, name)) all.push_back(*std::move(cutoff));
   if (std::string text = following_in_words(basis, language, name); !text.empty()) all.push_back({std::move(text), true});
-  for (const auto& [hospital, one] : basis.hospitals)
+  for (const auto& [hospital, one] : basis.hospitals) {
     add_hospital_coverage(all, one, name(hospital), basis.emergency.has_value(), language);
+    if (one.successor) all.push_back({say(language, Phrase::chart_closed, {name(hospital), name(*one.successor)}), true});
+  }
   if (!basis.emergency) all.push_back({say(language, Phrase::chart_by_consent), false});
-  if (basis.lacks_ended) all.push_back({say(language, Phrase::chart_lacks_ended), true});
+  std::map<std::string, clinical::Texts> ended;  // by day
+  for (const auto& [hospital, when] : basis.ended) ended[to_text(when).substr(0, 10)].push_back(name(hospital));
+  for (const auto& [day, hospitals] : ended)
+    all.push_back({say(language, Phrase::chart_ended_on, {clinical::Formatter(language).list(hospitals), day}), true});
+  if (!ended.empty()) all.push_back({say(language, Phrase::chart_lacks_ended), true});
   if (basis.lacks_gone) all.push_back({say(language, Phrase::chart_lacks_gone), true});
   if (basis.lacks_team_grant) all.push_back({say(language, Phrase::chart_lacks_team_grant), true});
   if (basis.restored) all.push_back({say(language, Phrase::chart_restored, {to_text(*basis.restored)}), true});

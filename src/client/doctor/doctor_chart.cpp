@@ -282,6 +282,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
     warn_of_outdated(made.chart, basis);
     label_by_chart(session, patient, made.chart);
+    if (made.chart.patient.names.empty() && !basis.ended.empty()) name_as_listed(session.step(), patient, made.chart.patient);
     basis.records = std::vector<roles::agent::ReadableRow>();
     made.basis = std::move(basis);
     made.patient = patient;

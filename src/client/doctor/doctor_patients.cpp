@@ -104,6 +104,12 @@ void label_by_chart(DoctorSession& session, const Identity& patient, const clini
   if (!step.writes().empty()) static_cast<void>(session.write(step));
 }
 
+void name_as_listed(const roles::WriteSet& view, const Identity& patient, clinical::Person& person) {
+  const MetPatient listed = met_patient(view, patient);
+  if (listed.name) person.names = {*listed.name};
+  if (person.birth_date.empty()) person.birth_date = listed.birth_date;
+}
+
 void add_patient_list(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::reads, "patients", "List the patients whose cards you have seen, and those of your care team",
                             "doctor patients --dir dr-lee", list_patients));

@@ -36,7 +36,8 @@ struct Timeline {
   std::uint64_t not_searched = 0;  // records that do not match, but could not be searched whole
   std::optional<ChartCutoff> cutoff;
   std::vector<ChartStay> stays;  // none in a search
-  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays);
+  std::vector<std::string> gaps;  // why records may be missing from it
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays, gaps);
 };
 
 struct TimelineInput : ChartScopeInput {
@@ -90,7 +91,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
 }
 
 void say_timeline(const Session& session, Reported<Timeline>& report) {
-  if (report.output.cutoff) report.say("! " + report.output.cutoff->text);
+  for (const std::string& gap : report.output.gaps) report.say("! " + one_line(gap));
   std::vector<std::vector<std::string>> rows;
   for (const TimelineRecord& one : report.output.records) {
     rows.push_back({one.date, one.record, one_line(one.title)});
@@ -134,6 +135,9 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
   report.output.cutoff = chart_cutoff(chart->chart);
+  for (const clinical::Coverage& one : chart->chart.coverage) {
+    if (one.is_gap) report.output.gaps.push_back(one.text);
+  }
   if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));
   say_timeline(session, report);
   return report;

@@ -61,6 +61,7 @@ class BasisBuilder {
       const bool is_newest_emergency = right.kind == RightKind::emergency && (!basis_.emergency || key.second == newest_emergency_);
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
+    add_ended_consents();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
     return std::move(basis_);
@@ -103,6 +104,11 @@ class BasisBuilder {
     return Supplier{FetchCost::use, right.key, right.grant.id};
   }
 
+  // A grant that its hospital refuses must not keep another one from bringing the record.
+  [[nodiscard]] std::tuple<bool, bool, FetchCost> rank_of(const Supplier& one) const {
+    return {one.cost == FetchCost::use, rights_.at({one.right.hospital, one.right.id}).listing.contact == Contact::failed, one.cost};
+  }
+
   // REQUIRES: all of the row's covers count.
   ReadableRow readable(Row row) {
     ReadableRow made;
@@ -119,7 +125,7 @@ class BasisBuilder {
       made.is_unconfirmed = made.is_unconfirmed || cover.standing > Standing::listed;
       if (cover.standing == Standing::listed) made.as_of = std::max(made.as_of, right.listing.as_of);
       if (cover.is_chosen) newest_chosen_[right.key.id] = std::max(newest_chosen_[right.key.id], row.written);
-      if (auto supplier = supplier_of(row, cover, right); supplier && (!made.supplier || supplier->cost < made.supplier->cost))
+      if (auto supplier = supplier_of(row, cover, right); supplier && (!made.supplier || rank_of(*supplier) < rank_of(*made.supplier)))
         made.supplier = std::move(supplier);
     }
     made.is_unconfirmed = made.is_unconfirmed && !is_confirmed;
@@ -179,7 +185,28 @@ class BasisBuilder {
       for (const TransactionHash& earlier : one.row.earlier.items) replaced.emplace(record_key(one.row).first, earlier);
     }
     for (const auto& [key, is_gone] : departed_) {
-      if (!held_.contains(key) && !replaced.contains(key)) (is_gone ? basis_.lacks_gone : basis_.lacks_ended) = true;
+      if (held_.contains(key) || replaced.contains(key)) continue;
+      basis_.lacks_gone = basis_.lacks_gone || is_gone;
+      if (!is_gone) basis_.ended[key.first] = now_;
+    }
+  }
+
+  // The end of a hospital's last consent is a gap even if no record has left, since later ones no longer come.
+  void add_ended_consents() {
+    std::map<Identity, Time> ends;
+    view_.for_each_under(ended_consents, encode(patient_), [&](const auto& key, Time when) {
+      ends[key.second] = when;
+      return true;
+    });
+    for (const auto& [key, right] : rights_) {
+      if (right.kind != RightKind::grant || !right.is_over(now_) || right.is_pruned) continue;
+      Time& end = ends[key.first];
+      end = std::max(end, std::min(right.until, now_));
+    }
+    for (const auto& [hospital, when] : ends) {
+      const auto found = basis_.hospitals.find(hospital);
+      const bool is_covered = found != basis_.hospitals.end() && (found->second.is_granted || found->second.is_listed_in_emergency);
+      if (!is_covered || basis_.ended.contains(hospital)) basis_.ended[hospital] = when;
     }
   }
 
@@ -208,17 +235,27 @@ class BasisBuilder {
     }
   }
 
+  [[nodiscard]] bool has_right(const Identity& hospital, RightKind kind) const {
+    return std::ranges::any_of(
+        rights_, [&](const auto& one) { return one.first.first == hospital && one.second.kind == kind && one.second.is_in_force(now_); });
+  }
+
+  // An author's catalogue is read seldom, and says nothing of the records of others. But a silent employer may hold a care team's
+  // grant, or what the doctor wrote on another device.
+  [[nodiscard]] bool dates_its_hospital(const Right& authorship) const {
+    const Listing& listing = authorship.listing;
+    const bool is_alone =
+        !has_right(authorship.key.hospital, RightKind::grant) && !has_right(authorship.key.hospital, RightKind::emergency);
+    if (!covering_.contains(authorship.key)) return is_alone && !basis_.emergency && listing.contact == Contact::failed && !listing.refusal;
+    return listing.contact != Contact::none && (is_alone || listing.contact != Contact::complete);
+  }
+
   void add_right(const Right& right) {
     const Listing& listing = right.listing;
     if (right.kind == RightKind::authorship && listing.as_of != Time(0) && !listing.is_older) basis_.restored.reset();
-    if (right.kind == RightKind::authorship && (!covering_.contains(right.key) || listing.contact == Contact::none)) return;
+    if (right.kind == RightKind::authorship && !dates_its_hospital(right)) return;
     if (right.kind == RightKind::emergency && right.key.id != newest_emergency_) return;
     HospitalBasis& hospital = basis_.hospitals[right.key.hospital];
-    // An author's catalogue is read seldom, and says nothing of the records of others.
-    const bool is_alone = std::ranges::none_of(rights_, [&](const auto& other) {
-      return other.first.first == right.key.hospital && other.second.kind != RightKind::authorship && other.second.is_in_force(now_);
-    });
-    if (right.kind == RightKind::authorship && !is_alone && listing.contact == Contact::complete) return;
     hospital.as_of = std::min(hospital.as_of, listing.as_of);
     hospital.is_behind = hospital.is_behind || listing.contact != Contact::complete;
     if (right.kind == RightKind::emergency) hospital.is_listed_in_emergency = listing.as_of != Time(0);
@@ -228,7 +265,8 @@ class BasisBuilder {
   void add_consent(HospitalBasis& hospital, const Right& right) {
     const Listing& listing = right.listing;
     hospital.is_granted = true;
-    hospital.topics |= right.grant.topics;
+    if (!right.successor) hospital.topics |= right.grant.topics;
+    hospital.successor = right.successor;
     hospital.unreadable = std::max(hospital.unreadable, listing.unreadable);
     if (right.grant.topics != 0 && listing.as_of + oldest_followed < now_) hospital.is_behind = true;
     if (!listing.outdated_tags.items.empty()) basis_.outdated_tags[right.subject] = listing.outdated_tags.items;

@@ -43,6 +43,7 @@ struct HospitalBasis {
   std::uint16_t topics = 0;  // that are followed
   std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
   std::uint32_t unreadable = 0;
+  std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
 
   [[nodiscard]] bool has_answered() const { return as_of != Time(0) && as_of != Time(UINT64_MAX); }
 };
@@ -50,7 +51,7 @@ struct HospitalBasis {
 struct ChartBasis {
   std::vector<ReadableRow> records{};  // in the order in which they came
   std::map<Identity, HospitalBasis> hospitals{};
-  bool lacks_ended = false;  // records of a consent that has ended
+  std::map<Identity, Time> ended{};  // the hospitals whose records are missing since a consent ended, at that time or before
   bool lacks_gone = false;  // records that a right in force no longer covers
   bool lacks_team_grant = false;  // the care team has a grant that this agent has not got
   std::optional<Time> restored{};  // set while the hospital has not listed what the doctor wrote after their backup

@@ -44,6 +44,7 @@
   X(242, reader_progress, cache)                                                        \
   X(243, chart_versions, cache)                                                         \
   X(244, care_team_patients, cache)                                                     \
+  X(237, ended_consents, cache)                                                         \
   /* The index is rebuilt when its salt is missing. */                                  \
   X(246, patient_index_salt, cache)                                                     \
   X(247, rows_by_patient, cache)                                                        \

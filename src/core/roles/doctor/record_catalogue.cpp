@@ -48,6 +48,13 @@ void prune_row(WriteSet& step, Row row, const std::set<RightId>& over, const std
   step.put(reader_rows, row.key, row);
 }
 
+void note_ended_consent(WriteSet& step, Right right, Time now) {
+  if (right.kind != RightKind::grant || !right.is_over(now) || std::exchange(right.is_pruned, true)) return;
+  const std::pair where{right.key.patient, right.key.hospital};
+  step.put(ended_consents, where, std::max(step.get(ended_consents, where).value_or(Time(0)), std::min(right.until, now)));
+  step.put(reader_rights, right.key, right);
+}
+
 }  // namespace
 
 void Row::take_state(ItemState stated) {
@@ -249,6 +256,7 @@ void prune(WriteSet& step, Time now) {
   for (const Right& right : rights_of(step, std::nullopt)) {
     if (right.kind == RightKind::emergency) emergencies.insert(right.key.id);
     if (right.is_over(now)) over[{right.key.patient, right.key.hospital}].insert(right.key.id);
+    note_ended_consent(step, right, now);
     if (right.until <= now) step.erase(reader_rights, right.key);
   }
   for (const auto& [where, ids] : over) {

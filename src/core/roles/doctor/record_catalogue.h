@@ -72,6 +72,7 @@ struct Right {
   Time until{UINT64_MAX};
   GrantFacts grant{};
   bool has_ended = false;  // before its time
+  bool is_pruned = false;  // prune() has seen that it is over
   bool is_used = false;  // the hospital has logged a read under it
   bool has_news = false;  // its rows have changed since their copies were last fetched or deleted
   std::optional<Identity> successor{};  // stores the records, since the hospital has closed
@@ -80,8 +81,8 @@ struct Right {
   [[nodiscard]] bool is_over(Time now) const { return has_ended || until <= now; }
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
   static auto fields(auto& self, auto visit) {
-    return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_used, self.has_news,
-                 self.successor, self.listing);
+    return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_pruned, self.is_used,
+                 self.has_news, self.successor, self.listing);
   }
 };
 
@@ -169,6 +170,8 @@ inline constexpr Table<RowKey, Row> reader_rows{doctor_table::reader_rows};
 inline constexpr Table<Byte, Progress> reader_progress{doctor_table::reader_progress};  // one, under 0
 // The version of each patient's last news.
 inline constexpr Table<Identity, std::uint64_t> chart_versions{doctor_table::chart_versions};
+// By patient and hospital: when the last of the pruned grants expired, or was found to have ended.
+inline constexpr Table<std::pair<Identity, Identity>, Time> ended_consents{doctor_table::ended_consents};
 
 [[nodiscard]] RightKey key_of(const Policy& policy);
 // No patient means all.

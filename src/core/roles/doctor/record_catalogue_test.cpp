@@ -150,7 +150,8 @@ TEST_F(ReaderRows, only_a_refusal_that_names_the_end_removes_records) {
   EXPECT_EQ(shown(), "");
   EXPECT_EQ(grants_in_force(writes, now), 0U);
   prune(writes, now);
-  EXPECT_TRUE(basis().lacks_ended);
+  prune(writes, now + 5);
+  EXPECT_EQ(basis(now + 9).ended[storing], now);
   EXPECT_EQ(rows_beside(writes, key).at(0).title.value, "");
 }
 
@@ -161,8 +162,41 @@ TEST_F(ReaderRows, a_copy_outlasts_its_grant_only_under_a_right_that_was_used) {
   EXPECT_EQ(shown(), "1 2");
   fetch(wide, {2});
   EXPECT_EQ(shown(), "1+ 2+");
-  EXPECT_FALSE(basis().lacks_ended);
+  EXPECT_TRUE(basis().ended.empty());
   EXPECT_EQ(shown(points.policy.expires), "");
+}
+
+TEST_F(ReaderRows, an_expired_consent_is_a_dated_gap_although_no_record_has_left) {
+  const Time end = right(give_and_read({}, 1)).until;
+  EXPECT_TRUE(basis().ended.empty());
+  EXPECT_EQ(basis(end + 5).ended[storing], end);
+  prune(writes, end + 5);
+  EXPECT_EQ(basis(end + 9).ended[storing], end);
+}
+
+TEST_F(ReaderRows, a_refused_grant_yields_to_one_that_works) {
+  const std::array keys{give({1}, 1), give({1}, 1)};
+  for (const std::size_t refused : {0U, 1U}) {
+    take(keys.at(refused), Refusal::of(Reject::grant_forged));
+    list(keys.at(1 - refused), {item(1)}, true);
+    EXPECT_EQ(basis().records.at(0).supplier.value().right, keys.at(1 - refused));
+  }
+}
+
+TEST_F(ReaderRows, a_silent_employer_is_a_gap_in_an_empty_chart) {
+  const RightKey key = add_authorship(writes, self.licence.licence, subject);
+  note_failure(writes, key);
+  EXPECT_TRUE(basis().hospitals[key.hospital].is_behind);
+  list(key, {}, true);
+  EXPECT_TRUE(basis().hospitals.empty());
+}
+
+TEST_F(ReaderRows, a_closed_hospital_is_no_longer_followed) {
+  Right closed = right(give_and_read({1}, 1));
+  closed.successor = elsewhere;
+  writes.put(reader_rights, closed.key, closed);
+  const HospitalBasis known = basis().hospitals[storing];
+  EXPECT_TRUE(known.topics == 0 && known.cutoff && known.successor == elsewhere);
 }
 
 TEST_F(ReaderRows, only_a_successor_has_a_say_in_another_hospitals_record) {

@@ -114,7 +114,7 @@ function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   return (
     <>
       {hospitals.length > 0 && (
-        <p class="hint no-print" dir="auto">
+        <p class="hint" dir="auto">
           {hospitals.join(" · ")}
         </p>
       )}
