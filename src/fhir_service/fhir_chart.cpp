@@ -110,18 +110,19 @@ std::vector<ReadableRecord> records_to_bring(const AgentView& view, bool is_sear
 
 bool has_failed(const roles::agent::Right& right) { return right.listing.contact == roles::agent::Contact::failed; }
 
-// Says whether the agent's rounds have not listed the chart lately, although no hospital of it is known to be silent.
+// Says whether the agent's rounds have not listed the chart lately. A hospital that is known to be silent does not count.
 bool awaits_listing(const AgentView& view, const Identity& patient) {
   constexpr std::uint64_t lately = 120'000;  // ms
   std::vector<roles::agent::Right> rights = roles::agent::rights_of(view.tables, patient);
   std::erase_if(rights, [&](const roles::agent::Right& one) { return !one.is_in_force(view.now); });
-  if (std::ranges::any_of(rights, has_failed)) return false;
+  const bool is_home_silent = std::ranges::any_of(
+      rights, [](const roles::agent::Right& one) { return one.kind == roles::agent::RightKind::authorship && has_failed(one); });
   const bool has_team = std::ranges::any_of(rights, [](const roles::agent::Right& one) { return one.grant.is_team; });
-  if (!has_team && view.tables.get(roles::care_team_patients, patient)) return true;
+  if (!has_team && !is_home_silent && view.tables.get(roles::care_team_patients, patient)) return true;
   const bool is_restored = view.tables.get(roles::restore_time, Byte{0}).has_value();
   return std::ranges::any_of(rights, [&](const roles::agent::Right& one) {
     if (one.kind == roles::agent::RightKind::authorship) return is_restored && one.listing.contact == roles::agent::Contact::none;
-    return !one.listing.is_older && distance(one.listing.as_of, view.now) > lately;
+    return !has_failed(one) && !one.listing.is_older && distance(one.listing.as_of, view.now) > lately;
   });
 }
 

@@ -151,6 +151,8 @@ async function thePatientDecides(grant) {
   assert.deepEqual([ended.patient.name, ended.patient.birth_date], ['Agnes Quennell', person.birthDate]);
   for (const { gaps } of [ended, await doctor(family, 'timeline')]) assert.match(gaps.join(), /A consent for .* ended on or before \d{4}-/);
   await assert.rejects(fetchAll(net, family, [{ grant }]), /grant_revoked/);
+  await patient('grant', '--doctor', `${family}.h1`, '--follow', '--purpose', 'treatment', '--days', '7');
+  assert.deepEqual(namesOf((await chart(family)).allergies), ['Penicillin'], 'a new consent needs no sync');
 }
 
 await runAndReset(net, async () => {

@@ -2,6 +2,7 @@
 
 #include "client/doctor/care_team.h"
 #include "client/doctor/catalogue_client.h"
+#include "client/doctor/doctor_renewals.h"
 #include "client/doctor/employment.h"
 #include "client/doctor/grant_givers.h"
 #include "client/doctor/stored_copies.h"
@@ -24,6 +25,8 @@ class ChartRefresh {
   }
 
   Result<void> one(const Identity& patient, RefreshDepth depth) {
+    // A failure shows as the expired licence.
+    if (session_.self().licence.licence.expires <= session_.now()) static_cast<void>(take_renewals(session_));
     if (depth == RefreshDepth::rights) return list(roles::agent::rights_of(session_.step(), patient), {});
     roles::WriteSet step = session_.step();
     roles::agent::add_authorship(step, session_.self().licence.licence, patient);
@@ -84,7 +87,18 @@ class ChartRefresh {
     return session_.step().get(roles::care_team_patients, patient).has_value();
   }
 
-  // Asks for the team's grants of the `open` patients in the same round trip.
+  // A doctor who runs only commands has no round that would collect a new grant. Returns whether there was mail.
+  Result<bool> collect_if_any(const RecordsClient::Call& peeked) {
+    const auto* const mail = peeked.answer<roles::MailList>();
+    if (mail == nullptr || mail->envelopes.items.empty()) return false;
+    if (const auto collected = session_.collect(); !collected) troubles_.push_back(session_.say(collected.error()));
+    roles::WriteSet step = session_.step();
+    roles::agent::count_change(step);
+    TRY_VOID(session_.write(step));
+    return true;
+  }
+
+  // Asks for new grants of the `open` patients in the same round trip.
   Result<void> list(std::vector<Right> rights, std::vector<Identity> open) {
     const Identity& home = session_.self().hospital();
     const bool is_home_there = !options_.unreachable.contains(home);
@@ -93,19 +107,22 @@ class ChartRefresh {
     calls.reserve(open.size() + 1);
     for (const Identity& patient : open) calls.push_back(ask_team_grants(session_, patient));
     if (options_.is_background && is_home_there) calls.push_back(ask_team_patients(session_));
+    const bool peeks = !options_.is_background && !open.empty();
+    if (peeks) calls.push_back({home, roles::Collect{}});
     ListingOptions first = options_;
     first.beside = calls;
     TRY(ListingOutcome outcome, list_rights(session_, std::move(rights), first));
+    TRY(const bool had_mail, peeks ? collect_if_any(calls.back()) : Result<bool>(false));
     std::vector<Right> added;
     for (std::size_t i = 0; i < open.size(); ++i) {
       const auto is_new = take_team_grants(session_, open[i], std::move(calls[i]));
       if (!is_new) outcome.failures.try_emplace(home, is_new.error());
-      if (!is_new.value_or(false)) continue;
+      if (!is_new.value_or(false) && !had_mail) continue;
       std::ranges::copy_if(roles::agent::rights_of(session_.step(), open[i]), std::back_inserter(added),
                            [](const Right& right) { return right.listing.contact == roles::agent::Contact::none; });
     }
     // The round reports a hospital that does not give the doctor's mail.
-    if (calls.size() > open.size()) static_cast<void>(take_team_patients(session_, std::move(calls.back())));
+    if (options_.is_background && is_home_there) static_cast<void>(take_team_patients(session_, std::move(calls.back())));
     if (!added.empty()) session_.directory().keep_current(session_.hospitals(), session_.chains().sup(), home);
     TRY(ListingOutcome further, list_rights(session_, std::move(added), options_));
     outcome.failures.merge(further.failures);
