@@ -359,6 +359,8 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const auto credentials = [&] { return secrets.credentials(); };
   std::vector<ServedPort> listeners;
   listeners.push_back({"sup_", {credentials(), ports.sup, std::move(sup_peers_of_ours), {}, {}, {}}, node->sup().events()});
+  // An agent that serves FHIR holds two, and its doctor may also run commands and other devices.
+  listeners.back().options.limits.client_connections = 8;
   listeners.push_back(
       {"med_", {credentials(), ports.med, std::move(med_peers_of_ours), {}, MedServer::limits(), {}}, node->med().events()});
   ShareFile shares(options.directory / "shares");
