@@ -155,9 +155,21 @@ async function thePatientDecides(grant) {
   assert.deepEqual(namesOf((await chart(family)).allergies), ['Penicillin'], 'a new consent needs no sync');
 }
 
+async function anAllergyIsGuarded() {
+  const tried = await doctor(family, 'prescribe', '--medicine', 'Amoxicillin', '--dosage', '500 mg', '--dry-run');
+  assert.match(tried.before_prescribing.join(), /Penicillin/);
+  const end = (entry) => doctor(family, 'resolve', '--allergy', '--entry', entry, '--reason', 'tolerated');
+  await assert.rejects(end('pen'), /whole name/);
+  await doctor(ward, 'allergy', '--substance', 'Penicillin', '--reaction', 'cardiac arrest');
+  await doctor(family, 'refresh');
+  await assert.rejects(end('penicillin'), /has changed since you last looked/);
+  assert.deepEqual((await doctor(family, 'written')).records, []);
+}
+
 await runAndReset(net, async () => {
   const grant = await prepare();
   await careGoesOnElsewhere();
   await theNightShiftReads();
   await thePatientDecides(grant);
+  await anAllergyIsGuarded();
 });

@@ -6,6 +6,7 @@
 #include "core/clinical/proposal.h"
 #include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/fhir/forms.h"
 #include "host/fhir/validate.h"
@@ -50,12 +51,14 @@ struct AllergyFormInput : FormInput, fhir::AllergyForm {
 struct OrderFormInput : FormInput {
   std::string medicine, dosage, reason;
   std::uint32_t days = 0;
+  bool is_dry_run = false;
 
   void declare(const Command& command) {
     FormInput::declare(command);
     command.add_option("--medicine", medicine, "The medicine's name and strength").required();
     command.add_option("--dosage", dosage, "The dose, frequency and route").required();
     command.add_option("--days", days, "The duration in days; by default until it is stopped").range(1, 3650);
+    command.add_flag("--dry-run", is_dry_run, "Sign nothing: only show the allergies and warnings to check first");
     command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors");
   }
 };
@@ -163,11 +166,18 @@ Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormI
   TRY(const std::string reason, field(session, "--reason", input.reason));
   const auto make = [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); };
   TRY(const Identity patient, input.patient.read_identity(session));
-  TRY(const auto written, sign_form(session, input, session.say(Phrase::form_order), make));
   std::vector<std::string> unanswered;  // The chart names these hospitals.
   refresh_chart(session, patient, unanswered);
   const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
   const std::string unknown = clinical::Formatter(session.language()).say("Allergies not known: the chart cannot be read now."_t);
+  Reported<WriteOutput> written;
+  if (input.is_dry_run) {
+    written.output.patient = to_string(patient);
+    written.output.name = shown_name(session.step(), patient).value_or("");
+    written.say(session.say(Phrase::form_not_signed));
+  } else {
+    TRY(written, sign_form(session, input, session.say(Phrase::form_order), make));
+  }
   Reported<Prescribed> report(Prescribed{written.output, {unknown}});
   static_cast<Report&>(report) = static_cast<const Report&>(written);
   if (chart) report.output.before_prescribing = clinical::ChartPresenter(chart->chart).before_prescribing();
@@ -194,6 +204,8 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
     }
   }
   if (found.size() > 1) return session.fail(Phrase::form_several_lines, {names});
+  if (kind == clinical::Kind::allergy && !found.empty() && clinical::folded_text(chart.entries[found.front()->entry].name) != part)
+    return session.fail(Phrase::form_whole_allergy, {names});
   return found.empty() ? nullptr : found.front();
 }
 
@@ -205,6 +217,16 @@ std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, co
   std::vector<ReadableRecord> records = readable_records(session, patient);
   std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.source.is_unconfirmed; });
   return std::make_shared<const DoctorChart>(chart_of(std::move(records), session.language(), session.now(), {}));
+}
+
+// An ending names every entry of its line, and one that came after the doctor's decision may be a worse reaction.
+bool has_unseen_entry(const DoctorSession& session, const Identity& patient, const DoctorChart& made, const clinical::Line& line) {
+  const auto look = session.step().get(roles::agent::chart_looks, patient).value_or(roles::agent::ChartLook{});
+  const auto is_unseen = [&](std::size_t i) {
+    const ReadableRecord& record = made.records[made.chart.entries[i].source];
+    return !record.is_own && look.is_before(record.change);
+  };
+  return is_unseen(line.entry) || std::ranges::any_of(line.merged, is_unseen);
 }
 
 Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input, clinical::Kind kind, Phrase title) {
@@ -220,12 +242,16 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     TRY(line, line_to_end(session, chart->chart, kind, entry));
   }
   if (line == nullptr) return session.fail(Phrase::form_no_line);
+  if (kind == clinical::Kind::allergy && has_unseen_entry(session, patient, *chart, *line))
+    return session.fail(Phrase::form_allergy_changed);
   // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
   const auto is_labelled = [&](std::size_t i) { return clinical::has_security_label(chart->json_of(chart->chart.entries[i].source)); };
   const FormInput form{input.patient, input.time,
                        input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled))};
-  return sign_form(session, form, session.say(title),
-                   [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
+  const auto make = [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); };
+  TRY(auto report, sign_form(session, form, session.say(title), make));
+  report.say(session.say(Phrase::form_ended, {one_line(chart->chart.entries[line->entry].name)}));
+  return report;
 }
 
 Result<Reported<WriteOutput>> sign_stop(DoctorSession& session, const EndingFormInput& input) {
