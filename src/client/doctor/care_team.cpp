@@ -1,7 +1,5 @@
 #include "client/doctor/care_team.h"
 
-#include "client/doctor/emr_import.h"
-#include "core/base/shown_text.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/patient_names.h"
 
@@ -68,9 +66,7 @@ Result<void> take_team_patients(DoctorSession& session, RecordsClient::Call call
     TRY(const auto listed, team_answer<roles::TeamPatients>(call));
     for (const roles::TeamPatient& one : listed.patients.items) {
       if (before[one.patient] != one.until) step.put(roles::care_team_patients, one.patient, one.until);
-      if (!one.name.value.empty() && !shown_name(step, one.patient))
-        step.put(roles::patient_labels, one.patient,
-                 {{shown_text(one.name.value, 256)}, {is_date(one.born.value) ? one.born.value : ""}, false});
+      roles::take_stated_name(step, one.patient, {one.name, one.born});
       before.erase(one.patient);
     }
     if (listed.is_all || listed.patients.items.empty()) break;

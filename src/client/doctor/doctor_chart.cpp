@@ -17,6 +17,7 @@
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/chart_looks.h"
+#include "core/roles/doctor/patient_names.h"
 #include "host/formats/current_reading.h"
 
 namespace caduceus {
@@ -270,6 +271,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   }
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
   std::string key = std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + " ";
+  if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;
   std::map<Identity, std::string> names;
   for (ReadableRecord& one : records) {
     std::string& name = names[one.hospital];
@@ -282,7 +284,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
     warn_of_outdated(made.chart, basis);
     label_by_chart(session, patient, made.chart);
-    if (made.chart.patient.names.empty() && !basis.ended.empty()) name_as_listed(session.step(), patient, made.chart.patient);
+    if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
     basis.records = std::vector<roles::agent::ReadableRow>();
     made.basis = std::move(basis);
     made.patient = patient;

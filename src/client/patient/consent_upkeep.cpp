@@ -32,20 +32,20 @@ Result<TeamDelivery> send_to_team(Wallet& wallet, const Identity& team, const ro
   return delivery;
 }
 
+// A team needs a name before it opens any record.
 roles::StatedName name_for_team(const Wallet& wallet) {
-  const roles::WriteSet step = wallet.step();
-  if (const auto names = registered_names(step); !names.empty()) return {{names.front().known_as.value}, names.front().born};
-  const clinical::Person recorded = summary_of(step, {}, wallet.language(), wall_clock()).chart.patient;
-  if (recorded.names.empty()) return {step.get(pat::own_names, Byte{0}).value_or(Text<0, 256>{})};
+  if (auto stated = stated_name(wallet.step()); !stated.name.value.empty()) return stated;
+  const clinical::Person recorded = summary_of(wallet.step(), {}, wallet.language(), wall_clock()).chart.patient;
   return {{shown_text(recorded.name(), 256)}, {shown_text(recorded.birth_date, 10)}};
 }
 
 Result<roles::KeepTeamGrant> team_request(Wallet& wallet, const pat::GrantView& grant) {
   if (grant.held.revocation) return roles::KeepTeamGrant{{}, {{policy_hash(grant.held.policy)}}};
   TRY(const roles::Party team, wallet.party(grant.reader()));
-  const auto content = pat::grant_content(wallet.step(), grant);
+  auto content = pat::grant_content(wallet.step(), grant);
   if (!content) return wallet.refused(Phrase::not_granted, content.error());
-  return roles::KeepTeamGrant{roles::seal_team_grant(team, *content, wallet.rng()), {}, name_for_team(wallet)};
+  content->patient = name_for_team(wallet);
+  return roles::KeepTeamGrant{roles::seal_team_grant(team, *content, wallet.rng())};
 }
 
 Result<void> deliver_to_team(Wallet& wallet, const pat::GrantView& grant) {
@@ -78,6 +78,11 @@ Result<void> take_held_back(const Wallet& wallet, roles::WriteSet& step, const p
 }
 
 }  // namespace
+
+roles::StatedName stated_name(const roles::WriteSet& step) {
+  if (const auto names = registered_names(step); !names.empty()) return {{names.front().known_as.value}, names.front().born};
+  return {step.get(pat::own_names, Byte{0}).value_or(Text<0, 256>{})};
+}
 
 roles::AskConsent consent_question(const roles::ConsentQuestion& question) { return {{encode(question)}}; }
 

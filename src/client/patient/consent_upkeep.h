@@ -6,6 +6,9 @@
 
 namespace caduceus {
 
+// Returns the name that a front desk registered, or else the one that the patient typed.
+[[nodiscard]] roles::StatedName stated_name(const roles::WriteSet& step);
+
 [[nodiscard]] roles::AskConsent consent_question(const roles::ConsentQuestion& question);
 
 // Asks whether the hospital has catalogues, and remembers the answer. Errors: it does not answer.

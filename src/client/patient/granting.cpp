@@ -157,6 +157,7 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   if (input.follows) TRY_VOID(follow_at(wallet, plan.scope, input.hospitals, plan.choice));
   if (input.follows) warn_of_limits(wallet, offered, plan.choice, troubles);
   if (!input.follows && plan.choice.chosen.empty()) return wallet.fail(Phrase::nothing_chosen);
+  plan.choice.patient = stated_name(wallet.step());
   return std::move(plan.choice);
 }
 

@@ -7,13 +7,22 @@
 
 namespace caduceus::roles {
 
+// Lets readers tell patients apart whose records have no name. Only the wallet vouches for it.
+struct StatedName {
+  Text<0, 256> name{};
+  Text<0, 10> born{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.born); }
+};
+
 struct CatalogueGrantContent {
   ByteArray<16> question{};  // that it answers; zeros: none
   ByteArray<16> consent{};  // the same in all grants that the patient gave in one step
   List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included, and those that cannot serve a team
   CatalogueGrant grant{};
+  StatedName patient{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.question, self.consent, self.hospitals, self.grant); }
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.consent, self.hospitals, self.grant, self.patient); }
 };
 // `keys` are those that patient and doctor agreed on.
 [[nodiscard]] SealedCatalogueGrant seal_grant(const Identity& patient, const Identity& doctor, const AgreedKeys& keys,
@@ -93,22 +102,14 @@ struct AskAuthorReads {
 constexpr std::size_t most_team_grants = 256;  // of one patient at the team's hospital
 using PolicyHashes = List<Bytes32, most_team_grants>;
 
-// Names a patient whom the team's hospital has not registered by name.
-struct StatedName {
-  Text<0, 256> name{};
-  Text<0, 10> born{};
-
-  static auto fields(auto& self, auto visit) { return visit(self.name, self.born); }
-};
 // A patient's, to the team's hospital. The answer names the patient's grants that it holds afterwards.
 struct KeepTeamGrant {
   using Answer = PolicyHashes;
 
   std::optional<SealedTo> grant{};
   PolicyHashes revoked{};
-  StatedName patient{};  // with a grant
 
-  static auto fields(auto& self, auto visit) { return visit(self.grant, self.revoked, self.patient); }
+  static auto fields(auto& self, auto visit) { return visit(self.grant, self.revoked); }
 };
 
 struct TeamGrants {

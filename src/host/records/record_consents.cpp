@@ -57,20 +57,21 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskAuth
 }
 
 Checked<void> RecordConsents::serve(const RecordCall& call, const roles::KeepTeamGrant& ask) {
-  using Opened = Checked<std::optional<Policy>>;
+  using Opened = Checked<std::optional<std::pair<Policy, roles::StatedName>>>;
   TRY_VOID(link_of_caller(call));
   if (ask.grant) TRY_VOID(take_room(call));
   context_.work(
       [this, call, sealed = ask.grant](RecordContext::Worker& /*own*/) -> Opened {
         if (!sealed) return std::nullopt;
         TRY(const auto content, roles::open_team_grant(context_.keys().sealing, call.caller, context_.self(), *sealed));
-        return content.grant.grant.policy;
+        return std::pair(content.grant.grant.policy, content.patient);
       },
-      [this, call, ask](const Opened& policy) {
-        if (!policy) return context_.refuse(call, policy.error());
+      [this, call, ask](const Opened& opened) {
+        if (!opened) return context_.refuse(call, opened.error());
         roles::WriteSet step = context_.step();
         for (const Bytes32& revoked : ask.revoked.items) roles::drop_team_grant(step, call.caller, revoked);
-        const auto kept = *policy ? roles::keep_team_grant(step, **policy, *ask.grant, context_.now(), ask.patient) : Checked<void>();
+        const auto kept =
+            *opened ? roles::keep_team_grant(step, (*opened)->first, *ask.grant, context_.now(), (*opened)->second) : Checked<void>();
         if (!kept) return context_.refuse(call, kept.error());
         answer(call, step, [held = roles::team_grants_of(step, call.caller, context_.now())](Rng& /*random*/) { return encode(held); });
       });

@@ -1,9 +1,19 @@
 #include "core/roles/doctor/catalogue_grants.h"
 
+#include "core/base/shown_text.h"
+#include "core/clinical/dates.h"
+#include "core/roles/doctor/patient_names.h"
+
 namespace caduceus::roles {
+
+void take_stated_name(WriteSet& step, const Identity& patient, const StatedName& stated) {
+  const PatientLabel label{{shown_text(stated.name.value, 256)}, {clinical::seconds_of(stated.born.value) ? stated.born.value : ""}, false};
+  if (!label.name.value.empty() && !shown_name(step, patient)) step.put(patient_labels, patient, label);
+}
 
 Checked<Received> keep_grant(WriteSet& step, CatalogueGrantContent content, Time now) {
   CatalogueGrant& given = content.grant;
+  take_stated_name(step, given.grant.policy.patient, content.patient);
   const GrantId id = given.grant.policy.id;
   if (!step.has_under(doctor_grants, id))
     step.put(catalogue_grants, id, {content.consent, std::move(content.hospitals), std::move(given.terms), std::move(given.keys)});

@@ -19,6 +19,8 @@ inline constexpr Table<GrantId, ReceivedTerms> catalogue_grants{doctor_table::ca
 // The patients who have given the care team of the doctor's hospital a grant, with its end.
 inline constexpr Table<Identity, Time> care_team_patients{doctor_table::care_team_patients};
 
+// Lists a patient under this name, unless one is known.
+void take_stated_name(WriteSet& step, const Identity& patient, const StatedName& stated);
 // Keeps an opened grant, and adds its right. Errors: as keep_grant() of a list grant.
 [[nodiscard]] Checked<Received> keep_grant(WriteSet& step, CatalogueGrantContent content, Time now);
 // Returns nothing for a list grant.

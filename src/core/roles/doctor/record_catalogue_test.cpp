@@ -11,6 +11,7 @@
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/older_hospitals.h"
 #include "core/roles/doctor/older_tables.h"
+#include "core/roles/doctor/patient_names.h"
 #include "test/counting_tables.h"
 #include "test/doctor_agent.h"
 
@@ -36,6 +37,7 @@ struct ReaderRows : DoctorTest {
     CatalogueGrantContent content{{}, world.rng.bytes<16>(), {consent_names}, {points, {world.rng.bytes<16>(), {}, topics}}};
     for (const std::uint32_t n : chosen) content.grant.terms.chosen.items.push_back({n, 1});
     content.grant.keys.items.resize(chosen.size());
+    content.patient = {{"Ann\nLee"}, {"soon"}};
     ++points.policy.not_before;
     Policy& policy = content.grant.grant.policy;
     policy = catalogue_policy(policy, content.grant.terms);
@@ -172,6 +174,12 @@ TEST_F(ReaderRows, an_expired_consent_is_a_dated_gap_although_no_record_has_left
   EXPECT_EQ(basis(end + 5).ended[storing], end);
   prune(writes, end + 5);
   EXPECT_EQ(basis(end + 9).ended[storing], end);
+}
+
+TEST_F(ReaderRows, a_grant_names_only_a_patient_without_a_name) {
+  give({1});
+  take_stated_name(writes, subject, {{"Bo Ek"}, {"1950-03-02"}});
+  EXPECT_EQ(writes.get(patient_labels, subject), (PatientLabel{{"Ann Lee"}, {}, false}));
 }
 
 TEST_F(ReaderRows, a_refused_grant_yields_to_one_that_works) {

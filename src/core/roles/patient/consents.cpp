@@ -106,7 +106,7 @@ Checked<GrantView> seal_draft(WriteSet& step, const Policy& plain, const GrantDr
 }
 
 Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std::span<const GrantView> made, const QuestionId& answered,
-                                    Time now, Rng& rng) {
+                                    const StatedName& patient, Time now, Rng& rng) {
   for (const GrantView& grant : made) {
     if (!grant.terms || grant.terms->team) continue;
     const auto agreement = step.get(doctors, grant.reader());
@@ -114,6 +114,7 @@ Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std
     if (!agreement || !agreement->is_active() || !doctor) return reject(Reject::agreement_unknown);
     TRY(CatalogueGrantContent content, grant_content(step, grant));
     content.question = answered;
+    content.patient = patient;
     send_letter(step, self, *doctor, seal_grant(self.identity(), grant.reader(), agreement->keys(), content, rng), now, rng);
   }
   return {};
@@ -138,7 +139,7 @@ Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& 
     made.push_back(std::move(grant));
   }
   if (choice.reader.role == Role::hospital) note_unserved(step, consent_id(made.front().held), choice);
-  TRY_VOID(send_catalogue_grants(step, self, made, answered, now, rng));
+  TRY_VOID(send_catalogue_grants(step, self, made, answered, choice.patient, now, rng));
   return made;
 }
 

@@ -50,6 +50,7 @@ struct ConsentChoice {
   clinical::Topics topics = 0;
   std::set<Identity> followed{};  // the hospitals whose later records of these topics are covered
   std::optional<NewestRecords> seen{};  // when the patient chose; nothing: as the wallet is now
+  StatedName patient{};
 };
 // Returns the linked hospitals, except those that are excluded, and those where something is withheld and nothing chosen.
 [[nodiscard]] std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice);

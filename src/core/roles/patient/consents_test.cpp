@@ -229,6 +229,14 @@ TEST_F(Consents, for_a_team_are_for_its_staff_only) {
   EXPECT_EQ(give(choice).error(), Reject::policy_period);
 }
 
+TEST_F(Consents, carry_the_patients_name) {
+  ConsentChoice choice = choice_of({}, clinical::all_topics);
+  choice.patient.name = {"Ann Lee"};
+  must(give(choice));
+  const auto content = must(open_grant(self.identity(), doctor_id, at_doctor->keys(), std::get<SealedCatalogueGrant>(to_doctor())));
+  EXPECT_EQ(content.patient.name.value, "Ann Lee");
+}
+
 TEST_F(Consents, name_to_a_team_the_hospital_that_cannot_serve_it) {
   const Identity older{Role::hospital, {"older"}, 1};
   ConsentChoice choice = choice_of({}, clinical::all_topics);
