@@ -2,7 +2,7 @@
 // doctor whose grant does not follow gets corrections and a dated gap. The patient then shares with a ward, and takes records back.
 //   node following_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll, namesOf } from './consents.mjs';
 import { loseInRestore } from './notes.mjs';
@@ -166,10 +166,23 @@ async function anAllergyIsGuarded() {
   assert.deepEqual((await doctor(family, 'written')).records, []);
 }
 
+async function aCorrectionIsHeldBack() {
+  const [{ place }] = (await doctor(ward, 'prescribe', '--medicine', 'Levothyroxine', '--dosage', '500 mcg')).records;
+  assert(namesOf((await chart(family)).medicines).includes('Levothyroxine'));
+  const labelled = { ...order('Levothyroxine'), encounter: undefined, meta: { security: [{ code: 'R' }] } };
+  const entry = [person, labelled].map((resource) => ({ resource }));
+  writeFileSync(net.path('fix.json'), JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }));
+  await doctor(ward, 'correct', '--record', place, net.path('fix.json'));
+  const seen = await chart(family);
+  assert.match(seen.patient.warnings.join(), /a correction that you do not have.*Levothyroxine/);
+  assert.doesNotMatch(JSON.stringify(seen), /500 mcg/);
+}
+
 await runAndReset(net, async () => {
   const grant = await prepare();
   await careGoesOnElsewhere();
   await theNightShiftReads();
   await thePatientDecides(grant);
   await anAllergyIsGuarded();
+  await aCorrectionIsHeldBack();
 });

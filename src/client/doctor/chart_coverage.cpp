@@ -22,7 +22,7 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
   if (frozen.empty()) return std::nullopt;
   const clinical::Seconds seconds = seconds_at(cutoff);
   const auto later = std::ranges::count_if(basis.records, [&](const roles::agent::ReadableRow& one) {
-    return seconds_at(one.row.written) > seconds && !following.contains(one.row.key.hospital);
+    return seconds_at(one.row.written) > seconds && !one.row.has_ended() && !following.contains(one.row.key.hospital);
   });
   const std::string text = later == 0 ? say(language, Phrase::chart_cutoff, {to_text(cutoff)})
                                       : say(language, Phrase::chart_cutoff_except, {to_text(cutoff), std::to_string(later)});
@@ -85,9 +85,13 @@ void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& ba
     chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));
     names.insert(shown_text(chart.entries[i].name, 80));
   }
+  warn_of_entries(chart, Phrase::chart_outdated, names);
+}
+
+void warn_of_entries(clinical::Chart& chart, Phrase warning, const std::set<std::string>& names) {
   if (names.empty()) return;
   const std::string listed = clinical::Formatter(chart.language).clauses({names.begin(), names.end()});
-  chart.coverage.push_back({say(chart.language, Phrase::chart_outdated, {listed}), true});
+  chart.coverage.push_back({say(chart.language, warning, {listed}), true});
   chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 

@@ -31,6 +31,7 @@ export const { say, tell, table } = wordsOf({
   as_of: ["As of {time}.", "截至 {time}。"],
   hospital_follows: ["{hospital}: kept up to date, as of {time}", "{hospital}：持续更新，截至 {time}"],
   hospital_fixed: ["{hospital}: no new records are added; checked {time}", "{hospital}：不加入新病历；核对于 {time}"],
+  hospital_as_of: ["{hospital}: as of {time}", "{hospital}：截至 {time}"],
   hospital_behind: ["{hospital}: not up to date; last checked {time}", "{hospital}：不是最新；上次核对于 {time}"],
   hospital_silent: ["{hospital}: not checked yet", "{hospital}：尚未核对"],
   is_new: ["New", "新"],

@@ -256,7 +256,7 @@ class BasisBuilder {
     if (right.kind == RightKind::authorship && !dates_its_hospital(right)) return;
     if (right.kind == RightKind::emergency && right.key.id != newest_emergency_) return;
     HospitalBasis& hospital = basis_.hospitals[right.key.hospital];
-    hospital.as_of = std::min(hospital.as_of, listing.as_of);
+    if (listing.as_of != Time(0)) hospital.as_of = std::min(hospital.as_of, listing.as_of);
     hospital.is_behind = hospital.is_behind || listing.contact != Contact::complete;
     if (right.kind == RightKind::emergency) hospital.is_listed_in_emergency = listing.as_of != Time(0);
     if (right.kind == RightKind::grant) add_consent(hospital, right);

@@ -35,7 +35,7 @@ struct ReadableRow {
 };
 
 struct HospitalBasis {
-  Time as_of{UINT64_MAX};  // of its oldest listing; 0: one has never been complete
+  Time as_of{UINT64_MAX};  // of its oldest listing that has been complete
   bool is_behind = false;  // a listing has failed, is unfinished, or is too old for a grant that follows
   bool is_granted = false;
   bool is_listed_in_emergency = false;
@@ -45,7 +45,7 @@ struct HospitalBasis {
   std::uint32_t unreadable = 0;
   std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
 
-  [[nodiscard]] bool has_answered() const { return as_of != Time(0) && as_of != Time(UINT64_MAX); }
+  [[nodiscard]] bool has_answered() const { return as_of != Time(UINT64_MAX); }
 };
 
 struct ChartBasis {

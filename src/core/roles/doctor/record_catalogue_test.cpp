@@ -233,6 +233,7 @@ TEST_F(ReaderRows, the_cutoff_is_the_newest_chosen_record_of_the_oldest_grant) {
   EXPECT_EQ(basis().hospitals[storing].cutoff, Time(5000));
   const RightKey emergency = open_emergency({}, now);
   EXPECT_FALSE(basis().hospitals[storing].is_listed_in_emergency);
+  EXPECT_TRUE(basis().hospitals[storing].is_behind && basis().hospitals[storing].as_of == now);
   list(emergency, {}, true);
   EXPECT_TRUE(basis().hospitals[storing].is_listed_in_emergency);
 }

@@ -184,7 +184,7 @@ function FormFields({
         <TextField {...text("dosage", true)} />
         <TextField {...bound("days")} label={say("days")} type="number" min={1} max={3650} required={false} />
         <TextField {...text("reason")} />
-        <AllergyCheck of={chart?.before_prescribing ?? [say("allergies_not_loaded")]} />
+        <AllergyCheck key={fields.medicine} of={chart?.before_prescribing ?? [say("allergies_not_loaded")]} />
       </>
     );
   return (
@@ -197,7 +197,7 @@ function FormFields({
   );
 }
 
-// The tick is for these very sentences: it clears when the chart changes them, and no draft keeps it.
+// The tick is for this medicine and these very sentences: it clears when either changes, and no draft keeps it.
 function AllergyCheck({ of: sentences }: { of: readonly string[] }) {
   const [confirmed, setConfirmed] = useState<string>();
   const all = sentences.join("\n");

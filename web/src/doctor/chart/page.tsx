@@ -97,13 +97,14 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
 // The program's sentences beside it on paper are in UTC.
 const nowInUtc = () => `${new Date().toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-// Says for each hospital of a consent how recent the chart is, and what is new or can still be retrieved.
+// Says for each hospital how recent the chart is, and what is new or can still be retrieved.
 function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   const hospitals = chart.hospitals
-    .filter((one) => one.follows.length > 0 || one.cutoff !== null)
-    .map(({ hospital, as_of, follows, is_behind }) => {
+    .filter((one) => one.follows.length > 0 || one.cutoff !== null || one.as_of !== null)
+    .map(({ hospital, as_of, follows, cutoff, is_behind }) => {
       const known = { hospital: hospitalName(hospital), time: formatTime(as_of ?? 0) };
       if (is_behind && as_of !== null) return say("hospital_behind", known);
+      if (follows.length === 0 && cutoff === null) return say("hospital_as_of", known);
       return say(as_of === null ? "hospital_silent" : follows.length > 0 ? "hospital_follows" : "hospital_fixed", known);
     });
   const retrieve = async () => {
