@@ -66,8 +66,7 @@ Result<void> take_team_patients(DoctorSession& session, RecordsClient::Call call
     TRY(const auto listed, team_answer<roles::TeamPatients>(call));
     for (const roles::TeamPatient& one : listed.patients.items) {
       if (before[one.patient] != one.until) step.put(roles::care_team_patients, one.patient, one.until);
-      if (!one.name.value.empty() && !shown_name(step, one.patient))
-        step.put(roles::patient_labels, one.patient, {one.name, one.born, false});
+      roles::take_stated_name(step, one.patient, {one.name, one.born});
       before.erase(one.patient);
     }
     if (listed.is_all || listed.patients.items.empty()) break;

@@ -164,6 +164,7 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   } else if (plan.choice.chosen.empty()) {
     return wallet.fail(Phrase::nothing_chosen);
   }
+  plan.choice.patient = stated_name(wallet.step());
   return std::move(plan.choice);
 }
 

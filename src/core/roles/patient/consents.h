@@ -54,6 +54,7 @@ struct ConsentChoice {
   clinical::Topics topics = 0;
   std::set<Identity> followed{};  // the hospitals whose later records of these topics are covered
   std::optional<NewestRecords> seen{};  // when the patient chose; nothing: as the wallet is now
+  StatedName patient{};
 };
 // A hospital is wholly withheld if something there is withheld and nothing chosen. Following it would tell the reader of it.
 [[nodiscard]] bool is_followed_by_default(const WriteSet& step, const Identity& hospital, bool is_wholly_withheld);
