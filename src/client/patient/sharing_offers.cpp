@@ -35,6 +35,10 @@ class OfferFinder {
     add_hospitals(all);
     const pat::GrantView& longest = *std::ranges::max_element(all, {}, [](const pat::GrantView& one) { return one.held.policy.expires; });
     const auto decided = decided_up_to(all);
+    std::set<std::string> news;
+    for (const pat::HeldRecord& record : records_) {
+      if (is_news(record, decided, all.front().held.made)) news.insert(to_string(record.name()));
+    }
     std::optional<std::set<std::string>> needed;
     for (const pat::HeldRecord& record : records_) {
       const pat::RecordName name = record.name();
@@ -42,10 +46,10 @@ class OfferFinder {
         add_if_held_back(all, name, known->second);
         continue;
       }
-      if (is_declined(longest, OfferKind::update, name) || !is_news(record, decided, all.front().held.made) ||
+      if (!news.contains(to_string(name)) || is_declined(longest, OfferKind::update, name) ||
           pat::is_taken_back(step_, longest.reader(), record))
         continue;
-      if (!needed) needed = needed_records();
+      if (!needed) needed = needed_records(news);
       if (needed->contains(to_string(name)) || corrects_shared(record)) {
         add(longest, OfferKind::update, name);
       } else if (is_long_fhir(record)) {
@@ -117,7 +121,8 @@ class OfferFinder {
   }
 
   // Returns the records that update what the reader has, or have an allergy or alert that the reader does not know.
-  std::set<std::string> needed_records() {
+  // A stop misleads without the medicine or dose that takes its place, so after one, new medicines count, too.
+  std::set<std::string> needed_records(const std::set<std::string>& news) {
     if (rows_.empty()) rows_ = proposal_for(step_, {}, {}, Language::english, now_);
     const std::set<std::string> covered = covered_names(shared_);
     std::set<std::string> known, needed;
@@ -126,8 +131,13 @@ class OfferFinder {
       known.insert(row.dangers.begin(), row.dangers.end());
       needed.insert(row.updated_by.begin(), row.updated_by.end());
     }
+    clinical::Topics watched = bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts);
     for (const ProposedRecord& row : rows_) {
-      const bool warns = (clinical::topics_named(row.topics) & (bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts))) != 0;
+      if (news.contains(row.record) && needed.contains(row.record) && std::ranges::count(row.topics, "medicines") > 0)
+        watched |= bit_of(clinical::Topic::medicines);
+    }
+    for (const ProposedRecord& row : rows_) {
+      const bool warns = (clinical::topics_named(row.topics) & watched) != 0;
       if (warns && std::ranges::any_of(row.dangers, [&](const std::string& one) { return !known.contains(one); }))
         needed.insert(row.record);
     }

@@ -45,6 +45,15 @@ TEST_F(OffersToShare, have_a_later_allergy_or_stop_until_the_patient_decides) {
   EXPECT_EQ(offered()[OfferKind::update], Numbers{next.notice.place});
 }
 
+TEST_F(OffersToShare, have_a_new_medicine_once_a_shared_one_is_stopped) {
+  const GrantView given = must(give(choice_of({arrives(warfarin("active", "2016-03-01")).name()}))).at(0);
+  const HeldRecord next =
+      arrives("{'resourceType':'MedicationStatement','status':'active','medicationCodeableConcept':{'text':'Apixaban'}}");
+  EXPECT_TRUE(offered().empty());
+  extend(given, {arrives(warfarin("stopped", "2021-06-01")).name()});
+  EXPECT_EQ(offered()[OfferKind::update], Numbers{next.notice.place});
+}
+
 TEST_F(OffersToShare, have_the_newest_version_for_a_list_grant) {
   change([&](WriteSet& one) { note_catalogue_support(one, doctor_id, false); });
   const HeldRecord first = arrives();

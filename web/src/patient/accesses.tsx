@@ -81,12 +81,16 @@ export function Concerns({ of: accesses }: { of: readonly Access[] }) {
   );
 }
 
+// One look at a chart is an access at each hospital.
+export const whenAndWhere = ({ time, grant, hospital }: Access) =>
+  [formatTime(time), grant && say("stored_at", { hospital: hospitalName(hospital) })].filter(Boolean).join(" · ");
+
 // One access with consent.
 export function AccessCard({ of: access }: { of: Access }) {
   return (
     <Card tone={isAlarm(access) ? "bad" : undefined} title={sentenceOf(access)}>
       <p class="quiet">
-        {[doctorSpeciality(access.doctor), formatTime(access.time), access.signed && say("signed")].filter(Boolean).join(" · ")}
+        {[doctorSpeciality(access.doctor), whenAndWhere(access), access.signed && say("signed")].filter(Boolean).join(" · ")}
       </p>
       {access.purpose && <p>{tell("for_purpose", { purpose: access.purpose })}</p>}
       <Concerns of={[access]} />

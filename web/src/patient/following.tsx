@@ -61,6 +61,7 @@ export function useFollowing({ owner, reader, isTeam, isScoped, proposal, chosen
   const send = (allow: string) => (isOn ? say(allow ? "and_new" : "only_new", { allow }) : allow || sayPatient("allow_none"));
   const fields = (
     <>
+      <p class="hint">{say("sees_name")}</p>
       {isOffered && tick("follow", say(isTeam ? "follow_team" : "follow"), isOn, say("price"))}
       {isOffered && !isOn && <p class="hint">{say(isTeam ? "frozen_team" : "frozen")}</p>}
       {!isOffered && options.topics.length > 0 && <p class="hint">{say("old_reader")}</p>}

@@ -1,11 +1,10 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
 
-import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
-import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
+import { AccessCard, Completeness, isAlarm, sentenceOf, whenAndWhere } from "./accesses.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
@@ -122,11 +121,7 @@ function RecentReaders() {
       {report && recent.length === 0 && <p class="quiet">{say("nobody_read")}</p>}
       <Menu>
         {recent.map((one) => (
-          <MenuLink
-            href={addressOf("sharing", "history")}
-            title={sentenceOf(one)}
-            hint={[formatTime(one.time), one.grant && hospitalName(one.hospital)].filter(Boolean).join(" · ")}
-          />
+          <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={whenAndWhere(one)} />
         ))}
       </Menu>
       <Completeness onAsked={again} />

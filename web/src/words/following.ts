@@ -2,6 +2,7 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
+  sees_name: ["The reader also sees your name and date of birth.", "对方还会看到您的姓名和出生日期。"],
   follow: ["Keep this doctor up to date", "持续向这位医生共享新病历"],
   follow_team: ["Keep the team up to date", "持续向诊疗团队共享新病历"],
   price: [

@@ -22,10 +22,10 @@ export const { say, tell, table } = wordsOf({
   protect_why: ["If you lost this device, not everything could be restored yet.", "如果丢失本设备，目前还无法找回全部内容。"],
   care_team: ["Care team of {hospital}", "{hospital}的诊疗团队"],
   offer: ["Share more with {doctor}?", "是否向{doctor}共享更多病历？"],
-  offer_held_back: ["{hospital} held back {n} new {n|record|records} for you to decide.", "{hospital}有 {n} 份新病历暂未共享，等您决定。"],
+  offer_held_back: ["{hospital} held back {n} new {n|record|records} for you to decide. Check for an allergy or a stopped medicine.", "{hospital}有 {n} 份新病历暂未共享，等您决定。请留意其中是否有过敏或停药记录。"],
   offer_update: [
-    "{hospital} recorded an allergy, or changed something that you shared. Without it, the doctor sees outdated information.",
-    "{hospital}记录了新的过敏，或更改了您共享过的内容。不共享的话，医生看到的是过时的信息。",
+    "{hospital} recorded an allergy, or changed your medicines or something that you shared. Without it, the doctor sees outdated information.",
+    "{hospital}记录了新的过敏，或更改了您的用药或共享过的内容。不共享的话，医生看到的是过时的信息。",
   ],
   offer_large: [
     "{hospital} added a large record, which may have an allergy or change a medicine.",
@@ -61,7 +61,8 @@ export const { say, tell, table } = wordsOf({
   ],
   because: ["Reason: {reason}", "原因：{reason}"],
   records_gone: ["{n} of them {n|is|are} not on this device.", "其中 {n} 份不在本设备上。"],
-  signed: ["signed by the doctor", "医生已签名"],
+  stored_at: ["records at {hospital}", "{hospital}的病历"],
+  signed: ["signed by the reader", "查看者已签名"],
 
   // Why doctors read in emergencies: the numbers of the consortium's list.
   reason_1: ["you were unconscious", "昏迷"],
