@@ -37,6 +37,7 @@ caduceus_check(sim.consent.two_restores_of_one_backup_give_other_numbers COMMAND
 caduceus_check(sim.consent.an_earlier_version_stays_withheld_after_a_restore COMMAND ${lab} sim consent --seed 106)
 caduceus_check(sim.consent.a_lost_correction_can_be_taken_back COMMAND ${lab} sim consent --seed 131)
 caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 1084)
+caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden COMMAND ${lab} sim consent --seed 500940)
 
 # Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
 function(many_seeds name)

@@ -93,9 +93,11 @@ bool is_released(const WriteSet& step, const Bytes32& policy, const HeldRecord& 
 }
 
 void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
-  choose_exclusion(step, record.name().hospital, versions_up_to(step, record.htxm()).back(), is_set, now);
+  const TransactionHash first = versions_up_to(step, record.htxm()).back();
+  choose_exclusion(step, record.name().hospital, first, is_set, now);
   if (is_set && !has_room_for_choice(step, record.name().hospital)) return;
   for (const TransactionHash& version : versions_to_name(step, record, is_set)) {
+    if (version != first) note_choice(step, record, version, is_set, now);
     if (const auto digest = held_digest(step, version)) note_choice(step, record, excluded_content_subject(*digest), is_set, now);
   }
 }
