@@ -58,8 +58,11 @@ struct CatalogueTables {
     for (const std::string& text : texts) {
       const Bytes32 name = sha256(encode(std::uint64_t{bodies.size()}));
       bodies[name] = text;
-      records.push_back(
-          {{name, name, text.size()}, now, {"Visit"}, {text.starts_with('{') ? "application/fhir+json" : "text/plain"}, note});
+      records.push_back({{name, name, text.size(), record_digest(as_bytes(text))},
+                         now,
+                         {"Visit"},
+                         {text.starts_with('{') ? "application/fhir+json" : "text/plain"},
+                         note});
     }
     store_batch(step, {patient, author, hospital}, records, std::vector<Secret<Scalar>>(texts.size()));
     return hash_of(RecordTerms{author, hospital, records.back().upload.hash, now});
@@ -67,7 +70,10 @@ struct CatalogueTables {
   TransactionHash write(const std::string& text) { return store({text}); }
   TransactionHash correct(const TransactionHash& earlier, const std::string& text) { return store({text}, {{}, earlier, false}); }
   void withdraw(const TransactionHash& earlier) { store({"withdrawn"}, {{}, earlier, true}); }
-  void erase(const TransactionHash& htxm) { record_erasure(step, {hospital, htxm, now, {}, {G1::generator(), {}, {}}}); }
+  void erase(const TransactionHash& htxm) {
+    EXPECT_TRUE(analyse());
+    record_erasure(step, {hospital, htxm, now, {}, {G1::generator(), {}, {}}});
+  }
   void choose(const Bytes32& subject, bool is_set = true) {
     now = now + 1000;
     EXPECT_TRUE(set_exclusion(step, patient, {subject, is_set, now}));

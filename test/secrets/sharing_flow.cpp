@@ -3,6 +3,8 @@
 #include "core/crypto/grant.h"
 #include "core/crypto/sealing_key.h"
 #include "core/roles/catalogue_request.h"
+#include "core/roles/doctor/case_handover.h"
+#include "core/roles/grant_messages.h"
 #include "core/roles/history_request.h"
 #include "test/secrets/secret_flow.h"
 
@@ -174,9 +176,51 @@ void consented(const Parties& p, Rng& rng) {
   CHECK(requester.open(changed).error() == Reject::sealed_invalid);
 }
 
+// A message with both keys and public fields is opened under a public key, so that exactly its keys stay marked while it is
+// decoded. sealing_keys() and primitives() open under secret ones.
+void delivered(const Parties& p, const CatalogueGrant& granted, Rng& rng) {
+  SeededRng unmarked(2);
+  const Policy& policy = granted.grant.policy;
+  const roles::CatalogueGrantContent content{{}, {}, {{policy.hospital}}, granted.copy()};
+  if (granted.terms.team) {
+    const SealingKey team = SealingKey::random(policy.hospital, unmarked);
+    const SealedTo sealed = roles::seal_team_grant({p.view().licence_issuer, team.public_key, policy.hospital}, content, unmarked);
+    return still_secret(must(roles::open_team_grant(team, policy.patient, policy.hospital, sealed)).grant.keys.items.front());
+  }
+  publish(roles::seal_grant(policy.patient, policy.doctor, p.visit.responder.keys(), content, rng).sealed.value);
+  const auto sealed = roles::seal_grant(policy.patient, policy.doctor, AgreedKeys{}, content, unmarked);
+  still_secret(must(roles::open_grant(policy.patient, policy.doctor, AgreedKeys{}, sealed)).grant.keys.items.front());
+}
+
+// Seals a page that carries a token, and opens it in the same way.
+void paged(const Parties& p, const SecretKey& token, Rng& rng) {
+  const roles::Party hospital{p.view().licence_issuer, G1::generator(), p.hospital.signing.identity};
+  const auto ask = [&](Rng& draws) {
+    auto reader =
+        must(roles::CatalogueRequester::begin(p.ppub, p.doctor.signing, p.licence, hospital, {roles::CatalogueQuery{}}, visit_time, draws));
+    publish_signature(reader.request().signature);
+    return reader;
+  };
+  roles::CatalogueAnswer answer;
+  auto& page = answer.results.items.emplace_back().emplace<roles::CataloguePage>();
+  page.items.items.push_back({shared_places.front(), roles::ItemState::gone});
+  page.tokens.items.emplace_back(token.copy());
+  const auto first = ask(rng);
+  publish(first.request().reply_key);
+  publish(roles::seal_catalogue_answer(p.ppub, p.hospital.signing, first.request(), answer, rng).sealed.value);
+
+  SeededRng unmarked(2);
+  const auto reader = ask(unmarked);
+  const SealedTo sealed = roles::seal_catalogue_answer(p.ppub, p.hospital.signing, reader.request(), answer, unmarked);
+  publish(ByteView(sealed.sealed.value).subspan(aead_nonce_size, encode(p.licence.signature).size()));  // the page's signature
+  const roles::CatalogueAnswer opened = must(reader.open(p.ppub, sealed));
+  still_secret(std::get<roles::CataloguePage>(opened.results.items.front()).tokens.items.front().value());
+}
+
 // A catalogue grant of one chosen record, by which a later one is read, too.
-void followed(const Parties& p, Rng& rng) {
-  const GrantTerms terms = must(seal_terms({{}, {{shared_places.front()}}, 1}, {shared_places.front()}, p.visit.initiator.keys(), rng));
+void followed(const Parties& p, const std::optional<Identity>& team, Rng& rng) {
+  const GrantTerms terms =
+      must(seal_terms({{}, {{shared_places.front()}}, 1, team}, {shared_places.front()}, p.visit.initiator.keys(), rng));
   publish(terms.salt);
   publish(terms.withheld.value);
   CHECK(must(open_withheld(terms, p.visit.responder.keys())).after == shared_places.front());
@@ -184,6 +228,7 @@ void followed(const Parties& p, Rng& rng) {
   const CatalogueGrant granted = must(make_catalogue_grant(policy, terms, p.visit.initiator, std::array{&p.factors.front()}));
   publish(granted.grant.alpha);
   still_secret(granted.keys.items.front());
+  delivered(p, granted, rng);
 
   const auto reader = must(GrantRequester::begin(p.ppub, p.doctor.signing, p.licence, granted.grant, {shared_places}, visit_time, rng));
   publish(reader.request().t_b);
@@ -197,7 +242,7 @@ void followed(const Parties& p, Rng& rng) {
   expect_records(reader.open(answer, granted.keys_of({shared_places})));
 }
 
-// A hand-over's proof, and a page that carries a token.
+// A hand-over's proof, its message and its page.
 void catalogued(const Parties& p, Rng& rng) {
   const Identity& self = p.doctor.signing.identity;
   const EmergencyScope scope{p.patient.signing.identity, p.hospital.signing.identity, {}, {7}};
@@ -216,14 +261,11 @@ void catalogued(const Parties& p, Rng& rng) {
   const EmergencyView view{visit_time, visit_time, unlocked, p.view().doctor, p.view().licence_issuer, false};
   CHECK(roles::verify_emergency_right(p.ppub, scope.hospital, right, view, unlocked, &p.visit.responder.factors(), {&slot, 1}).has_value());
 
-  const roles::Party hospital{view.licence_issuer, G1::generator(), scope.hospital};
-  const auto reader =
-      must(roles::CatalogueRequester::begin(p.ppub, p.doctor.signing, p.licence, hospital, {roles::CatalogueQuery{}}, visit_time, rng));
-  publish(reader.request().reply_key);
-  publish_signature(reader.request().signature);
-  roles::CatalogueAnswer answer;
-  answer.results.items.emplace_back().emplace<roles::CataloguePage>().tokens.items.emplace_back(token.copy());
-  publish(roles::seal_catalogue_answer(p.ppub, p.hospital.signing, reader.request(), answer, rng).sealed.value);
+  roles::HandedEmergency handed{{view.doctor, G1::generator(), scope.hospital}, scope.patient};
+  handed.origin.chain = *right.handover;
+  handed.hospitals.items.emplace_back(scope.hospital, token.copy());
+  still_secret(stored(handed).hospitals.items.front().second);
+  paged(p, token, rng);
 }
 
 void authored(const Parties& p, Rng& rng) {
@@ -283,7 +325,8 @@ void unconscious(const Parties& p, EmergencyKind kind, Rng& rng) {
 void sharing(const Enrolled& hospital, Rng& rng) {
   const Parties parties(hospital, rng);
   consented(parties, rng);
-  followed(parties, rng);
+  followed(parties, std::nullopt, rng);
+  followed(parties, hospital.keys.signing.identity, rng);
   catalogued(parties, rng);
   authored(parties, rng);
   unconscious(parties, EmergencyKind::open, rng);

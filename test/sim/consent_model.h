@@ -32,12 +32,14 @@ struct Record {
   std::optional<Id> stops{};
   std::optional<Id> resends{};  // a lost record with the same bytes
   bool is_erased = false;
+  bool is_forgotten = false;  // erased, and since then there was a time when no record of its hospital had its subject
   bool is_lost = false;
   std::optional<std::uint64_t> hidden_at{};  // of a first version, as is the next one
   std::set<Id> taken_back_from{};
 
   [[nodiscard]] bool has_content() const { return !is_erased && !withdraws; }
-  [[nodiscard]] bool has_label() const { return is_labelled && has_content(); }
+  [[nodiscard]] bool has_label() const { return is_labelled && !withdraws; }
+  [[nodiscard]] bool names_subject() const { return !is_forgotten && !withdraws && !is_lost; }
 };
 
 struct Permit {
@@ -66,6 +68,20 @@ struct Model {
   }
   [[nodiscard]] bool is_current(Id r) const { return records[r].has_content() && !records[r].is_lost && !is_replaced(r, false); }
 
+  // A hidden record stays hidden when it is sent again.
+  [[nodiscard]] std::optional<std::uint64_t> hidden_at(Id r) const {
+    const Record& one = first(r);
+    return one.resends && records[*one.resends].hidden_at < one.time ? records[*one.resends].hidden_at : one.hidden_at;
+  }
+  void forget_erased() {
+    for (Record& one : records) {
+      const auto has_subject = [&](const Record& other) {
+        return other.hospital == one.hospital && other.subject == one.subject && other.has_content() && !other.is_lost;
+      };
+      if (one.is_erased && std::ranges::none_of(records, has_subject)) one.is_forgotten = true;
+    }
+  }
+
   [[nodiscard]] bool holds(Id reader, const Permit& grant) const {
     return !grant.is_revoked && now < grant.until && (grant.holder == reader || grant.holder == team_of(employer_of(reader)));
   }
@@ -76,14 +92,13 @@ struct Model {
   [[nodiscard]] bool is_next_version(const Permit& grant, Id r) const {
     const Record& one = records[r];
     if (!one.replaces || grant.old.contains(r) || !covers(grant, *one.replaces) || repeats_withheld_medicine(grant, r)) return false;
-    return (!one.has_label() || records[*one.replaces].has_label()) && first(r).hidden_at <= grant.time;
+    return (!one.has_label() || records[*one.replaces].has_label()) && hidden_at(r) <= grant.time;
   }
 
   [[nodiscard]] bool repeats_withheld_problem(const Permit& grant, Id r) const {
     const auto states_it = [&](Id other) {
       const Record& one = records[other];
-      return one.topic == Topic::problems && one.subject == records[r].subject && one.hospital == grant.hospital && one.has_content() &&
-             !one.is_lost;
+      return one.topic == Topic::problems && one.subject == records[r].subject && one.hospital == grant.hospital && one.names_subject();
     };
     if (!states_it(r) || std::ranges::any_of(grant.chosen, [&](Id one) { return states_it(one) && is_chosen(grant, one); })) return false;
     for (Id earlier = 0; earlier < r; ++earlier) {
@@ -93,13 +108,13 @@ struct Model {
   }
 
   [[nodiscard]] bool repeats_withheld_medicine(const Permit& grant, Id r) const {
-    if (records[r].topic != Topic::medicines || records[r].stops || !records[r].has_content()) return false;
+    if (records[r].topic != Topic::medicines || records[r].stops || !records[r].names_subject()) return false;
     bool is_hidden = false;
     for (Id other = records.size(); other-- > 0;) {
       const Record& one = records[other];
       if (one.topic != Topic::medicines || one.subject != records[r].subject) continue;
-      if (one.hospital != grant.hospital || !one.has_content() || one.is_lost) continue;
-      if (!one.stops && (other < r ? covers(grant, other) : is_chosen(grant, other))) return false;
+      if (one.hospital != grant.hospital || !one.names_subject()) continue;
+      if (other < r ? covers(grant, other) : is_chosen(grant, other)) return false;
       is_hidden = is_hidden || (other < r && is_withheld(grant, other));
     }
     return is_hidden;
@@ -109,10 +124,10 @@ struct Model {
   [[nodiscard]] bool is_withheld(const Permit& grant, std::optional<Id> r) const {
     if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_next_version(grant, *r)) return false;
     const Record& one = records[*r];
-    const auto is_refused = [&](Id which) { return is_taken_back(grant, which) || first(which).hidden_at; };
+    const auto is_refused = [&](Id which) { return is_taken_back(grant, which) || hidden_at(which); };
     if (one.has_label() || is_refused(*r) || grant.unticked.contains(*r) || is_withheld(grant, one.replaces)) return true;
-    if (!one.has_content()) return false;
-    if (one.resends && (grant.unticked.contains(*one.resends) || (!grant.old.contains(*r) && is_refused(*one.resends)))) return true;
+    if (one.resends && !one.is_erased && (grant.unticked.contains(*one.resends) || (!grant.old.contains(*r) && is_refused(*one.resends))))
+      return true;
     return is_withheld(grant, one.stops) || repeats_withheld_problem(grant, *r) || repeats_withheld_medicine(grant, *r);
   }
 
@@ -133,7 +148,7 @@ struct Model {
 
   // Nobody can judge a lost record's content any more, so a copy of it is ended only by the patient's choices.
   [[nodiscard]] bool may_see(Id reader, Id r) const {
-    if (records[r].author == reader || (in_emergency.contains(reader) && !first(r).hidden_at)) return true;
+    if (records[r].author == reader || (in_emergency.contains(reader) && !hidden_at(r))) return true;
     return std::ranges::any_of(grants, [&](const Permit& grant) {
       if (!holds(reader, grant) || grant.hospital != records[r].hospital) return false;
       return records[r].is_lost ? !is_taken_back(grant, r) : covers(grant, r);

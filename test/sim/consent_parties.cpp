@@ -216,7 +216,11 @@ void Parties::store_newest_record() {
   if (one.replaces) made.note = {{}, records_[*one.replaces].htxm, one.withdraws};
 
   const auto version = step.get(roles::file_versions, the_patient());
-  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size()}, now(), made.notice.title, made.notice.media_type, made.note};
+  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json))},
+                                       now(),
+                                       made.notice.title,
+                                       made.notice.media_type,
+                                       made.note};
   roles::store_batch(step, {the_patient(), signer, terms.hospital}, std::span(&incoming, 1),
                      encryption_factors(people().links[one.hospital].factors(), place.batch, 1).value());
   if (bug_ == "stale-catalogue" && version && one.replaces) step.put(roles::file_versions, the_patient(), *version);
@@ -239,18 +243,34 @@ void Parties::write_journal(Id hospital) {
   CHECK(journal.replay(step, one.sup, SIZE_MAX, now(), rng_).is_all);
 }
 
+void Parties::analyse(WriteSet& step, const Identity& hospital) const {
+  const auto read = [&](const roles::HeldRecord& held) -> Checked<SecretBytes> {
+    if (held.is_erased) return reject(Reject::record_erased);
+    std::string json = records_[record_at(hospital, held.place)].json;
+    if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';
+    return SecretBytes(as_bytes(json));
+  };
+  CHECK(roles::analyse_file(step, hospital, the_patient(), read, now()).has_value());
+}
+
 void Parties::erase(Id record) {
   const Id h = model_.records[record].hospital;
   {
     Step step(*hospitals_.at(h).disk);
+    analyse(step, people().hospital(h));
     roles::record_erasure(step, roles::sign_erasure(people().ppub, people().signing(h), records_[record].htxm, now(), "", rng_));
     roles::queue_ending(step, roles::RecordErased{records_[record].htxm, now()});
   }
   write_journal(h);
 }
 
+// An erasure that a restore repeats has only the facts in the backup, and the model does not know which those are.
 void Parties::back_up(Id hospital) {
   Hospital& one = hospitals_.at(hospital);
+  {
+    Step step(*one.disk);
+    analyse(step, people().hospital(hospital));
+  }
   one.backup = copy_of(*one.disk);
   one.served_at_backup = one.served.size();
 }
@@ -429,17 +449,11 @@ Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& rig
     if (bug_ == "admit-any-staff" && right.grant.is_team) view.licence.hospital = shown.licence.licence.hospital = grant.reader();
     TRY_VOID(roles::admit_grant(step, shown, terms ? &*terms : nullptr, now()));
   }
-  const auto read = [&](const roles::HeldRecord& held) -> Checked<SecretBytes> {
-    if (held.is_erased) return reject(Reject::record_erased);
-    std::string json = records_[record_at(hospital, held.place)].json;
-    if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';
-    return SecretBytes(as_bytes(json));
-  };
   // Room for two or three items makes a short catalogue take several pages.
   std::size_t room = rng_.below(4) == 0 ? 500 + query.missing.items.size() * sizeof(TransactionHash) : roles::most_catalogue_bytes;
   auto page = roles::answer_query(step, query, view, room);
   if (page || page.error() != Reject::hospital_busy) return page;
-  TRY_VOID(roles::analyse_file(step, hospital, the_patient(), read, now()));
+  analyse(step, hospital);
   return roles::answer_query(step, query, view, room);
 }
 

@@ -93,6 +93,7 @@ class Parties {
   [[nodiscard]] std::string json_of(Id record) const;
   [[nodiscard]] Id record_at(const Identity& hospital, const RecordPlace& place) const;
   [[nodiscard]] roles::patient::RecordName name_of(Id record) const;
+  void analyse(roles::WriteSet& step, const Identity& hospital) const;
   void write_journal(Id hospital);
   void tell_choices();
   void deliver(const roles::patient::GrantView& grant);

@@ -120,15 +120,9 @@ class Story {
   void erase() {
     const auto r = pick(model_.records, [&](Id one) { return !at(one).is_lost && !at(one).is_erased; });
     if (!r) return;
-    // Whether an erasure releases what the record held back depends on what the hospital has judged by then.
-    Model after = model_;
-    after.records[*r].is_erased = true;
-    for (Id other = 0; other < model_.records.size(); ++other) {
-      if (std::ranges::any_of(model_.grants, [&](const Permit& one) { return after.covers(one, other) && !model_.covers(one, other); }))
-        return;
-    }
     log("erase" + field("record", r));
     at(*r).is_erased = true;
+    model_.forget_erased();
     parties_.erase(*r);
   }
 
@@ -235,13 +229,19 @@ class Story {
   void back_up() {
     const Id h = below(hospital_count);
     log("back up" + field("hospital", h));
-    backed_up_.at(h) = model_.records.size();
+    backed_up_.at(h) = model_.records;
     parties_.back_up(h);
   }
   void restore() {
     const Id h = below(hospital_count);
     log("restore" + field("hospital", h));
-    for (Id r = backed_up_.at(h); r < model_.records.size(); ++r) at(r).is_lost = at(r).is_lost || at(r).hospital == h;
+    const std::vector<Record>& kept = backed_up_.at(h);
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (at(r).hospital != h) continue;
+      at(r).is_lost = r >= kept.size() || kept[r].is_lost;
+      at(r).is_forgotten = r < kept.size() && kept[r].is_forgotten;
+    }
+    model_.forget_erased();
     parties_.restore(h);
   }
   void restore_reader() {
@@ -357,7 +357,7 @@ class Story {
   std::set<Id> ever_named_;  // by a catalogue
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
-  std::array<Id, hospital_count> backed_up_{};  // how many records there were
+  std::array<std::vector<Record>, hospital_count> backed_up_{};
   std::array<std::set<Id>, reader_count> had_;  // at the last look
 };
 

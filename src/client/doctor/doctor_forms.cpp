@@ -3,6 +3,7 @@
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/form_record.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
@@ -113,7 +114,7 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
   if (const fhir::Examined found = fhir::examine_resource(resource); !found.issues.empty())
     return session.fail(Phrase::form_invalid, {found.issues.front().diagnostics});
-  const std::string record = fhir::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
+  const std::string record = clinical::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
 
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);

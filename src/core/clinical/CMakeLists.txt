@@ -3,12 +3,12 @@ caduceus_library(clinical
   HEADERS base64.h mentions.h notes_only.h original.h plain_names.h record_heading.h record_origin.h search.h
           allergens.h line_groups.h links.h names.h ranges.h reports.h scopes.h stops.h summary.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h
-          proposal.h medicine_key.h record_facts.h updates.h topics.h versions.h folding.h frozen_folding.h unicode.h
+          proposal.h form_record.h ingredients.h record_facts.h updates.h topics.h versions.h folding.h frozen_folding.h unicode.h
   SOURCES base64.cpp mentions.cpp notes_only.cpp original.cpp plain_names.cpp record_heading.cpp search.cpp
           allergens.cpp elements.cpp line_groups.cpp links.cpp names.cpp ranges.cpp reports.cpp scopes.cpp stops.cpp summary.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
-          proposal.cpp record_facts.cpp updates.cpp topics.cpp value.cpp folding.cpp frozen_folding.cpp unicode.cpp
+          proposal.cpp form_record.cpp ingredients.cpp record_facts.cpp updates.cpp topics.cpp value.cpp folding.cpp frozen_folding.cpp unicode.cpp
   USES base
   PRIVATE_USES nlohmann_json::nlohmann_json ${UTF8PROC})
 

@@ -118,6 +118,8 @@ Entry EntryReader::read() && {
   std::erase(entry_.notes, "");
   read_by_type();
   read_lineage();
+  for (const Value& one : resource_["reasonCode"].list()) entry_.indications.push_back(format_.name(one));
+  for (const Value& one : resource_["reasonReference"].list()) entry_.indications.push_back(referenced_name(one));
   if (entry_.kind != Kind::billing) entry_.links = links_of(record_, from_, format_);
   if (entry_.type == "List") read_list();
   for (std::string& one : unknown_modifiers(resource_)) entry_.not_understood.push_back(std::move(one));

@@ -151,6 +151,7 @@ struct Entry {
   std::vector<Measure> measures;
   std::string specimen;  // or the part of the body, or whom it is about if that is not the patient
   std::string reason;    // why it was stopped, not done or forbidden; why an encounter took place
+  Texts indications;     // what it was prescribed, done or arranged for
   std::string time;      // as FHIR writes it; may be empty
   std::string until;  // the end of an encounter, or the death of a Patient ("?" without a date, "-" if it is denied)
   std::optional<Seconds> end;

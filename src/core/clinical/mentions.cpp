@@ -8,6 +8,7 @@ namespace {
 
 std::string words_with_parts(const Entry& entry) {
   std::string words = words_in(entry);
+  for (const std::string& one : entry.indications) words.append(" ").append(one);
   for (const Entry& part : entry.parts) words.append(" ").append(words_with_parts(part));
   return words;
 }

@@ -11,14 +11,15 @@ bool belongs_in_note(const Resource& resource) {
   constexpr auto types = std::to_array<std::string_view>(
       {"AllergyIntolerance", "DocumentReference", "Binary", "Patient", "Practitioner", "PractitionerRole", "Organization"});
   const Value& value = *resource.value;
+  if (!value["deceasedBoolean"].is_null() || !value["deceasedDateTime"].is_null()) return false;
   const auto is_own = [](const Value& tag) { return tag["system"].text().starts_with("caduceus:"); };
   return std::ranges::count(types, value["resourceType"].raw()) > 0 && std::ranges::none_of(value["meta"]["tag"].list(), is_own);
 }
 
 bool only_adds(const Entry& entry) {
   if (entry.kind == Kind::context) return true;
-  // A resource with a server's address supersedes whatever had that address.
-  if (entry.lineage.address.find("://") != std::string::npos) return false;
+  // Any name by which a resource is known can make it a new version of somebody else's.
+  if (!entry.lineage.address.empty() || !entry.lineage.id.empty() || !entry.lineage.identifiers.empty()) return false;
   return (entry.kind == Kind::allergy || entry.kind == Kind::document) && entry.status == Status::current && entry.lineage.replaces.empty();
 }
 

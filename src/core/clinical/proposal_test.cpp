@@ -87,6 +87,15 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
 
+TEST(proposal, the_reason_of_a_sensitive_record_is_hidden_unless_an_open_one_diagnoses_it) {
+  const std::string reason = "'status':'active','reasonCode':[{'text':'HIV'}]";
+  std::vector<Written> records{medicine("Statement", "Efavirenz", reason), medicine("Statement", "Dolutegravir", reason),
+                               allergy("'code':{'text':'Abacavir'},'note':[{'text':'for HIV'}]")};
+  EXPECT_EQ(ticks(records, {}, {0}), "--x");
+  records.emplace_back(condition("'code':{'text':'HIV'}"));
+  EXPECT_EQ(ticks(records, {}, {0}), "-xxx");
+}
+
 TEST(proposal, resolving_a_hidden_condition_does_not_open_it) {
   ChartInput records = chart_input({condition("'code':{'text':'Syphilis'}"),
                                     condition("'code':{'text':'Syphilis'},'meta':{'tag':[{'system':'caduceus:ends','code':'a/0'}]}"),

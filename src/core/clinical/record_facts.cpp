@@ -5,9 +5,8 @@
 #include <ranges>
 
 #include "core/base/shown_text.h"
-#include "core/clinical/medicine_key.h"
+#include "core/clinical/ingredients.h"
 #include "core/clinical/mentions.h"
-#include "core/clinical/names.h"
 #include "core/clinical/proposal.h"
 
 namespace caduceus::clinical {
@@ -59,19 +58,22 @@ std::optional<Seconds> date_of_recording(const Entry& entry) {
   return is_stopped ? std::max(entry.lineage.asserted, entry.lineage.updated) : entry.lineage.asserted;
 }
 
-void note_medicine(const Entry& entry, RecordFacts& facts) {
-  if (entry.kind != Kind::medicine || entry.is_denial || entry.is_nameless) return;
-  const RecordFacts::Name key{std::string(medicine_key_prefix) + first_of({drug_word(entry.name), wording_key(entry.name)})};
-  facts.diagnoses.items.push_back(key);
-  if (entry.status == Status::current || entry.status == Status::planned) facts.mentions.items.push_back(key);
+void add_ingredients(const Entry& entry, RecordFacts& facts) {
+  for (const Texts& keys : ingredient_keys(entry)) {
+    RecordFacts::Ingredient& one = facts.ingredients.items.emplace_back();
+    one.is_given = entry.status == Status::current || entry.status == Status::planned || entry.status == Status::past;
+    for (const std::string& key : keys) one.keys.items.push_back({key});
+    sort_uniquely(one.keys.items);
+  }
 }
 
 RecordFacts facts_of_entries(const Chart& record) {
   RecordFacts facts;
   for (const Entry& entry : record.entries) {
+    for (std::string& name : indications_of(entry)) facts.indications.items.push_back({std::move(name)});
     if (entry.kind > Kind::other) continue;
     facts.topics |= topics_answered_by(entry);
-    note_medicine(entry, facts);
+    add_ingredients(entry, facts);
     if (const auto date = date_of_recording(entry))
       facts.recorded = std::max(facts.recorded.value_or(0), static_cast<std::uint64_t>(std::max<Seconds>(*date, 0)));
     if (std::string name = diagnosis_of(entry); !name.empty()) facts.diagnoses.items.push_back({std::move(name)});
@@ -79,6 +81,7 @@ RecordFacts facts_of_entries(const Chart& record) {
     for (const std::string& code : entry.lineage.ends_identities) facts.ends.items.push_back({code});
   }
   sort_uniquely(facts.diagnoses.items);
+  sort_uniquely(facts.indications.items);
   sort_uniquely(facts.ends.items);
   const Content content = record.sources.front().content;
   facts.is_unreadable = content == Content::unreadable;
@@ -88,11 +91,34 @@ RecordFacts facts_of_entries(const Chart& record) {
 
 }  // namespace
 
+void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts) {
+  names.insert(facts.mentions.items.begin(), facts.mentions.items.end());
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) names.insert(one.keys.items.begin(), one.keys.items.end());
+}
+
+RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named) {
+  const auto remaining = [&](RecordFacts::Names names) {
+    std::erase_if(names.items, [&](const RecordFacts::Name& name) { return !still_named.contains(name); });
+    return names;
+  };
+  RecordFacts left;
+  left.is_labelled = facts.is_labelled;
+  left.updates = facts.updates;
+  left.diagnoses = remaining(facts.diagnoses);
+  left.indications = remaining(facts.indications);
+  left.mentions = remaining(facts.mentions);
+  left.new_mentions = remaining(facts.new_mentions);
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
+    if (auto keys = remaining(one.keys); !keys.items.empty()) left.ingredients.items.push_back({std::move(keys), one.is_given});
+  }
+  return left;
+}
+
 FactFinder::FactFinder(std::vector<AnalysedRecord> records, Seconds now) : records_(std::move(records)), now_(now) {
   for (std::size_t i = records_.size(); i-- > 0;) {
     by_id_.emplace(records_[i].source.id, i);
     if (records_[i].facts) {
-      diagnoses_.insert(facts(i).diagnoses.items.begin(), facts(i).diagnoses.items.end());
+      add_problems(facts(i));
       continue;
     }
     const bool is_other_batch = undescribed_.empty() || records_[undescribed_.back()].batch != records_[i].batch;
@@ -139,9 +165,14 @@ Checked<void> FactFinder::describe(std::size_t i, const Read& read) {
   found.offers = hashed_keys(keys.offers);
   found.seeks = hashed_keys(keys.seeks);
   follow_tags(i, record);
-  diagnoses_.insert(found.diagnoses.items.begin(), found.diagnoses.items.end());
+  add_problems(found);
   words_[i] = std::move(words_by_source(record).front());
   return {};
+}
+
+void FactFinder::add_problems(const RecordFacts& found) {
+  problems_.insert(found.diagnoses.items.begin(), found.diagnoses.items.end());
+  problems_.insert(found.indications.items.begin(), found.indications.items.end());
 }
 
 // A tag counts whatever has become of the record that it names.
@@ -170,12 +201,11 @@ void FactFinder::follow_tags(std::size_t i, const Chart& record) {
 Checked<void> FactFinder::find_mentions(const Read& read) {
   for (const auto& [i, words] : std::exchange(words_, {})) {
     RecordFacts& found = facts(i);
-    for (const RecordFacts::Name& name : diagnoses_) {
-      if (name.value.starts_with(medicine_key_prefix) || !has_whole_words(words, name.value)) continue;
+    for (const RecordFacts::Name& name : problems_) {
+      if (!has_whole_words(words, name.value)) continue;
       found.mentions.items.push_back(name);
       if (!found.version_of.items.empty()) found.new_mentions.items.push_back(name);
     }
-    sort_uniquely(found.mentions.items);
     for (const std::uint64_t number : found.version_of.items) {
       if (found.new_mentions.items.empty()) break;
       // The earlier version may be older than the diagnosis, so its own mentions do not tell.

@@ -29,13 +29,21 @@ struct RecordFacts {
   using Name = Text<0, UINT32_MAX>;
   using Names = List<Name, UINT32_MAX>;  // ascending
   using Keys = List<std::uint32_t, UINT32_MAX>;  // hashes of UpdateKeys
+  struct Ingredient {
+    Names keys{};  // ingredient_keys()
+    bool is_given = false;  // now, earlier or later; not so in a stop
+
+    static auto fields(auto& self, auto visit) { return visit(self.keys, self.is_given); }
+  };
 
   bool is_unreadable = false;
   bool is_labelled = false;
   Topics topics = 0;
   std::optional<std::uint64_t> recorded{};  // the newest date of recording that it states, in seconds
   Names diagnoses{};
-  Names mentions{};      // of what its own batch or an earlier one diagnoses
+  Names indications{};
+  List<Ingredient, UINT32_MAX> ingredients{};
+  Names mentions{};      // of the diagnoses and indications of its own batch or an earlier one
   Names new_mentions{};  // those that the records of `version_of` lack
   Names ends{};          // the codes of its ending_tags and identity_tags
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
@@ -43,10 +51,16 @@ struct RecordFacts {
   Keys offers{}, seeks{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.mentions, self.new_mentions,
-                 self.ends, self.version_of, self.updates, self.offers, self.seeks);
+    return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
+                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks);
   }
 };
+
+// Adds the problems and ingredients that a record names.
+void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts);
+// Returns what keeps other records held back once this one is erased: its label, its links, and those of its problems and
+// ingredients that are `still_named` by other records.
+[[nodiscard]] RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named);
 
 struct AnalysedRecord {
   Source source{};
@@ -78,6 +92,7 @@ class FactFinder {
   [[nodiscard]] std::optional<std::size_t> named(const std::string& handle) const;
   [[nodiscard]] Texts earlier_ids(std::size_t i) const;
   [[nodiscard]] Checked<void> describe(std::size_t i, const Read& read);
+  void add_problems(const RecordFacts& found);
   void follow_tags(std::size_t i, const Chart& record);
   [[nodiscard]] Checked<void> find_mentions(const Read& read);
   // Returns those of `among` that share a key with another record in `of`.
@@ -89,7 +104,7 @@ class FactFinder {
   std::map<std::string, std::size_t> by_id_;
   Indexes undescribed_;          // the next one is last
   std::vector<Indexes> rounds_;  // likewise; the records of a round are charted together
-  std::set<RecordFacts::Name> diagnoses_;
+  std::set<RecordFacts::Name> problems_;  // all diagnoses and indications so far
   std::map<std::size_t, std::string> words_;  // of the batch that is being described
   std::map<std::size_t, RecordEntries> entries_;
 };

@@ -18,7 +18,11 @@ const SignedLicence* shown_licence(const CatalogueQuery& query) {
   return emergency != nullptr ? &emergency->request.licence : nullptr;
 }
 
-Bytes32 page_statement(const CatalogueRequest& request, ByteView answer) { return hash({hash({encode(request)}), answer}); }
+Bytes32 page_statement(const CatalogueRequest& request, ByteView answer) {
+  Bytes32 statement = hash({hash({encode(request)}), answer});
+  declassify(statement);  // a hash says nothing of the page's tokens
+  return statement;
+}
 
 }  // namespace
 

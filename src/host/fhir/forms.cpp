@@ -122,11 +122,4 @@ std::string labelled_as_sensitive(const std::string& resource) {
   return resource_text(made);
 }
 
-std::string form_record(const std::string& resource, const Bytes32& digest) {
-  const std::string hex = to_hex(digest);
-  const std::string id =
-      hex.substr(0, 8) + "-" + hex.substr(8, 4) + "-8" + hex.substr(12, 3) + "-8" + hex.substr(15, 3) + "-" + hex.substr(18, 12);
-  return R"({"resourceType":"Bundle","type":"collection","entry":[{"fullUrl":"urn:uuid:)" + id + R"(","resource":)" + resource + "}]}";
-}
-
 }  // namespace caduceus::fhir

@@ -31,8 +31,4 @@ struct AllergyForm {
 // Adds the security label "restricted" to one of those resources.
 [[nodiscard]] std::string labelled_as_sensitive(const std::string& resource);
 
-// Returns the record that holds one of these, under a UUID made of its digest.
-// It has no Patient, which would vouch for a name that the doctor only read.
-[[nodiscard]] std::string form_record(const std::string& resource, const Bytes32& digest);
-
 }  // namespace caduceus::fhir

@@ -1,5 +1,6 @@
 #include "host/fhir/forms.h"
 
+#include "core/clinical/form_record.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/stops.h"
 #include "host/fhir/bundle.h"
@@ -15,7 +16,7 @@ fhir::FormContext form_at(const std::string& clock) { return {"p1", "Dr Okafor",
 Written signed_form(const std::string& resource) {
   static Bytes32 digest{};
   ++digest.front();
-  const std::string record = fhir::form_record(resource, digest);
+  const std::string record = clinical::form_record(resource, digest);
   EXPECT_TRUE(fhir::parse_resource(record)) << record;
   return {record, "h3"};
 }

@@ -147,9 +147,14 @@ void RecordAdmin::on(RecordCall call, const roles::EraseRecord& erase) {
     const auto body = roles::body_to_erase(step, erase.htxm);
     if (!body) return context_.refuse(mine, body.error());
     if (*body) {
-      roles::WriteSet begun = context_.step();
-      begun.put(roles::bodies_in_doubt, **body, roles::Doubt::erasure);
-      return context_.write(begun, [this, mine, erase, body = **body] { this->erase(mine, erase, body); });
+      const auto begin = [this, mine, erase, body = **body](bool /*is_analysed*/) {
+        roles::WriteSet begun = context_.step();
+        begun.put(roles::bodies_in_doubt, body, roles::Doubt::erasure);
+        context_.write(begun, [this, mine, erase, body] { this->erase(mine, erase, body); });
+      };
+      // Only its bytes tell which other records this one holds back. A record that cannot be read is erased all the same.
+      const auto held = step.get(roles::held_records, erase.htxm);
+      return held ? analyses_.run(held->patient, RecordAnalyses::patience, begin) : begin(false);
     }
     const auto receipt = step.get(roles::erasure_receipts, erase.htxm);
     CHECK(receipt.has_value());

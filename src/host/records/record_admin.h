@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_records.h"
+#include "host/records/record_analyses.h"
 #include "host/records/record_endings.h"
 #include "host/records/record_letters.h"
 #include "host/records/record_streams.h"
@@ -12,9 +13,14 @@ namespace caduceus {
 class RecordAdmin {
  public:
   // `checkpoint` is the folder that copies of the store are made in. Beside it lies the network file that newcomers get.
-  RecordAdmin(RecordContext& context, RecordEndings& endings, RecordLetters& letters, RecordStreams& streams,
+  RecordAdmin(RecordContext& context, RecordAnalyses& analyses, RecordEndings& endings, RecordLetters& letters, RecordStreams& streams,
               std::filesystem::path checkpoint)
-      : context_(context), endings_(endings), letters_(letters), streams_(streams), checkpoint_(std::move(checkpoint)) {}
+      : context_(context),
+        analyses_(analyses),
+        endings_(endings),
+        letters_(letters),
+        streams_(streams),
+        checkpoint_(std::move(checkpoint)) {}
   // Indexes older data, a little at a time, and keeps the indexes of the log up to date.
   void start();
 
@@ -35,6 +41,7 @@ class RecordAdmin {
   void erase(const RecordCall& call, const roles::EraseRecord& order, const Bytes32& body);
 
   RecordContext& context_;
+  RecordAnalyses& analyses_;
   RecordEndings& endings_;
   RecordLetters& letters_;
   RecordStreams& streams_;

@@ -1,7 +1,10 @@
 // Tests catalogues, reads under catalogue grants, authors' reads and care teams at the records port.
 #include "host/records/record_catalogues.h"
 
+#include "core/clinical/base64.h"
+#include "core/clinical/form_record.h"
 #include "core/clinical/topics.h"
+#include "core/crypto/hash.h"
 #include "core/roles/catalogue_request.h"
 #include "test/node/access_world.h"
 
@@ -30,6 +33,13 @@ class RecordCataloguesTest : public AccessWorld {
   }
   static roles::CatalogueQuery showing(const Reader& who, const roles::ShownRight& right) {
     return {right_id(right, who.identity()), {}, right};
+  }
+
+  // Returns the refusal, or nothing.
+  std::string deliver_fhir(const std::string& record) {
+    roles::Deliver made = write(doctor(), {record});
+    made.records.items.at(0).media_type.value = "application/fhir+json";
+    return refusal(doctor().identity(), made);
   }
 
   // Returns the listed numbers, or the refusal. The query is the next one afterwards.
@@ -100,6 +110,9 @@ TEST_F(RecordCataloguesTest, AGrantCannotBeWidenedOrUsedTooOften) {
   widened.terms.topics = clinical::all_topics;
   auto query = showing(guest(), widened);
   EXPECT_EQ(list(guest(), query), "grant_forged");
+  widened.terms = seal_terms(given.terms, {}, agreement_->keys(), world().rng).value();
+  query = showing(guest(), widened);
+  EXPECT_EQ(list(guest(), query), "grant_forged") << "without its cursor, every record would be a later one";
   query = showing(guest(), given);
   EXPECT_EQ(list(guest(), query), "1.1 ");
   EXPECT_EQ(fetch(guest(), given, {1, 1}), text(1));
@@ -128,7 +141,30 @@ TEST_F(RecordCataloguesTest, ATeamsGrantServesOnlyItsPresentStaff) {
 
   commit(world().revocation(doctor(), RevocationAction::add, NodeClock::wall() + 24 * hour, NodeClock::wall()));
   EXPECT_EQ(list(doctor(), query), "doctor_revoked");
+  EXPECT_EQ(fetch(doctor(), passed.grant, {1, 1}), "doctor_revoked");
   EXPECT_EQ(refusal(member, wrapped(wanted)), "doctor_revoked");
+}
+
+TEST_F(RecordCataloguesTest, AnErasureBeforeTheFirstListingFreesNothing) {
+  const CatalogueGrant given = give(clinical::all_topics);
+  ASSERT_EQ(deliver_fhir(R"({"resourceType":"Condition","meta":{"security":[{"code":"R"}]},"code":{"text":"HIV"}})"), "");
+  ASSERT_EQ(deliver_fhir(R"({"resourceType":"Condition","code":{"text":"HIV"}})"), "");
+  erase(get<roles::History>(patient(), roles::AskHistory{}).records.items.at(2).htxm);
+  auto query = showing(guest(), given);
+  EXPECT_EQ(list(guest(), query), "1.1 ");
+}
+
+TEST_F(RecordCataloguesTest, ANursesNoteWrapsNoPrescription) {
+  get<roles::Done>(hospital().identity(), roles::UpdateDirectory{{}, {}, {std::pair(doctor().identity(), roles::Profession::nurse)}});
+  const auto note = [](const std::string& type, const std::string& content) {
+    const std::string resource = R"({"resourceType":"DocumentReference","status":"current","content":[{"attachment":{"contentType":")" +
+                                 type + R"(","data":")" + to_base64(as_bytes(content)) + R"("}}]})";
+    return clinical::form_record(resource, hash({as_bytes(resource)}));
+  };
+  const std::string order =
+      R"({"resourceType":"MedicationRequest","status":"active","intent":"order",)" R"("subject":{"reference":"Patient/1"},"medicationCodeableConcept":{"text":"Morphine"}})";
+  EXPECT_EQ(deliver_fhir(note("text/plain", "Slept well")), "");
+  EXPECT_EQ(deliver_fhir(note("application/fhir+json", clinical::form_record(order, {}))), "profession_limit");
 }
 
 TEST_F(RecordCataloguesTest, AnAuthorsReadReachesThePatient) {

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "host/formats/current_reading.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 
@@ -116,6 +117,7 @@ void RecordDeliveries::append(const RecordCall& call, const std::shared_ptr<Arri
           TRY(auto writer, or_busy(context_.records().create(Secret<Bytes32>(arriving->salt), size, any_bytes())));
           arriving->writer.emplace(std::move(writer));
         }
+        if (bytes.size() == arriving->size) arriving->digest = record_digest(bytes);
         TRY_VOID(or_busy(arriving->writer->append(bytes)));
         return bytes.size();
       },
@@ -128,7 +130,7 @@ void RecordDeliveries::append(const RecordCall& call, const std::shared_ptr<Arri
 }
 
 void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arriving>& arriving) {
-  const roles::UploadedRecord whole{arriving->writer->id(), arriving->writer->hash(), arriving->size};
+  const roles::UploadedRecord whole{arriving->writer->id(), arriving->writer->hash(), arriving->size, arriving->digest};
   roles::WriteSet step = context_.step();
   roles::expect_bodies(step, {&whole, 1});
   context_.write(step, [this, call, arriving, whole] {
@@ -191,7 +193,10 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   const bool is_limited = !roles::may_prescribe(context_.step(), call.caller);
   const auto body_of = [this, uploads](std::size_t i) -> Checked<RecordBody> {
     if (uploads[i].size > roles::largest_note) return reject(Reject::profession_limit);
-    return context_.read_whole(uploads[i].body, {}, {});
+    TRY(RecordBody body, context_.read_whole(uploads[i].body, {}, {}));
+    // A chart also reads the documents that are wrapped in a note.
+    body.emr = SecretBytes(as_bytes(formats::current_reading(std::string(as_text(body.emr.expose())))));
+    return body;
   };
   using Factors = std::vector<Secret<Scalar>>;
   context_.work(

@@ -27,6 +27,7 @@ class RecordDeliveries {
     Time touched;
     bool is_taken = false;  // by a delivery, which is under way
     std::string_view document_type{};  // of a patient's upload, by its first bytes
+    std::optional<RecordDigest> digest{};
   };
   // Errors: Reject::handover_unwanted, hospital_gone; for a patient visit_unknown; for others as check_own_doctor().
   [[nodiscard]] Checked<void> check_uploader(const Identity& caller) const;

@@ -1,6 +1,8 @@
 // Tests at the records port that what has ended stays ended when the tables go back to a backup.
 #include "host/records/record_endings.h"
 
+#include "core/roles/grant_messages.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "test/node/records_world.h"
 
@@ -72,6 +74,26 @@ TEST_F(RecordEndingsTest, ARestoreMakesNoDoctorOfANurse) {
   get<roles::Done>(hospital().identity(), roles::UpdateDirectory{{}, {}, {std::pair(doctor().identity(), roles::Profession::nurse)}});
   restore();
   EXPECT_EQ(refusal(doctor().identity(), write(doctor(), {text(3)})), name_of(Reject::profession_limit));
+}
+
+TEST_F(RecordEndingsTest, AChoiceOutlastsARestoreAndHidesTheRecordThatComesAgain) {
+  const roles::Exclusion hidden{roles::excluded_content_subject(record_digest(as_bytes(text(3)))), true,
+                                Time(NodeClock::wall().value() - hour)};
+  const auto choice = roles::sign_exclusion(ppub(), patients_key(), hospital().identity(), hidden, world().rng);
+  sup_is_late_ = hour;
+  EXPECT_EQ(refusal(patient(), choice), name_of(Reject::sup_behind));
+  EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).exclusions.items.size(), 1U) << "it holds before it is acknowledged";
+  sup_is_late_ = 0;
+  EXPECT_EQ(refusal(patient(), choice), "");
+  restore();
+  get<roles::Delivered>(doctor().identity(), write(doctor(), {text(3), text(4)}));
+  stop();
+  change_tables([&](roles::WriteSet& step) {
+    const roles::PatientFile file(step, hospital().identity(), patient());
+    EXPECT_TRUE(file.is_excluded(file.records().at(2)));
+    EXPECT_FALSE(file.is_excluded(file.records().at(3)));
+  });
+  start();
 }
 
 TEST_F(RecordEndingsTest, ARevocationAndAnErasureOutlastARestore) {

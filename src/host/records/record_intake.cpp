@@ -27,6 +27,7 @@ struct RecordIntake::Write {
       TRY_VOID(writer.append(unstored.back()->record->bytes.value));
       TRY_VOID(writer.commit_into(keys));
       body.hash = writer.hash();
+      body.digest = record_digest(unstored.back()->record->bytes.value);
     }
     return unstored.empty() ? records.keep(keys) : Result<void>();
   }

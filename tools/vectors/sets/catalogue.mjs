@@ -1,4 +1,4 @@
-// docs/protocol.md §17, for the parties of grant_scene.mjs: a care team's grant, a listing, a read, and an author's read.
+// docs/protocol.md §17, for the parties of grant_scene.mjs: a care team's grant, a listing, reads, a hand-over, and each question.
 
 import {
   bytesOf,
@@ -14,6 +14,7 @@ import {
   sealingKeyOf,
 } from '../cast.mjs';
 import { sign } from '../protocol/certificateless.mjs';
+import { kinds } from '../protocol/emergency.mjs';
 import { concat, encode, identity, list, optional, text, u8, u16, u32, u64, variable } from '../protocol/encoding.mjs';
 import { factors, place, placeList } from '../protocol/first_visit.mjs';
 import * as grants from '../protocol/grant.mjs';
@@ -86,8 +87,43 @@ function authored() {
   return { request, t_a, key: Hsk('authored-answer', shared, t_a, later, H(request)) };
 }
 
+function deliveries(grant) {
+  const content = fields(draws.salt, digest, list([encode(A)]), grant, grant.terms, list([grant.k_j]));
+  return {
+    to_doctor: variable(seal(link.enc_r2i, draws.nonce, H('catalogue grant', C, B), content)),
+    to_team: sealTo(t_a, A, 'team-grant', draws, content).bytes,
+  };
+}
+
+function handover() {
+  const chain = fields(htxm, draws.fresh32, list([encode(B)]));
+  const unlock = fields(u8(kinds.open), C, A, list([]), draws.fresh32, htxm, u64(asked), t_b, list([]), t_a, 1n, 2n, 3n, licence);
+  const token = MAC(Hsk('emergency', whole, htxm), 'hand-over', htxm, B);
+  return {
+    unlock,
+    right: fields(u8(1), unlock, MAC(token, 'list', H(unlock)), optional(chain)),
+    content: fields(B, t_b, t_a, A, C, text('Mei Lin'), u16(2), chain, u64(asked), list([fields(A, token)])),
+  };
+}
+
+/** Each ConsentQuestion in the order of their numbers, with an answer. */
+function questions({ policy, terms }, sealed) {
+  const [name, hashes] = [fields(text('Mei Lin'), text('1970-01-02')), list([htxm])];
+  const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
+  return [
+    [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
+    [u64(7), fields(list([fields(A, entry, t_a, 1n, 2n)]), u8(1))],
+    [fields(optional(sealed), hashes, name), hashes],
+    [fields(licence, C, hashes), fields(optional(null), list([sealed]), u8(0))],
+    [fields(licence, optional(C)), fields(list([fields(C, name, u64(asked))]), u8(1))],
+    [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
+    [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
+  ].map(([question, answer], number) => ({ question: fields(u8(number), question), answer }));
+}
+
 export default function catalogue() {
   const grant = teamGrant();
+  const sealed = deliveries(grant);
   return {
     about: 'docs/protocol.md §17, with the parties of grant.json. Among the hashes, htxm stands for every 32-byte input.',
     ...draws,
@@ -96,6 +132,10 @@ export default function catalogue() {
     read: read(grant),
     listing: listing(grant),
     authored: authored(),
+    ...sealed,
+    letters: [fields(u8(19), sealed.to_doctor), u8(20), fields(u8(21), C), fields(u8(22), sealed.to_team)],
+    handover: handover(),
+    questions: questions(grant, sealed.to_team),
     hashes: [
       H('emergency right', C, htxm),
       H('author right', C, B),

@@ -1,9 +1,10 @@
 #include "core/roles/hospital/coverage.h"
 
-#include "core/clinical/medicine_key.h"
+#include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/file_analysis.h"
+#include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/record_origin.h"
@@ -46,7 +47,8 @@ class GrantJudge {
     bool is_chosen = false;   // or released
     bool is_settled = false;  // by rows 1 to 3, or for lack of facts
     bool is_named = false;    // among the withheld, by its number or its bytes
-    KeptFacts facts{};
+    bool is_excluded = false;
+    clinical::RecordFacts facts{};
     const Case* replaced = nullptr;
     std::vector<const Case*> version_of{}, updated{}, updated_by_identity{};
     Reason withheld{};
@@ -73,9 +75,6 @@ class GrantJudge {
       if (Case* const one = numbered(fact_number(withheld.place))) one->is_named = true;
       withheld_digests_.insert(withheld.digest);
     }
-    for (const RecordPlace& place : open_.kept_back.items) {
-      if (Case* const one = numbered(fact_number(place))) one->is_named = true;
-    }
     has_lost_cursor_ = open_.withheld.after && numbered(fact_number(*open_.withheld.after)) == nullptr;
   }
 
@@ -86,18 +85,26 @@ class GrantJudge {
       } else {
         found_.awaits_analysis = one.is_settled = true;
       }
-      const RecordDigest& digest = one.facts.digest;
-      const bool is_resent = !is_old(one) && file_.is_set(taken_back_subject(grant_.reader(), digest));
-      if (digest != RecordDigest{} && (is_resent || withheld_digests_.contains(digest))) one.is_named = true;
-      const auto& diagnoses = one.facts.clinical.diagnoses.items;
+      one.is_excluded = file_.is_excluded(*one.record);
+      match_digest(one);
+      const auto& diagnoses = one.facts.diagnoses.items;
       if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
-      if (one.is_chosen) note_shared(one);
+      if (one.is_chosen) add_names(shared_, one.facts);
       link_versions(one);
-      for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) link_update(update);
+      for (const clinical::RecordUpdate& update : one.facts.updates.items) link_update(update);
     }
   }
 
-  // An erased record has lost its facts, but its note still says what it replaces.
+  void match_digest(Case& one) const {
+    const auto digest = one.record->is_erased ? std::nullopt : step_.get(record_digests, hash_of(one.record->terms));
+    if (!digest) return;
+    if (withheld_digests_.contains(*digest)) one.is_named = true;
+    if (is_old(one)) return;
+    if (file_.is_set(taken_back_subject(grant_.reader(), *digest))) one.is_named = true;
+    if (file_.is_set(excluded_content_subject(*digest))) one.is_excluded = true;
+  }
+
+  // An erased record's note still says what it replaces.
   void link_versions(Case& one) {
     const auto& note = one.record->note.value;
     const auto replaced = note && note->replaces ? step_.get(held_records, *note->replaces) : std::nullopt;
@@ -107,7 +114,7 @@ class GrantJudge {
       one.updated_by_identity.push_back(one.replaced);
       return;
     }
-    for (const std::uint64_t number : one.facts.clinical.version_of.items) {
+    for (const std::uint64_t number : one.facts.version_of.items) {
       if (const Case* const earlier = numbered(number)) one.version_of.push_back(earlier);
     }
   }
@@ -129,19 +136,22 @@ class GrantJudge {
       }
     } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
     for (const Case& one : batch) {
-      if (one.cover.is_in) note_shared(one);
+      if (one.cover.is_in) add_names(shared_, one.facts);
     }
   }
 
-  void note_shared(const Case& one) {
-    shared_mentions_.insert(one.facts.clinical.mentions.items.begin(), one.facts.clinical.mentions.items.end());
-  }
-
-  // An allergy or an alert must not wait because a common medicine was given with it.
-  [[nodiscard]] bool repeats_hidden_medicine(const Case& one) const {
-    if ((one.facts.clinical.topics & (bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts))) != 0) return false;
-    return std::ranges::any_of(one.facts.clinical.mentions.items,
-                               [&](const auto& name) { return withheld_medicines_.contains(name) && !shared_mentions_.contains(name); });
+  // Finds an indication among `mentions`, or a medicine, that so far only withheld records have.
+  [[nodiscard]] Reason why_repeat(const Case& one, const Names& mentions) const {
+    if ((one.facts.topics & clinical::urgent_topics) != 0) return std::nullopt;
+    const auto is_withheld = [&](const auto& name) { return withheld_.contains(name); };
+    const auto is_shared = [&](const auto& name) { return shared_.contains(name); };
+    if (std::ranges::any_of(mentions.items, [&](const auto& name) { return is_withheld(name) && !is_shared(name); }))
+      return HeldBackReason::hidden_problem;
+    for (const auto& [keys, is_given] : one.facts.ingredients.items) {
+      if (is_given && std::ranges::any_of(keys.items, is_withheld) && std::ranges::none_of(keys.items, is_shared))
+        return HeldBackReason::updates_withheld;
+    }
+    return std::nullopt;
   }
 
   // Returns whether the record has moved from out to held back, or from either to in.
@@ -156,15 +166,16 @@ class GrantJudge {
   // Returns whether the record is newly withheld.
   bool withhold(Case& one) {
     if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
-    one.withheld = why_withheld(one);
-    const bool is_repeat = !one.withheld && repeats_hidden_medicine(one);
-    if (is_repeat) one.withheld = HeldBackReason::updates_withheld;
+    const Reason own = why_withheld(one);
+    one.withheld = own ? own : why_repeat(one, one.facts.mentions);
     if (!one.withheld) return false;
-    for (const auto& name : one.facts.clinical.diagnoses.items) {
-      const bool is_medicine = name.value.starts_with(clinical::medicine_key_prefix);
-      if (is_medicine && !is_repeat) withheld_medicines_.insert(name);
-      if (!is_medicine && !open_problems_.contains(name)) hidden_problems_.insert(name);
+    for (const auto& name : one.facts.diagnoses.items) {
+      if (!open_problems_.contains(name)) hidden_problems_.insert(name);
     }
+    // If repeats passed on all that they have, one withheld record would spread over the whole file.
+    if (own) withheld_.insert(one.facts.indications.items.begin(), one.facts.indications.items.end());
+    if (!own && one.withheld != HeldBackReason::hidden_problem) return true;
+    for (const auto& ingredient : one.facts.ingredients.items) withheld_.insert(ingredient.keys.items.begin(), ingredient.keys.items.end());
     return true;
   }
 
@@ -188,35 +199,35 @@ class GrantJudge {
     if (one.replaced != nullptr && (is_old(*one.replaced) || one.replaced->cover.held_back)) return {false, corrects_unshared};
     if (one.withheld) return {false, one.withheld};
     if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
-    if (one.facts.clinical.is_unreadable) return {false, unreadable};
+    if (one.record->is_erased) return {};
+    if (one.facts.is_unreadable) return {false, unreadable};
     // Every old diagnosis of an import would update "No known problems".
     if (std::ranges::any_of(one.updated, is_covered)) {
       const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, is_covered);
       return stays ? RecordCover{false, history} : RecordCover{true};
     }
-    if ((one.facts.clinical.topics & open_.terms.topics) == 0) return {};
+    if ((one.facts.topics & open_.terms.topics) == 0) return {};
     return is_history(one) ? RecordCover{false, history} : RecordCover{true};
   }
 
   [[nodiscard]] Reason why_version_stays(const Case& one) const {
-    const auto is_labelled = [](const Case* version) { return version->facts.clinical.is_labelled; };
+    const auto is_labelled = [](const Case* version) { return version->facts.is_labelled; };
     if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
     if (one.is_named) return HeldBackReason::withheld;
-    if (has_hidden(one.facts.clinical.new_mentions)) return HeldBackReason::hidden_problem;
-    if (repeats_hidden_medicine(one)) return HeldBackReason::updates_withheld;
+    if (has_hidden(one.facts.new_mentions)) return HeldBackReason::hidden_problem;
+    if (const Reason repeat = why_repeat(one, one.facts.new_mentions)) return repeat;
     const auto is_newly_excluded = [&](const Case* version) { return file_.excluded_since(*version->record) > made(); };
     if (is_newly_excluded(&one) || std::ranges::any_of(one.version_of, is_newly_excluded)) return HeldBackReason::excluded;
     return std::nullopt;
   }
 
   [[nodiscard]] Reason why_withheld(const Case& one) const {
-    if (one.facts.clinical.is_labelled) return HeldBackReason::labelled;
+    if (one.facts.is_labelled) return HeldBackReason::labelled;
     if (one.is_taken_back || one.is_named) return HeldBackReason::withheld;
-    const bool is_resent = !is_old(one) && one.facts.digest != RecordDigest{} && file_.is_set(excluded_content_subject(one.facts.digest));
-    if (is_resent || file_.is_excluded(*one.record)) return HeldBackReason::excluded;
+    if (one.is_excluded) return HeldBackReason::excluded;
     if (std::ranges::any_of(one.updated_by_identity, [](const Case* other) { return other->withheld.has_value(); }))
       return HeldBackReason::updates_withheld;
-    if (has_hidden(one.facts.clinical.mentions)) return HeldBackReason::hidden_problem;
+    if (has_hidden(one.facts.mentions)) return HeldBackReason::hidden_problem;
     return std::nullopt;
   }
 
@@ -233,7 +244,7 @@ class GrantJudge {
     const RecordTerms& terms = one.record->terms;
     const std::uint64_t began = grant_.policy.not_before.value() / 1000;
     if (terms.written.value() / 1000 + late_delivery < began) return true;
-    const auto& recorded = one.facts.clinical.recorded;
+    const auto& recorded = one.facts.recorded;
     return is_bulk(one) ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
   }
 
@@ -245,12 +256,12 @@ class GrantJudge {
     constexpr std::size_t tag_block = 16;
     std::set<std::uint16_t> tags;
     for (const Case& one : cases_) {
-      for (const clinical::RecordUpdate& update : one.facts.clinical.updates.items) {
+      for (const clinical::RecordUpdate& update : one.facts.updates.items) {
         Case* const record = update.position == clinical::RecordUpdate::no_position ? nullptr : numbered(update.record);
         if (record != nullptr && record->cover.is_in && is_missed(numbered(update.by))) record->cover.outdated.insert(update.position);
       }
-      if (one.facts.clinical.ends.items.empty() || !is_missed(&one)) continue;
-      for (const auto& code : one.facts.clinical.ends.items) tags.insert(outdated_tag(policy_, code.value));
+      if (one.facts.ends.items.empty() || !is_missed(&one)) continue;
+      for (const auto& code : one.facts.ends.items) tags.insert(outdated_tag(policy_, code.value));
     }
     for (std::uint32_t n = 0; tags.empty() || tags.size() % tag_block != 0; ++n)
       tags.insert(outdated_tag(mac(open_.fillers, {encode(n)}), {}));
@@ -264,7 +275,9 @@ class GrantJudge {
   Bytes32 policy_;
   std::vector<Case> cases_;
   std::set<RecordDigest> withheld_digests_;
-  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_, withheld_medicines_, shared_mentions_;
+  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
+  std::set<clinical::RecordFacts::Name> withheld_;  // the indications and ingredients of withheld records
+  std::set<clinical::RecordFacts::Name> shared_;  // all that chosen and earlier covered records name
   bool has_lost_cursor_ = false;
   FileCover found_;
 };
@@ -303,25 +316,6 @@ Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now
   }
   if (std::max(found.records.items.size(), found.added.items.size()) > HeldBack::most) return reject(Reject::too_long);
   return found;
-}
-
-void erase_without_releasing(WriteSet& step, const Identity& patient, const std::function<void()>& erase) {
-  std::vector<std::pair<KnownRight, FileCover>> before;
-  for (const KnownRight& right : rights_to(step, patient)) {
-    const auto* const grant = std::get_if<KnownGrant>(&right.basis);
-    if (grant != nullptr && is_catalogue_grant(grant->policy))
-      before.emplace_back(right, cover_file(step, PatientFile(step, grant->policy.hospital, patient), right));
-  }
-  erase();
-  for (const auto& [right, was] : before) {
-    const PatientFile file(step, std::get<KnownGrant>(right.basis).policy.hospital, patient);
-    const FileCover cover = cover_file(step, file, right);
-    OpenTerms open = step.get(granted_terms, right.id).value();
-    for (std::size_t i = 0; i < cover.records.size(); ++i) {
-      if (was.records[i].held_back && cover.records[i].is_in) open.kept_back.items.push_back(file.records()[i].place);
-    }
-    step.put(granted_terms, right.id, open);
-  }
 }
 
 }  // namespace caduceus::roles

@@ -25,8 +25,4 @@ struct FileCover {
 // Errors: right_unknown; hospital_busy until the file is analysed; those of check_in_force().
 [[nodiscard]] Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now);
 
-// Calls `erase`, which erases one of the patient's records. What a grant held back only because of that record's label
-// or diagnoses stays held back, until the patient releases it.
-void erase_without_releasing(WriteSet& step, const Identity& patient, const std::function<void()>& erase);
-
 }  // namespace caduceus::roles

@@ -13,6 +13,9 @@ struct CoverageTest : testing::Test, CatalogueTables {
   using Why = HeldBackReason;
 
   static constexpr clinical::Topics only_results = bit_of(clinical::Topic::results);
+  static std::string taken_for(const std::string& name, const std::string& reason, const std::string& more = "") {
+    return taking(name, "active", more + "'reasonCode':[{'text':'" + reason + "'}],");
+  }
   static std::string no_allergy() { return clinical::allergy(clinical::coded("code", "716186003", "No known allergy") + "'id':'n'"); }
 };
 
@@ -67,7 +70,8 @@ TEST_F(CoverageTest, ACorrectionIsJudgedByWhatItsPredecessorWas) {
   EXPECT_EQ(states(), "----xcx");
   erase(erased);
   EXPECT_EQ(states(), "----xex");
-  EXPECT_FALSE(step.get(record_facts, {patient, {6, 1}}));
+  EXPECT_EQ(encode(step.get(record_facts, {patient, {6, 1}}).value()), encode(clinical::RecordFacts{}));
+  EXPECT_FALSE(step.get(record_digests, erased));
   EXPECT_EQ(reasons(), std::vector(2, Why::corrects_unshared));
 }
 
@@ -89,11 +93,102 @@ TEST_F(CoverageTest, ErasingAWithheldRecordReleasesNothing) {
   const auto diagnosis = write(problem("HIV", label()));
   const auto letter = write("Known to have HIV");
   correct(diagnosis, problem("AIDS"));
-  EXPECT_EQ(states(), "---");
   erase(diagnosis);
   EXPECT_EQ(states(), "---");
   choose(released_subject(policy_hash(policy), letter));
   EXPECT_EQ(states(), "-x-");
+}
+
+TEST_F(CoverageTest, AnErasureBeforeTheTermsComeFreesNothingAndKeepsOnlyWhatOthersName) {
+  const auto diagnosis = write(clinical::bundle({problem("HIV"), problem("Syphilis"), taking("Dolutegravir")}));
+  unticked.push_back({{1, 1}, {}});
+  grant({}, clinical::all_topics);
+  step.erase(known_rights, {patient, right});
+  step.erase(granted_terms, right);
+  const auto letter = write("Known to have HIV"), repeat = write(taking("Dolutegravir"));
+  write("Sprained ankle");
+  erase(diagnosis);
+  ASSERT_TRUE(show());
+  EXPECT_EQ(states(), "---x");
+  const auto left = [&] { return step.get(record_facts, {patient, {1, 1}}).value(); };
+  EXPECT_EQ(as_text(encode(left())).find("syphilis"), std::string::npos);
+  erase(letter);
+  erase(repeat);
+  EXPECT_EQ(encode(left()), encode(clinical::RecordFacts{}));
+}
+
+TEST_F(CoverageTest, AHiddenRecordThatComesAgainStaysOutOfEmergenciesWithItsCorrections) {
+  const std::string lithium = taking("Lithium");
+  const auto in_emergency = [&] {
+    const FileCover cover = cover_file(step, PatientFile(step, hospital, patient), {{}, patient, now, KnownEmergency{}});
+    std::string all;
+    for (const RecordCover& one : cover.records) all += one.is_in ? 'x' : '-';
+    return all;
+  };
+  write(lithium);
+  choose(excluded_content_subject(record_digest(as_bytes(lithium))));
+  const auto copy = write(lithium);
+  correct(copy, taking("Lithium 400 mg"));
+  write(taking("Aspirin"));
+  EXPECT_EQ(in_emergency(), "x--x");
+  EXPECT_EQ(bodies_read, 0U);
+  erase(copy);
+  EXPECT_EQ(in_emergency(), "x--x");
+  choose(excluded_content_subject(record_digest(as_bytes(lithium))), false);
+  EXPECT_EQ(in_emergency(), "xxxx");
+}
+
+TEST_F(CoverageTest, AnOperationOrImplantFollowsByDefault) {
+  grant({}, clinical::topics_to_follow(clinical::summary_topics));
+  write(clinical::resource("Procedure", "'status':'completed','code':{'text':'Splenectomy'}"));
+  write(clinical::resource("DeviceUseStatement", "'status':'active','device':{'display':'Pacemaker'}"));
+  EXPECT_EQ(states(), "xx");
+  EXPECT_EQ(clinical::topics_to_follow(only_results), only_results);
+}
+
+TEST_F(CoverageTest, TheReasonOfAWithheldMedicineIsHiddenWithoutADiagnosis) {
+  write(clinical::bundle({taken_for("Efavirenz", "HIV", label()), taken_for("Codeine", "Pain"), taken_for("Ramipril", "Hypertension")}));
+  write(taken_for("Amlodipine", "hypertension"));
+  grant({{2, 1}}, clinical::all_topics);
+  write(clinical::bundle({taken_for("Dolutegravir", "HIV infection"), taken_for("Colchicine", "Gout")}));
+  write(taking("Dolutegravir 50 mg"));
+  write("Known to have HIV");
+  store({taken_for("Naproxen", "Gout"), taken_for("Morphine", "Pain"), taken_for("Losartan", "Hypertension")});
+  write(allergy_to("Abacavir", "'note':[{'text':'given for HIV'}],"));
+  EXPECT_EQ(states(), "-x---xxxx");
+  EXPECT_EQ(reasons(), (std::vector{Why::hidden_problem, Why::updates_withheld, Why::hidden_problem}));
+}
+
+TEST_F(CoverageTest, ARepeatHasTheSameIngredientAndUse) {
+  const auto is_repeat = [](const std::string& withheld, const std::string& later) {
+    CatalogueTables file;
+    file.write(withheld.starts_with('{') ? withheld : taking(withheld));
+    file.unticked.push_back({{1, 1}, {}});
+    file.grant({});
+    file.write(later.starts_with('{') ? later : taking(later));
+    return file.states() == "--";
+  };
+  const auto coded = [](const std::string& code, const std::string& name) {
+    return clinical::resource("MedicationStatement", clinical::coded("medicationCodeableConcept", code, name) + "'status':'active'");
+  };
+  EXPECT_TRUE(is_repeat("Hydrocortisone 1% cream", "Hydrocortisone ointment"));
+  EXPECT_TRUE(is_repeat("24 HR Quetiapine 50 MG Oral Tablet", "quetiapine fumarate 100 mg"));
+  EXPECT_TRUE(is_repeat("Dolutegravir", "Abacavir 600 MG / Dolutegravir 50 MG"));
+  EXPECT_TRUE(is_repeat("Emtricitabine/tenofovir", "Tenofovir 245 mg"));
+  EXPECT_TRUE(is_repeat("富马酸喹硫平片", "喹硫平缓释片"));
+  EXPECT_TRUE(is_repeat(coded("713464000", "Tivicay"), coded("713464000", "Dolutegravir")));
+  EXPECT_TRUE(is_repeat("Methadone", clinical::medicine("Administration", "Methadone", "'status':'completed'")));
+  EXPECT_FALSE(is_repeat("Warfarin", taking("Warfarin", "stopped"))) << "the reader may have it from another hospital";
+  EXPECT_FALSE(is_repeat(coded("196421000000109", "Lithium"), coded("196421000000109", "Tacrolimus")));
+  EXPECT_FALSE(is_repeat("Hydrocortisone 1% cream", "Hydrocortisone 10 mg tablets"));
+  EXPECT_FALSE(is_repeat(coded("396458002", "Hydrocortisone cream"), coded("396458002", "Hydrocortisone")));
+  EXPECT_FALSE(is_repeat(taking("Tacrolimus", "active", "'dosage':[{'route':{'text':'Topical'}}],"), "Tacrolimus"));
+  EXPECT_FALSE(is_repeat("氢化可的松乳膏", "氢化可的松片"));
+  EXPECT_FALSE(is_repeat("富马酸喹硫平片", "富马酸比索洛尔片"));
+  EXPECT_FALSE(is_repeat("Product containing lithium", "Product containing warfarin"));
+  EXPECT_FALSE(is_repeat("Sodium valproate", "Sodium chloride"));
+  EXPECT_FALSE(is_repeat("Risperidone 25 mg/vial powder and solvent", "Glucagon 1 mg/vial powder and solvent"));
+  EXPECT_FALSE(is_repeat(coded("713464000", ""), coded("372756006", "")));
 }
 
 TEST_F(CoverageTest, ImportedHistoryMarksADenialAndStaysBack) {

@@ -22,7 +22,7 @@ clinical::AnalysedRecord to_analyse(const WriteSet& step, const HeldRecord& reco
     one.replaces = to_hex(*note->replaces);
     if (note->withdraws) source.content = notice;
   }
-  if (auto kept = facts_of(step, record)) one.facts = std::move(kept->clinical);
+  one.facts = facts_of(step, record);
   return one;
 }
 
@@ -35,9 +35,22 @@ std::vector<clinical::AnalysedRecord> to_analyse(const WriteSet& step, const Pat
 
 }  // namespace
 
-std::optional<KeptFacts> facts_of(const WriteSet& step, const HeldRecord& record) {
-  if (record.is_erased || record.terms.doctor == desk()) return KeptFacts{};
-  return step.get(record_facts, {record.patient, record.place});
+std::optional<clinical::RecordFacts> facts_of(const WriteSet& step, const HeldRecord& record) {
+  auto facts = step.get(record_facts, {record.patient, record.place});
+  if (!facts && (record.is_erased || record.terms.doctor == desk())) facts.emplace();
+  return facts;
+}
+
+void reduce_erased_facts(WriteSet& step, const Identity& patient) {
+  std::map<RecordPlace, clinical::RecordFacts> all;
+  step.for_each_under(record_facts, encode(patient), [&](const auto& key, clinical::RecordFacts facts) {
+    all.emplace(key.second, std::move(facts));
+    return true;
+  });
+  std::set<clinical::RecordFacts::Name> still_named;
+  std::vector<RecordPlace> erased;
+  for (const auto& [place, facts] : all) record_at(step, patient, place) ? add_names(still_named, facts) : erased.push_back(place);
+  for (const RecordPlace& place : erased) step.put(record_facts, {patient, place}, after_erasure(all.at(place), still_named));
 }
 
 FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
@@ -47,22 +60,20 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
   return finder_.advance([&](std::size_t i) -> Checked<SecretBytes> {
     const HeldRecord& record = file_.records()[i];
     const clinical::AnalysedRecord& one = finder_.records()[i];
-    // A picture is read only for its digest, which a wallet has only of short ones.
     const bool has_words = one.is_text || one.source.content == clinical::Content::fhir;
-    const bool is_read = !record.is_erased && record.size <= (has_words ? most_analysed_bytes : RecordNotice::most_inline);
+    const bool is_read = !record.is_erased && has_words && record.size <= most_analysed_bytes;
     Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
     if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
-    if (bytes && !one.facts) digests_[i] = bytes->size() == 0 ? RecordDigest{} : record_digest(bytes->expose());
+    if (bytes && !one.facts) described_.insert(i);
     if (!bytes || one.source.content != clinical::Content::fhir) return bytes;
     return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
   });
 }
 
 void FileAnalysis::keep(WriteSet& step) const {
-  for (const auto& [i, digest] : digests_) {
+  for (const std::size_t i : described_) {
     const HeldRecord& record = file_.records()[i];
-    if (record_at(step, record.patient, record.place))
-      step.put(record_facts, {record.patient, record.place}, {digest, *finder_.records()[i].facts});
+    if (record_at(step, record.patient, record.place)) step.put(record_facts, {record.patient, record.place}, *finder_.records()[i].facts);
   }
 }
 

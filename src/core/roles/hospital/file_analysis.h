@@ -3,22 +3,17 @@
 #pragma once
 
 #include "core/clinical/record_facts.h"
-#include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/hospital_history.h"
 
 namespace caduceus::roles {
 
-struct KeptFacts {
-  RecordDigest digest{};
-  clinical::RecordFacts clinical{};
+// A row goes when its record gets another number.
+inline constexpr Table<std::pair<Identity, RecordPlace>, clinical::RecordFacts> record_facts{hospital_table::record_facts};
 
-  static auto fields(auto& self, auto visit) { return visit(self.digest, self.clinical); }
-};
-// A row goes when its record is erased or gets another number.
-inline constexpr Table<std::pair<Identity, RecordPlace>, KeptFacts> record_facts{hospital_table::record_facts};
-
-// Returns empty facts for an erased record and for the hospital's own notice, and nothing for one that awaits its analysis.
-[[nodiscard]] std::optional<KeptFacts> facts_of(const WriteSet& step, const HeldRecord& record);
+// Returns nothing for a record that awaits its analysis.
+[[nodiscard]] std::optional<clinical::RecordFacts> facts_of(const WriteSet& step, const HeldRecord& record);
+// Cuts the facts of the patient's erased records down to clinical::after_erasure().
+void reduce_erased_facts(WriteSet& step, const Identity& patient);
 // Returns the number by which facts name a record.
 [[nodiscard]] constexpr std::uint64_t fact_number(const RecordPlace& place) { return std::uint64_t{place.batch} << 32U | place.index; }
 
@@ -40,7 +35,7 @@ class FileAnalysis {
  private:
   PatientFile file_;
   clinical::FactFinder finder_;
-  std::map<std::size_t, RecordDigest> digests_;  // of the records that had no facts
+  std::set<std::size_t> described_;  // the records that had no facts
 };
 
 // Does a whole analysis at once, of the records as they are stored. Errors: hospital_busy.

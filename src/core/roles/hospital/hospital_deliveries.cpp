@@ -100,6 +100,7 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     HeldRecord held{patient, place, terms, n, one.upload.body, one.title, one.media_type, one.upload.size, std::move(factors.at(i)), {}};
     if (one.note != RecordNote{}) held.note.value = one.note;
     hold_record(step, htxm, held);
+    if (one.upload.digest) step.put(record_digests, htxm, *one.upload.digest);
     step.erase(bodies_in_doubt, one.upload.body);
     if (origin_of(parties.signer) == RecordOrigin::patient) {
       notify(step, {patient, NewRecord{htxm}});
@@ -163,6 +164,7 @@ Checked<void> inherit(WriteSet& step, const Identity& self, const HandedRecord& 
   held.proof = record.proof;
   held.note.value = record.note;
   step.put(inherited_records, hash_of(record.terms), held);
+  if (body.digest) step.put(record_digests, hash_of(record.terms), *body.digest);
   step.put(inherited_by_patient, {record.patient, hash_of(record.terms)}, Byte{1});
   step.erase(bodies_in_doubt, body.body);
   count(step, [&](HospitalCounts& counts) {

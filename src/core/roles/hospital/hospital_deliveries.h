@@ -2,6 +2,7 @@
 // batch of one patient's, under one signature (docs/protocol.md §5).
 #pragma once
 
+#include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
 
@@ -12,8 +13,9 @@ struct UploadedRecord {
   Bytes32 body{};  // under which they are kept
   Bytes32 hash{};  // hEMR
   std::uint64_t size = 0;
+  std::optional<RecordDigest> digest{};  // if it came in one piece; a wallet has the digest of no longer record
 
-  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size); }
+  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size, self.digest); }
 };
 
 // What the hospital answered to a delivery, in case that it comes again.
@@ -24,6 +26,7 @@ struct TakenDelivery {
   static auto fields(auto& self, auto visit) { return visit(self.delivery, self.answer); }
 };
 
+inline constexpr Table<TransactionHash, RecordDigest> record_digests{hospital_table::record_digests};
 inline constexpr Table<std::pair<Identity, Slot>, TakenDelivery> taken_deliveries{hospital_table::taken_deliveries};  // by doctor and slot
 inline constexpr Table<Identity, std::uint32_t> batches_of_patients{hospital_table::batches_of_patients};  // the newest one's number
 // Holds a number under 0: up to it, batches of any patient may have been given out before the hospital was restored from a backup.

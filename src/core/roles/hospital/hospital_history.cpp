@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "core/roles/grant_messages.h"
 #include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_notifications.h"
@@ -24,6 +26,18 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
   }
   for (const Exclusion& one : exclusions_of(step, patient)) {
     if (one.is_excluded) excluded_.emplace(one.subject, one.time);
+  }
+  if (!excluded_.empty()) exclude_copies(step);
+}
+
+// After a restore, a hidden record comes again under another htxM. A duplicate that the patient had, and did not hide, stays.
+void PatientFile::exclude_copies(const WriteSet& step) {
+  for (const HeldRecord& record : records_) {
+    const TransactionHash htxm = hash_of(record.terms);
+    const auto digest = step.get(record_digests, htxm);
+    const auto choice = digest ? excluded_.find(excluded_content_subject(*digest)) : excluded_.end();
+    if (choice != excluded_.end() && choice->second < record.terms.written)
+      excluded_.emplace(revisions_.first_version(htxm), choice->second);
   }
 }
 

@@ -37,6 +37,8 @@ class PatientFile {
   [[nodiscard]] const Revisions& revisions() const { return revisions_; }
 
  private:
+  void exclude_copies(const WriteSet& step);
+
   Identity hospital_;
   std::vector<HeldRecord> records_;  // by place
   Revisions revisions_;

@@ -1,6 +1,8 @@
 #include "core/roles/hospital/hospital_professions.h"
 
+#include "core/clinical/form_record.h"
 #include "core/clinical/notes_only.h"
+#include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_endings.h"
 
 namespace caduceus::roles {
@@ -30,7 +32,11 @@ Checked<void> check_without_prescribing(const Deliver& delivery, const std::func
     if (note.withdraws && note.replaces && type.starts_with("text/plain")) continue;
     if (!type.starts_with("application/fhir+json")) return reject(Reject::profession_limit);
     TRY(const RecordBody body, body_of(i));
-    if (!clinical::has_only_notes_and_allergies(as_text(body.emr.expose()))) return reject(Reject::profession_limit);
+    const std::string_view record = as_text(body.emr.expose());
+    // A form's address is the hash of its resource, so it names no other.
+    const std::string resource = clinical::form_resource(record);
+    const bool is_form = clinical::form_record(resource, hash({as_bytes(resource)})) == record;
+    if (!clinical::has_only_notes_and_allergies(is_form ? std::string_view(resource) : record)) return reject(Reject::profession_limit);
   }
   return {};
 }

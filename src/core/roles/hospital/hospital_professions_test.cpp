@@ -1,5 +1,7 @@
 #include "core/roles/hospital/hospital_professions.h"
 
+#include "core/clinical/form_record.h"
+#include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_directories.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/profession.h"
@@ -58,6 +60,8 @@ TEST_F(ProfessionsTest, ANurseAddsNotesAndAllergiesAndNothingElse) {
   const std::string order = R"({"resourceType":"MedicationRequest","status":"active"})";
   EXPECT_TRUE(deliver(allergy + R"(,"onsetDateTime":"2020-01-01"})"));
   EXPECT_TRUE(deliver(note + R"(,"date":"2026-01-01T10:00:00Z","contained":[{"resourceType":"Patient"}]})"));
+  const Bytes32 address = hash({as_bytes(allergy + "}")});
+  EXPECT_TRUE(deliver(clinical::form_record(allergy + "}", address)));
   EXPECT_TRUE(deliver("Wrong patient", "text/plain", {{}, TransactionHash{1}, true}));
 
   const std::vector<std::string> refused{
@@ -70,6 +74,11 @@ TEST_F(ProfessionsTest, ANurseAddsNotesAndAllergiesAndNothingElse) {
       allergy + R"(,"verificationStatus":{"coding":[{"code":"refuted"}]}})",
       allergy + R"(,"clinicalStatus":{"coding":[{"code":"resolved"}]}})",
       allergy + R"(,"id":"1","meta":{"source":"https://ehr.example"}})",
+      allergy + R"(,"id":"1"})",
+      allergy + R"(,"identifier":[{"value":"1"}]})",
+      note + R"(,"masterIdentifier":{"value":"1"}})",
+      clinical::form_record(allergy + R"(,"criticality":"low"})", address),
+      R"({"resourceType":"Patient","deceasedBoolean":true})",
       "{",
   };
   for (const std::string& text : refused) EXPECT_EQ(deliver(text), reject(Reject::profession_limit)) << text;

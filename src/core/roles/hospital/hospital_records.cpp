@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/coverage.h"
+#include "core/roles/grant_messages.h"
+#include "core/roles/hospital/file_analysis.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
@@ -91,11 +92,18 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   if (record->note.value) record->note.value->keywords = {};
   if (record->note.value == RecordNote{}) record->note = {};
   step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
-  const auto replace = [&] {
+  if (waits) {
+    step.put(table, receipt.htxm, *record);
+  } else {
+    const auto facts = step.get(record_facts, {record->patient, record->place});
     release_record(step, step.get(held_records, receipt.htxm).value());
     hold_record(step, receipt.htxm, *record);
-  };
-  waits ? step.put(table, receipt.htxm, *record) : erase_without_releasing(step, record->patient, replace);
+    if (facts) step.put(record_facts, {record->patient, record->place}, *facts);
+    reduce_erased_facts(step, record->patient);
+  }
+  // A digest that an exclusion names says no more than that does, and keeps the record's corrections hidden.
+  const auto digest = step.get(record_digests, receipt.htxm);
+  if (digest && !has_choice(step, record->patient, excluded_content_subject(*digest))) step.erase(record_digests, receipt.htxm);
   erase_intake_note(step, receipt.htxm);
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);

@@ -98,6 +98,7 @@
   X(211, error_reports_of_patients, backed_up) \
   X(212, error_work_list, backed_up)           \
   X(213, error_report_changes, backed_up)      \
+  X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \
   X(229, team_grants, backed_up)               \

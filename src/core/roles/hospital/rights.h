@@ -47,9 +47,8 @@ struct OpenTerms {
   GrantTerms terms{};
   Withheld withheld{};
   SecretKey fillers{};  // draws the tags that pad a catalogue's last page
-  List<RecordPlace, UINT32_MAX> kept_back{};  // that an erasure would have let in
 
-  static auto fields(auto& self, auto visit) { return visit(self.terms, self.withheld, self.fillers, self.kept_back); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.withheld, self.fillers); }
 };
 // Errors: those of check_terms() and open_withheld().
 [[nodiscard]] Checked<OpenTerms> open_terms(const Policy& policy, const GrantTerms& terms, const AgreedKeys& link);

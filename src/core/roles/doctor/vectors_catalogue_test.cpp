@@ -1,5 +1,6 @@
 // Compares the messages of docs/protocol.md §17 with those of tools/vectors.
 #include "core/roles/catalogue_request.h"
+#include "core/roles/doctor/case_handover.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/history_request.h"
 #include "test/vectors_sharing.h"
@@ -19,6 +20,16 @@ struct CatalogueVectors : testing::Test {
   const Bytes32 htxm = value_at<Bytes32>(file, "htxm");
   const RecordDigest digest = record_digest(as_bytes("withheld"));
   ScriptedRng script;
+  const G1 t_a = value_at<G1>(file.at("authored"), "t_a");
+  const SealedTo to_team = value_at<SealedTo>(file, "to_team");
+
+  template <class Question>
+  void expect_exchange(const Question& question, const typename Question::Answer& answer) const {
+    const ConsentQuestion asked = question;
+    const Json& expected = file.at("questions").at(asked.index());
+    EXPECT_EQ(encode(asked), bytes_at(expected, "question")) << asked.index();
+    EXPECT_EQ(encode(answer), bytes_at(expected, "answer")) << asked.index();
+  }
 
   // A name of one letter is a scalar's.
   Rng& draws(std::initializer_list<const char*> names) {
@@ -76,6 +87,40 @@ TEST_F(CatalogueVectors, AuthorsRead) {
       must(AuthorRequester::begin(link.ppub, reader, licence, policy.hospital, policy.patient, {{{3, 2}}}, now, draws({"b", "fresh32"})));
   EXPECT_EQ(encode(requester.request()), bytes_at(expected, "request"));
   EXPECT_EQ(must(requester.record_keys(value_at<G1>(expected, "t_a"))).at(0).expose(), value_at<Bytes32>(expected, "key"));
+}
+
+TEST_F(CatalogueVectors, Deliveries) {
+  const CatalogueGrantContent content{given.terms.salt, digest, {{policy.hospital}}, given.copy()};
+  const Party team{registered(policy.hospital), t_a, policy.hospital};
+  EXPECT_EQ(encode(seal_team_grant(team, content, draws({"u", "nonce"}))), encode(to_team));
+  const std::array<LetterContent, 4> letters{seal_grant(policy.patient, reader.identity, link.patient.keys(), content, draws({"nonce"})),
+                                             TakesCatalogueGrants{}, CatalogueChanged{policy.patient}, SealedHandover{to_team}};
+  for (std::size_t i = 0; i < letters.size(); ++i) EXPECT_EQ(to_hex(encode(letters[i])), file.at("letters").at(i).get<std::string>()) << i;
+}
+
+TEST_F(CatalogueVectors, HandOver) {
+  const Json& expected = file.at("handover");
+  const auto unlock = value_at<EmergencyRequest>(expected, "unlock");
+  const HandoverChain chain{htxm, unlock.scope.nonce, {{reader.identity}}};
+  const SecretKey token = handover_token(list_token(link.patient.factors(), htxm), chain);
+  EXPECT_EQ(encode(ShownRight(EmergencyRight{unlock, list_proof(token, unlock), chain})), bytes_at(expected, "right"));
+  HandedEmergency handed{{{reader.identity, unlock.t_b}, t_a, policy.hospital}, policy.patient, {"Mei Lin"}, 2, {chain, now}};
+  handed.hospitals.items.emplace_back(policy.hospital, token.copy());
+  EXPECT_EQ(to_hex(encode_secret(handed).expose()), text_at(expected, "content"));
+}
+
+TEST_F(CatalogueVectors, Questions) {
+  ASSERT_EQ(file.at("questions").size(), std::variant_size_v<ConsentQuestion>);
+  const RecordPlace chosen{1, 3}, later{3, 2};
+  const StatedName name{{"Mei Lin"}, {"1970-01-02"}};
+  const LogEntry entry{8, 0, htxm, {}, now, policy.patient, value_at<AuthorRequest>(file.at("authored"), "request")};
+  expect_exchange(AskHeldBack{policy, given.terms}, {given.terms, {{HeldBackRecord{later, HeldBackReason::hidden_problem}}}, {{chosen}}});
+  expect_exchange(AskAuthorReads{7}, {{{SignedLogEntry{policy.hospital, entry, {t_a, Scalar(1), Scalar(2)}}}}, true});
+  expect_exchange(KeepTeamGrant{to_team, {{htxm}}, name}, {{htxm}});
+  expect_exchange(AskTeamGrants{licence, policy.patient, {{htxm}}}, {std::nullopt, {{to_team}}, false});
+  expect_exchange(AskTeamPatients{licence, policy.patient}, {{{TeamPatient{policy.patient, name.name, name.born, now}}}, true});
+  expect_exchange(AskMarks{licence, policy.patient, htxm, {{later}}, now}, {{htxm}});
+  expect_exchange(AskReading{later, htxm}, {2, {{1, 2, 3}}});
 }
 
 TEST_F(CatalogueVectors, Hashes) {

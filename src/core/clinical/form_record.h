@@ -1,0 +1,16 @@
+// Wraps the resource of a note or form as a record, and unwraps it.
+#pragma once
+
+#include <string>
+
+#include "core/base/bytes.h"
+
+namespace caduceus::clinical {
+
+// Returns the record that holds a resource, under a UUID made of its digest.
+// It has no Patient, which would vouch for a name that the doctor only read.
+[[nodiscard]] std::string form_record(const std::string& resource, const Bytes32& digest);
+// Returns the text in the place where such a record has its resource.
+[[nodiscard]] std::string form_resource(std::string_view record);
+
+}  // namespace caduceus::clinical
