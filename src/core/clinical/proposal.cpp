@@ -84,13 +84,15 @@ class Proposer {
 
   void name_disclosures() {
     std::map<std::string, std::string> problems;  // their names, by the same in lower case
+    const Texts words = words_by_source(chart_);
     for (const Entry& entry : chart_.entries) {
       if (std::string key = diagnosis_of(entry); !key.empty()) problems.emplace(std::move(key), without_tag(entry.name));
+      for (const std::string& name : indications_of(entry)) problems.emplace(lower_case(name), name);
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
     }
     for (std::size_t source = 0; source < all_.size(); ++source) {
       for (const auto& [key, name] : problems) {
-        if (has_whole_words(words_[source], key)) all_[source].problems.push_back(name);
+        if (has_whole_words(words[source], key)) all_[source].problems.push_back(name);
       }
     }
     for (const Section section : {Section::alerts, Section::implants, Section::allergies, Section::medicines}) {
@@ -118,7 +120,7 @@ class Proposer {
   [[nodiscard]] std::set<std::string> hidden_indications() const {
     std::set<std::string> hidden;
     for (const Entry& entry : chart_.entries) {
-      for (std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(std::move(name));
+      for (const std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(lower_case(name));
     }
     for (const Entry& entry : chart_.entries) hidden.erase(diagnosis_of(entry));
     return hidden;
@@ -144,10 +146,10 @@ class Proposer {
       SourceProposal& one = all_[source];
       if (one.is_sensitive) continue;
       one.hidden_problems = one.problems;
-      std::erase_if(one.hidden_problems, [&](const std::string& name) { return !hidden.contains(lower_case(name)); });
-      if ((one.topics & urgent_topics) == 0)
-        std::ranges::copy_if(indications, std::back_inserter(one.hidden_problems),
-                             [&](const std::string& name) { return has_whole_words(words_[source], name); });
+      const bool is_urgent = (one.topics & urgent_topics) != 0;
+      std::erase_if(one.hidden_problems, [&](const std::string& name) {
+        return !hidden.contains(lower_case(name)) && (is_urgent || !indications.contains(lower_case(name)));
+      });
       if (!one.hidden_problems.empty()) mark(source);
     }
     mark_updates();
@@ -169,7 +171,6 @@ class Proposer {
   const Chart& chart_;
   const Scope& scope_;
   std::vector<SourceProposal> all_;
-  Texts words_ = words_by_source(chart_);
 };
 
 // Takes a code, a Coding or a CodeableConcept.
@@ -204,12 +205,12 @@ std::string diagnosis_of(const Entry& entry) {
 
 Texts indications_of(const Entry& entry) {
   Texts all;
-  for (const std::string& one : entry.indications) all.push_back(lower_case(without_tag(one)));
+  for (const std::string& one : entry.indications) all.push_back(without_tag(one));
   std::erase_if(all, [](const std::string& name) {
-    return name.size() < 2 ||
-           is_among(name, {"follow-up",   "follow up", "check-up", "checkup", "review", "routine",   "consultation", "screening",
-                           "prophylaxis", "treatment", "pain",     "fever",   "nausea", "infection", "other",        "unknown",
-                           "none",        "复诊",      "复查",     "随访",    "体检",   "疼痛",      "发热",         "感染"});
+    return name.size() < 2 || is_among(lower_case(name), {"follow-up",    "follow up", "check-up",    "checkup",   "review", "routine",
+                                                          "consultation", "screening", "prophylaxis", "treatment", "pain",   "fever",
+                                                          "nausea",       "infection", "other",       "unknown",   "none",   "复诊",
+                                                          "复查",         "随访",      "体检",        "疼痛",      "发热",   "感染"});
   });
   return all;
 }

@@ -29,7 +29,7 @@ struct SourceProposal {
 [[nodiscard]] Topics topics_answered_by(const Entry& entry);
 // Returns, in lower case, the name of the problem that an entry diagnoses. Empty for any other entry.
 [[nodiscard]] std::string diagnosis_of(const Entry& entry);
-// Returns, in lower case, the problems that an entry gives as its reason. Everyday reasons, such as "follow-up", are none.
+// Returns the problems that an entry gives as its reason. Everyday reasons, such as "follow-up", are none.
 [[nodiscard]] Texts indications_of(const Entry& entry);
 // A record with one of these topics is not held back for the medicine or the reason that it shares with a withheld one.
 inline constexpr Topics urgent_topics = bit_of(Topic::allergies) | bit_of(Topic::alerts);

@@ -92,6 +92,7 @@ TEST(proposal, the_reason_of_a_sensitive_record_is_hidden_unless_an_open_one_dia
   std::vector<Written> records{medicine("Statement", "Efavirenz", reason), medicine("Statement", "Dolutegravir", reason),
                                allergy("'code':{'text':'Abacavir'},'note':[{'text':'for HIV'}]")};
   EXPECT_EQ(ticks(records, {}, {0}), "--x");
+  EXPECT_THAT(propose(chart_from(records), {}, {})[1].problems, ElementsAre("HIV"));
   records.emplace_back(condition("'code':{'text':'HIV'}"));
   EXPECT_EQ(ticks(records, {}, {0}), "-xxx");
 }

@@ -37,7 +37,9 @@ RecordFacts::Keys hashed_keys(const Texts& keys) {
 Chart read_alone(const AnalysedRecord& record, std::string_view bytes, Seconds now) {
   Chart alone;
   Source& source = alone.sources.emplace_back(record.source);
-  if (record.is_text) source.letters = bytes;
+  // A clinical document or message that was stored as a plain file is read as FHIR.
+  if (source.content == Content::document && bytes.starts_with('{') && Resources(bytes).is_fhir()) source.content = Content::fhir;
+  if (record.is_text && source.content != Content::fhir) source.letters = bytes;
   if (source.content == Content::fhir) {
     const Resources resources(bytes);
     if (!resources.is_fhir()) source.content = Content::unreadable;
@@ -70,7 +72,7 @@ void add_ingredients(const Entry& entry, RecordFacts& facts) {
 RecordFacts facts_of_entries(const Chart& record) {
   RecordFacts facts;
   for (const Entry& entry : record.entries) {
-    for (std::string& name : indications_of(entry)) facts.indications.items.push_back({std::move(name)});
+    for (const std::string& name : indications_of(entry)) facts.indications.items.push_back({lower_case(name)});
     if (entry.kind > Kind::other) continue;
     facts.topics |= topics_answered_by(entry);
     add_ingredients(entry, facts);
@@ -256,6 +258,7 @@ Checked<void> FactFinder::find_updates(const Indexes& round, const Read& read) {
   ChartInput input{{}, {}, {}, Language::english, now_, [&](std::size_t source) { return entries_.at(compared[source]); }};
   for (const std::size_t i : compared) {
     input.sources.emplace_back(records_[i].source).earlier_ids = earlier_ids(i);
+    input.sources.back().content = Content::fhir;  // as is every record that has keys
     if (entries_.contains(i)) continue;
     TRY(const SecretBytes bytes, read(i));
     entries_[i] = record_entries(as_text(bytes.expose()), input.language, now_);

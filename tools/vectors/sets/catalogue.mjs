@@ -39,6 +39,7 @@ const whole = factors(agreed.s_alpha, agreed.s_beta, 0, 1).alpha[1];
 const [reserved, chosen, later] = [place(0, 1), place(1, 3), place(3, 2)];
 const digest = sha256(Buffer.from('withheld')).subarray(0, 16);
 const htxm = bytesOf('htxM of the catalogue');
+const statedName = fields(text('Mei Lin'), text('1970-01-02'));
 
 function teamGrant() {
   const withheld = fields(optional(place(2, 1)), list([fields(place(1, 4), digest)]));
@@ -88,7 +89,7 @@ function authored() {
 }
 
 function deliveries(grant) {
-  const content = fields(draws.salt, digest, list([encode(A)]), grant, grant.terms, list([grant.k_j]));
+  const content = fields(draws.salt, digest, list([encode(A)]), grant, grant.terms, list([grant.k_j]), statedName);
   return {
     to_doctor: variable(seal(link.enc_r2i, draws.nonce, H('catalogue grant', C, B), content)),
     to_team: sealTo(t_a, A, 'team-grant', draws, content).bytes,
@@ -108,14 +109,14 @@ function handover() {
 
 /** Each ConsentQuestion in the order of their numbers, with an answer. */
 function questions({ policy, terms }, sealed) {
-  const [name, hashes] = [fields(text('Mei Lin'), text('1970-01-02')), list([htxm])];
+  const hashes = list([htxm]);
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
     [u64(7), fields(list([fields(A, entry, t_a, 1n, 2n)]), u8(1))],
-    [fields(optional(sealed), hashes, name), hashes],
+    [fields(optional(sealed), hashes), hashes],
     [fields(licence, C, hashes), fields(optional(null), list([sealed]), u8(0))],
-    [fields(licence, optional(C)), fields(list([fields(C, name, u64(asked))]), u8(1))],
+    [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
   ].map(([question, answer], number) => ({ question: fields(u8(number), question), answer }));

@@ -20,6 +20,7 @@ struct CatalogueVectors : testing::Test {
   const Bytes32 htxm = value_at<Bytes32>(file, "htxm");
   const RecordDigest digest = record_digest(as_bytes("withheld"));
   ScriptedRng script;
+  const StatedName stated{{"Mei Lin"}, {"1970-01-02"}};
   const G1 t_a = value_at<G1>(file.at("authored"), "t_a");
   const SealedTo to_team = value_at<SealedTo>(file, "to_team");
 
@@ -90,7 +91,7 @@ TEST_F(CatalogueVectors, AuthorsRead) {
 }
 
 TEST_F(CatalogueVectors, Deliveries) {
-  const CatalogueGrantContent content{given.terms.salt, digest, {{policy.hospital}}, given.copy()};
+  const CatalogueGrantContent content{given.terms.salt, digest, {{policy.hospital}}, given.copy(), stated};
   const Party team{registered(policy.hospital), t_a, policy.hospital};
   EXPECT_EQ(encode(seal_team_grant(team, content, draws({"u", "nonce"}))), encode(to_team));
   const std::array<LetterContent, 4> letters{seal_grant(policy.patient, reader.identity, link.patient.keys(), content, draws({"nonce"})),
@@ -112,13 +113,12 @@ TEST_F(CatalogueVectors, HandOver) {
 TEST_F(CatalogueVectors, Questions) {
   ASSERT_EQ(file.at("questions").size(), std::variant_size_v<ConsentQuestion>);
   const RecordPlace chosen{1, 3}, later{3, 2};
-  const StatedName name{{"Mei Lin"}, {"1970-01-02"}};
   const LogEntry entry{8, 0, htxm, {}, now, policy.patient, value_at<AuthorRequest>(file.at("authored"), "request")};
   expect_exchange(AskHeldBack{policy, given.terms}, {given.terms, {{HeldBackRecord{later, HeldBackReason::hidden_problem}}}, {{chosen}}});
   expect_exchange(AskAuthorReads{7}, {{{SignedLogEntry{policy.hospital, entry, {t_a, Scalar(1), Scalar(2)}}}}, true});
-  expect_exchange(KeepTeamGrant{to_team, {{htxm}}, name}, {{htxm}});
+  expect_exchange(KeepTeamGrant{to_team, {{htxm}}}, {{htxm}});
   expect_exchange(AskTeamGrants{licence, policy.patient, {{htxm}}}, {std::nullopt, {{to_team}}, false});
-  expect_exchange(AskTeamPatients{licence, policy.patient}, {{{TeamPatient{policy.patient, name.name, name.born, now}}}, true});
+  expect_exchange(AskTeamPatients{licence, policy.patient}, {{{TeamPatient{policy.patient, stated.name, stated.born, now}}}, true});
   expect_exchange(AskMarks{licence, policy.patient, htxm, {{later}}, now}, {{htxm}});
   expect_exchange(AskReading{later, htxm}, {2, {{1, 2, 3}}});
 }

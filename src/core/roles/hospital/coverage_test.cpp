@@ -138,6 +138,20 @@ TEST_F(CoverageTest, AHiddenRecordThatComesAgainStaysOutOfEmergenciesWithItsCorr
   EXPECT_EQ(in_emergency(), "xxxx");
 }
 
+TEST_F(CoverageTest, APlainFileIsJudgedAsAChartReadsIt) {
+  write(no_allergy());
+  grant({{1, 1}}, only_results);
+  store({"MSH|allergy", "MSH|diagnosis", result("HIV viral load")});
+  const std::map<std::string, std::string> readings{{"MSH|allergy", allergy_to("Latex")}, {"MSH|diagnosis", problem("HIV", label())}};
+  const auto read = [&](const HeldRecord& record) { return SecretBytes(as_bytes(bodies.at(record.body))); };
+  const auto reading = [&](const std::string& stored) { return readings.contains(stored) ? readings.at(stored) : stored; };
+  FileAnalysis analysis(step, hospital, patient, now);
+  while (!analysis.is_done()) ASSERT_TRUE(analysis.advance(read, reading));
+  analysis.keep(step);
+  EXPECT_EQ(states(), "xx--");
+  EXPECT_EQ(reasons(), (std::vector{Why::labelled, Why::hidden_problem}));
+}
+
 TEST_F(CoverageTest, AnOperationOrImplantFollowsByDefault) {
   grant({}, clinical::topics_to_follow(clinical::summary_topics));
   write(clinical::resource("Procedure", "'status':'completed','code':{'text':'Splenectomy'}"));

@@ -7,6 +7,11 @@ namespace {
 
 constexpr std::uint64_t most_analysed_bytes = 128U << 20U;  // of one record
 
+bool is_picture(std::string_view media_type) {
+  return media_type.starts_with("image/") || media_type.starts_with("video/") ||
+         clinical::is_among(media_type, {"application/pdf", "application/dicom"});
+}
+
 clinical::AnalysedRecord to_analyse(const WriteSet& step, const HeldRecord& record) {
   using enum clinical::Content;
   clinical::AnalysedRecord one{{}, record.place.batch, record.media_type.value.starts_with("text/")};
@@ -60,12 +65,11 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
   return finder_.advance([&](std::size_t i) -> Checked<SecretBytes> {
     const HeldRecord& record = file_.records()[i];
     const clinical::AnalysedRecord& one = finder_.records()[i];
-    const bool has_words = one.is_text || one.source.content == clinical::Content::fhir;
-    const bool is_read = !record.is_erased && has_words && record.size <= most_analysed_bytes;
+    const bool is_read = !record.is_erased && !is_picture(record.media_type.value) && record.size <= most_analysed_bytes;
     Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
     if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
     if (bytes && !one.facts) described_.insert(i);
-    if (!bytes || one.source.content != clinical::Content::fhir) return bytes;
+    if (!bytes || bytes->size() == 0) return bytes;
     return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
   });
 }
