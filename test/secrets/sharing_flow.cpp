@@ -176,23 +176,36 @@ void consented(const Parties& p, Rng& rng) {
   CHECK(requester.open(changed).error() == Reject::sealed_invalid);
 }
 
-// A message with both keys and public fields is opened under a public key, so that exactly its keys stay marked while it is
-// decoded. sealing_keys() and primitives() open under secret ones.
+// Decoding branches on a message's public fields. So one that also has keys is sealed under a public key, and only the
+// cipher's blocks that lie within a key stay marked. sealing_keys() opens under a secret key. `content` ends the message.
+void mark_only_keys(Bytes& sealed, const SecretBytes& content) {
+  constexpr std::size_t block = 16;
+  publish(sealed);
+  const ByteView plain = content.expose();
+  const std::size_t start = sealed.size() - aead_tag_size - plain.size();
+  for (std::size_t at = 0; at + block <= plain.size(); ++at) {
+    const bool is_key = std::ranges::all_of(plain.subspan(at, block), [](const Byte& one) { return is_poisoned({&one, 1}); });
+    if (is_key && (start + at - aead_nonce_size) % block == 0) poison(ByteSpan(sealed).subspan(start + at, block));
+  }
+}
+
 void delivered(const Parties& p, const CatalogueGrant& granted, Rng& rng) {
   SeededRng unmarked(2);
   const Policy& policy = granted.grant.policy;
   const roles::CatalogueGrantContent content{{}, {}, {{policy.hospital}}, granted.copy()};
   if (granted.terms.team) {
     const SealingKey team = SealingKey::random(policy.hospital, unmarked);
-    const SealedTo sealed = roles::seal_team_grant({p.view().licence_issuer, team.public_key, policy.hospital}, content, unmarked);
+    SealedTo sealed = roles::seal_team_grant({p.view().licence_issuer, team.public_key, policy.hospital}, content, unmarked);
+    mark_only_keys(sealed.sealed.value, encode_secret(content));
     return still_secret(must(roles::open_team_grant(team, policy.patient, policy.hospital, sealed)).grant.keys.items.front());
   }
   publish(roles::seal_grant(policy.patient, policy.doctor, p.visit.responder.keys(), content, rng).sealed.value);
-  const auto sealed = roles::seal_grant(policy.patient, policy.doctor, AgreedKeys{}, content, unmarked);
+  auto sealed = roles::seal_grant(policy.patient, policy.doctor, AgreedKeys{}, content, unmarked);
+  mark_only_keys(sealed.sealed.value, encode_secret(content));
   still_secret(must(roles::open_grant(policy.patient, policy.doctor, AgreedKeys{}, sealed)).grant.keys.items.front());
 }
 
-// Seals a page that carries a token, and opens it in the same way.
+// Seals a page that carries a token, and opens it.
 void paged(const Parties& p, const SecretKey& token, Rng& rng) {
   const roles::Party hospital{p.view().licence_issuer, G1::generator(), p.hospital.signing.identity};
   const auto ask = [&](Rng& draws) {
@@ -211,8 +224,8 @@ void paged(const Parties& p, const SecretKey& token, Rng& rng) {
 
   SeededRng unmarked(2);
   const auto reader = ask(unmarked);
-  const SealedTo sealed = roles::seal_catalogue_answer(p.ppub, p.hospital.signing, reader.request(), answer, unmarked);
-  publish(ByteView(sealed.sealed.value).subspan(aead_nonce_size, encode(p.licence.signature).size()));  // the page's signature
+  SealedTo sealed = roles::seal_catalogue_answer(p.ppub, p.hospital.signing, reader.request(), answer, unmarked);
+  mark_only_keys(sealed.sealed.value, encode_secret(answer));
   const roles::CatalogueAnswer opened = must(reader.open(p.ppub, sealed));
   still_secret(std::get<roles::CataloguePage>(opened.results.items.front()).tokens.items.front().value());
 }
