@@ -164,9 +164,26 @@ std::map<Identity, Time> renewals_of(const roles::WriteSet& step) {
   return all;
 }
 
+// A later decision about the doctor settles it.
+void add_expired_consents(const roles::WriteSet& step, Time now, std::vector<SharingOffer>& offers) {
+  constexpr std::uint64_t lately = 90ULL * 86'400'000;  // ms
+  std::map<Identity, pat::HeldGrant> last;  // that followed
+  for (const pat::HeldGrant& held : pat::grants_of(step)) {
+    const Identity& doctor = held.policy.doctor;
+    if (last.contains(doctor) && last.at(doctor).policy.expires < held.made) last.erase(doctor);
+    const bool lasts_longer = !last.contains(doctor) || last.at(doctor).policy.expires < held.policy.expires;
+    if (doctor != care_team() && lasts_longer && !held.revocation && pat::view_of(step, held).topics() != 0) last[doctor] = held;
+  }
+  for (const auto& [doctor, held] : last) {
+    const Bytes32 id = offer_id(held, OfferKind::expired, doctor);
+    if (held.policy.expires <= now && now < held.policy.expires + lately && !step.get(pat::declined_offers, id))
+      offers.push_back({id, OfferKind::expired, {}, doctor});
+  }
+}
+
 struct SharingOfferRow {
   std::string offer;
-  OneOf<"held_back", "update", "hospital", "large", "renewal"> kind;
+  OneOf<"held_back", "update", "hospital", "large", "renewal", "expired"> kind;
   std::string grant;
   Flattened<GrantReader> reader;
   std::string hospital{};
@@ -188,6 +205,10 @@ SharingOfferRow say_offer(const Wallet& wallet, const SharingOffer& one, Report&
     report.say(wallet.say(Phrase::offer_renewal, {reader}));
     report.say("  " +
                (row.reader.team ? wallet.say(Phrase::how_to_renew_team, {*row.reader.team, id}) : wallet.say(Phrase::how_to_renew, {id})));
+    return row;
+  }
+  if (one.kind == OfferKind::expired) {
+    report.say(wallet.say(Phrase::offer_expired, {reader})).say("  " + wallet.say(Phrase::how_to_follow_again, {row.reader.doctor, id}));
     return row;
   }
   row.grant = to_hex(one.grant);
@@ -250,6 +271,7 @@ std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) 
   for (const auto& [reader, until] : renewals_of(step)) {
     if (now < until) offers.push_back({hash({as_bytes("renewal"), encode(reader)}), OfferKind::renewal, {}, reader});
   }
+  add_expired_consents(step, now, offers);
   return offers;
 }
 

@@ -11,6 +11,7 @@ enum class OfferKind : std::uint8_t {
   hospital,  // where a consent that follows does not
   large,  // a later record that is too long for the wallet to look into
   renewal,  // of a consent that ended with earlier keys; it has no grant and no hospital
+  expired,  // likewise, of one that kept a doctor up to date and has lately run out
 };
 
 struct SharingOffer {

@@ -54,6 +54,16 @@ TEST_F(OffersToShare, have_a_new_medicine_once_a_shared_one_is_stopped) {
   EXPECT_EQ(offered()[OfferKind::update], Numbers{next.notice.place});
 }
 
+TEST_F(OffersToShare, have_a_consent_that_followed_and_has_run_out) {
+  const Time end = must(give(choice_of({arrives().name()}))).at(0).held.policy.expires;
+  EXPECT_TRUE(sharing_offers(view(), end).empty());
+  must(give(choice_of({}, clinical::all_topics)));
+  const SharingOffer offer = sharing_offers(view(), end).at(0);
+  EXPECT_TRUE(offer.kind == OfferKind::expired && offer.reader == doctor_id);
+  change([&](WriteSet& one) { decline_offer(one, offer); });
+  EXPECT_TRUE(sharing_offers(view(), end).empty());
+}
+
 TEST_F(OffersToShare, have_the_newest_version_for_a_list_grant) {
   change([&](WriteSet& one) { note_catalogue_support(one, doctor_id, false); });
   const HeldRecord first = arrives();

@@ -53,7 +53,7 @@ function Offers() {
           key={one.offer}
           href={addressOf("sharing", "offer", one.offer)}
           icon="share"
-          title={say(one.kind === "renewal" ? "offer_again" : "offer", { doctor: readerName(one) })}
+          title={say(one.grant ? "offer" : "offer_again", { doctor: readerName(one) })}
           hint={say(`offer_${one.kind}`, { hospital: hospitalName(one.hospital), n: one.records.length })}
         />
       ))}

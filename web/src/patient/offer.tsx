@@ -13,7 +13,7 @@ import { coveredIn } from "./shared_records.tsx";
 export function OfferPage({ id }: { id: string }) {
   const { report, error } = useReport("offers", { offline: true });
   const offer = report?.offers.find((one) => one.offer === id);
-  if (offer) return offer.kind === "renewal" ? <Renewal of={offer} /> : <Offer of={offer} />;
+  if (offer) return offer.grant ? <Offer of={offer} /> : <Renewal of={offer} />;
   return (
     <Page title={sayPatient("sharing")} up={["home"]}>
       <Troubles of={{ error }} />
@@ -57,13 +57,19 @@ function Decline({ of: { offer } }: { of: SharingOfferRow }) {
 
 // A doctor has to meet the new keys first. A care team does not.
 function Renewal({ of: offer }: { of: SharingOfferRow }) {
-  const { team } = offer;
+  const { doctor, kind, team } = offer;
+  const needsCard = kind === "renewal" && !team;
+  const form = team ? addressOf("sharing", "team", team) : addressOf("sharing", "give", "none", doctor);
   return (
-    <Page title={sayPatient("offer_again", { doctor: readerName(offer) })} up={["home"]} lead={sayPatient("offer_renewal")}>
-      {!team && <p>{say("renew_how")}</p>}
+    <Page
+      title={sayPatient("offer_again", { doctor: readerName(offer) })}
+      up={["home"]}
+      lead={sayPatient(kind === "renewal" ? "offer_renewal" : "offer_expired")}
+    >
+      {needsCard && <p>{say("renew_how")}</p>}
       <div class="actions">
-        <a class="button main" href={team ? addressOf("sharing", "team", team) : addressOf("sharing", "card")}>
-          {team ? say("team_title") : sayPatient("own_card")}
+        <a class="button main" href={needsCard ? addressOf("sharing", "card") : form}>
+          {needsCard ? sayPatient("own_card") : say("share")}
         </a>
         <Decline of={offer} />
       </div>

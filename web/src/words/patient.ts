@@ -36,6 +36,7 @@ export const { say, tell, table } = wordsOf({
     "Sharing ended when the other devices were signed out. They get no new records, not even an allergy.",
     "其他设备退出后，授权已随之终止。对方收不到任何新病历，包括过敏记录。",
   ],
+  offer_expired: ["Your consent has run out, so this doctor is no longer kept up to date.", "授权已到期，这位医生不再收到新病历。"],
   offer_hospital: ["New records at {hospital} are not shared automatically yet.", "{hospital}的新病历目前不会自动共享。"],
   new_records: ["New records", "新病历"],
   nothing_new: ["You have no new records", "没有新病历"],
