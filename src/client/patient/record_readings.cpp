@@ -33,6 +33,7 @@ std::vector<std::string> written_keywords(const roles::WriteSet& step, const Tra
 // Earlier releases stored some clinical files as they came.
 bool awaits_readers(std::string_view media_type, std::string_view text) {
   if (text.starts_with('{')) return clinical::needs_new_reading(text);
+  if (text.substr(0, 4096).find("ClinicalDocument") != std::string_view::npos) return true;
   return clinical::is_among(media_type, {"application/hl7-v3+xml", "application/zip"}) ||
          clinical::is_among(text.substr(0, 4), {"MSH|", "FHS|", "BHS|"});
 }

@@ -63,17 +63,20 @@ std::map<pat::RecordName, Time> last_reads(const roles::WriteSet& step, std::spa
 }
 
 // A take-back is for all versions, so a correction stands for the earlier ones that are shared alike.
-void fold_versions(const roles::WriteSet& step, pat::SharedRecords& all, std::map<pat::RecordName, Time>& reads) {
+// Returns the records of which such a version was read.
+pat::RecordNames fold_versions(const roles::WriteSet& step, pat::SharedRecords& all, const std::map<pat::RecordName, Time>& reads) {
+  pat::RecordNames read_before;
   for (const auto& [name, one] : all) {
     const auto record = pat::record_at(step, name);
     if (!record || pat::note_of(step, record->htxm()).value_or(roles::RecordNote{}).withdraws) continue;
     for (const TransactionHash& version : pat::versions_up_to(step, record->htxm())) {
       const auto earlier = all.find(step.get(pat::records_by_hash, version).value_or(name));
       if (earlier == all.end() || earlier->first == name || earlier->second.is_covered() != one.is_covered()) continue;
-      if (reads.contains(earlier->first)) reads.try_emplace(name, reads.at(earlier->first));
+      if (reads.contains(earlier->first) || read_before.contains(earlier->first)) read_before.insert(name);
       all.erase(earlier);
     }
   }
+  return read_before;
 }
 
 // A title such as "Medicine started" does not tell the patient what went out unseen.
@@ -104,9 +107,9 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
   TRY(std::vector<pat::GrantView> consent, input.grant.consent(wallet, Phrase::no_such_grant));
   roles::WriteSet step = wallet.step();  // which is dropped
   pat::SharedRecords all = pat::shared_records(step, consent);
-  auto reads = last_reads(step, consent);
+  const auto reads = last_reads(step, consent);
   for (const auto& [name, time] : reads) all.try_emplace(name, pat::SharedRecord{pat::SharedState::added});
-  fold_versions(step, all, reads);
+  const pat::RecordNames read_before = fold_versions(step, all, reads);
   const auto contents = unseen_contents(wallet, all);
   const pat::OtherReaders others(step, consent.front().reader(), wall_clock());
   Reported<SharedRecordList> report;
@@ -119,6 +122,7 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
     row.why = wallet.say(shared_phrase(one));
     row.others = others_in_words(wallet, others.of(name));
     if (reads.contains(name)) row.read = reads.at(name);
+    if (!row.read && read_before.contains(name)) row.why = wallet.say(Phrase::shared_read_before, {row.why});
     rows.push_back({row.record, row.why, row.read ? wallet.say(Phrase::shared_read, {to_text(*row.read)}) : "", one_line(row.title)});
     if (contents.contains(row.record)) rows.push_back({"", "", "", contents.at(row.record)});
     if (!one.is_covered() && !row.others.empty()) rows.push_back({"", "", "", row.others});

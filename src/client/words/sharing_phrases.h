@@ -62,6 +62,7 @@
   X(offer_expired, "Your consent for {0} has run out, so they are no longer kept up to date.")                                                                                                                \
   X(how_to_follow_again,                                                                                                                                                                                      \
     "to share again: caduceus patient grant --doctor {0} --follow --days 365 --purpose treatment; or else: caduceus patient decline-offer {1}")                                                               \
+  X(shared_read_before, "{0}; only an earlier version was read")                                                                                                                                              \
   X(how_to_take_offer, "to share: caduceus patient extend {0} {1}; or else: caduceus patient decline-offer {2}")                                                                                              \
   X(which_offer, "which offer? Give its id: caduceus patient offers shows them")                                                                                                                              \
   X(offer_declined, "This is not shared, and will not be offered again.")                                                                                                                                     \
