@@ -92,8 +92,7 @@ clinical::Texts main_entries_of(const DoctorChart& chart, std::size_t source) {
   clinical::Texts names;
   const auto read = clinical::record_entries(chart.json_of(source), chart.chart.language, chart.chart.now);
   for (const clinical::Entry& entry : read.entries) {
-    if (entry.kind != clinical::Kind::patient && entry.kind <= clinical::Kind::problem && !entry.is_denial)
-      names.push_back(shown_text(entry.name, 80));
+    if (entry.kind <= clinical::Kind::problem && !entry.is_denial) names.push_back(shown_text(entry.name, 80));
   }
   return names;
 }
