@@ -130,22 +130,40 @@ void say_line(const ChartPresenter& presenter, const clinical::Line& line, std::
     rows.push_back({"", date.empty() ? presenter.format().say("undated"_t) : date, chart.sources[entry.source].name, one_line(text)});
   };
   const Entry& entry = chart.entries[line.entry];
-  add_row(entry, presenter.shown(line).text);
-  // The strength of an insulin, or that an implant forbids an MRI.
-  const bool needs_facts = entry.kind == clinical::Kind::implant || entry.kind == clinical::Kind::medicine;
-  for (const clinical::Fact& fact : needs_facts ? entry.facts : clinical::Facts())
+  const ShownEntry shown = presenter.shown(line);
+  add_row(entry, shown.text);
+  // The strength of an insulin, that an implant forbids an MRI, or what a result's report says.
+  const bool needs_facts = entry.kind == clinical::Kind::implant || entry.kind == clinical::Kind::medicine || is_observed(entry);
+  clinical::Facts facts = needs_facts ? shown.facts : clinical::Facts();
+  presenter.format().add(facts, "Range"_t, stands_out(entry) ? entry.range : "");
+  for (const clinical::Fact& fact : facts)
     rows.push_back({"", "", "", "  " + one_line(presenter.format().labelled(fact.label, fact.value))});
   for (const std::string& note : entry.kind <= clinical::Kind::result ? entry.notes : clinical::Texts())
     rows.push_back({"", "", "", "  " + one_line(note)});
-  clinical::Facts context;
-  presenter.format().add(context, "Range"_t, stands_out(entry) ? entry.range : "");
-  presenter.format().add(context, "Its report"_t, entry.report_remarks);
-  for (const clinical::Fact& fact : context)
-    rows.push_back({"", "", "", "  " + one_line(presenter.format().labelled(fact.label, fact.value))});
   for (std::size_t i = 0; entry.kind == clinical::Kind::result && i < std::min(most_earlier, line.merged.size()); ++i) {
     const Entry& other = chart.entries[line.merged[i]];
     if (!other.is_quoted) add_row(other, "↳ " + shown_entry(presenter.format(), other).text);
   }
+}
+
+void say_section(const ChartPresenter& presenter, Section section, ChartExtent extent, Report& report) {
+  const std::vector<clinical::Line>& lines = presenter.chart().lines(section);
+  const std::string none = presenter.empty_text(section), title = presenter.format().say(heading_of(section).title);
+  if (lines.empty() && none.empty()) return;
+    // Hundreds of orders and notes would push the allergies off the screen.
+  const bool is_cut =
+      extent == ChartExtent::brief && section >= Section::planned_medicines && std::ranges::none_of(lines, &clinical::Line::is_on_summary);
+  const bool is_counted = is_cut || section >= Section::documents;
+  std::vector<std::vector<std::string>> rows;
+  for (const clinical::Line& line : lines) {
+    if (!is_counted || presenter.chart().entries[line.entry].status == clinical::Status::not_done) say_line(presenter, line, rows);
+  }
+  if (is_counted) {
+    report.say(presenter.format().labelled(title, std::to_string(lines.size()))).say_in_columns(rows);
+    return;
+  }
+  if (rows.empty()) rows.push_back({"", none});
+  report.say(title).say_in_columns(rows);
 }
 
 using Remarks = std::map<std::size_t, clinical::Remark>;
@@ -248,21 +266,7 @@ void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent exte
   for (const std::string& sentence : presenter.completeness())
     report.say((cutoff && sentence == cutoff->text ? "! " : "  ") + one_line(sentence));
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
-    const auto section = static_cast<Section>(i);
-    const std::vector<clinical::Line>& lines = presenter.chart().lines(section);
-    const std::string none = presenter.empty_text(section), title = presenter.format().say(heading_of(section).title);
-    if (lines.empty() && none.empty()) continue;
-    // Hundreds of orders and notes would push the allergies off the screen.
-    const bool is_cut = extent == ChartExtent::brief && section >= Section::planned_medicines &&
-                        std::ranges::none_of(lines, &clinical::Line::is_on_summary);
-    if (is_cut || section >= Section::documents) {
-      report.say(presenter.format().labelled(title, std::to_string(lines.size())));
-      continue;
-    }
-    std::vector<std::vector<std::string>> rows;
-    for (const clinical::Line& line : lines) say_line(presenter, line, rows);
-    if (rows.empty()) rows.push_back({"", none});
-    report.say(title).say_in_columns(rows);
+    say_section(presenter, static_cast<Section>(i), extent, report);
   }
   if (extent == ChartExtent::whole) say_stays(chart_stays(presenter), presenter.chart().language, report);
 }

@@ -43,9 +43,11 @@ class Allergens {
     };
     const auto is_boundary = [&](std::size_t i) { return i == 0 || !is_letter(i - 1) || !is_letter(i); };
     for (std::size_t at = 0; at < text.size(); ++at) {
-      if (!is_boundary(at)) continue;
       for (const std::size_t size : sizes_) {
-        const auto one = is_boundary(at + size) ? by_name_.find(std::u32string_view(text).substr(at, size)) : by_name_.end();
+        // A long name is in another word for a reason, as in "benzylpenicillin". "Iron" is in "spironolactone" by chance.
+        constexpr std::size_t long_name = 8;
+        if (at + size > text.size() || (size < long_name && !(is_boundary(at) && is_boundary(at + size)))) continue;
+        const auto one = by_name_.find(std::u32string_view(text).substr(at, size));
         if (one != by_name_.end()) found.insert(one->second);
       }
     }

@@ -11,6 +11,7 @@
 #include "core/clinical/merging.h"
 #include "core/clinical/missed_entries.h"
 #include "core/clinical/original.h"
+#include "core/clinical/replaced_documents.h"
 #include "core/clinical/reports.h"
 #include "core/clinical/scopes.h"
 #include "core/clinical/stops.h"
@@ -167,7 +168,9 @@ Chart chart_of(ChartInput input) {
   choose_patient(chart, people);
   label_strangers(chart);
   chart.fates.assign(chart.entries.size(), Fate::shown);
-  chart.newest = reconcile_versions(chart);
+  const Successions replaced = apply_replacements(chart);
+  chart.newest = reconcile_versions(chart).newest;
+  for (const auto& [later, earlier] : replaced) chart.newest[earlier] = later;
   resolve_links(chart);
   apply_stops(chart);
   apply_scopes(chart);

@@ -181,7 +181,7 @@ TEST(context, a_stay_is_followed_across_records) {
       "Request", "Heparin", "'authoredOn':'2021-03-02','encounter':{'identifier':{'value':'V1'}}," + status("category", "inpatient"));
   const std::string admitted = stay("in-progress", "'period':{'start':'2021-03-01'},'reasonCode':[{'text':'Chest pain'}]");
   const std::string left = stay("finished", "'period':{'end':'2021-03-06'}");
-  const auto current = ElementsAre("medicines: Heparin (inpatient order)");
+  const auto current = ElementsAre("medicines: Heparin (inpatient order; not known whether it continues)");
   EXPECT_THAT(charted({admitted, order, {left, "h2"}}), current);
   EXPECT_THAT(charted({admitted, order, left, admitted}), current) << "the discharge was cancelled";
   EXPECT_THAT(charted({admitted, order, stay("cancelled")}), ElementsAre(HasSubstr("admission that was cancelled")));
@@ -189,6 +189,88 @@ TEST(context, a_stay_is_followed_across_records) {
   EXPECT_THAT(all_texts(chart), ElementsAre("past_medicines: Heparin (during the stay of 2021-03-01 – 2021-03-06)"));
   ASSERT_EQ(chart.stays.size(), 1U);
   EXPECT_EQ(ChartPresenter(chart).stay_title(chart.entries[chart.stays[0]]), "hospital stay: Chest pain");
+}
+
+TEST(context, an_order_ends_with_the_whole_admission_and_an_unclear_one_is_marked) {
+  const auto after = [](const std::string& ward, const std::string& admission, const std::string& category) {
+    const std::string stay = "'class':{'code':'IMP'},'period':{'start':'2026-12-20'},'status':'";
+    return charted({resource("Encounter", stay + admission + "','id':'all'"),
+                    resource("Encounter", stay + ward + "','id':'icu','partOf':{'reference':'Encounter/all'}"),
+                    medicine("Request", "Heparin", "'encounter':{'reference':'Encounter/icu'}," + status("category", category))})
+        .at(0);
+  };
+  EXPECT_EQ(after("finished", "in-progress", "inpatient"), "medicines: Heparin (inpatient order)");
+  EXPECT_EQ(after("in-progress", "finished", "inpatient"), "stopped_medicines: Heparin (during the stay of 2026-12-20)");
+  EXPECT_EQ(after("finished", "finished", ""), "medicines: Heparin (during the stay of 2026-12-20; not known whether it continues)");
+  EXPECT_EQ(after("finished", "finished", "discharge"), "medicines: Heparin");
+}
+
+TEST(context, a_number_hides_no_abnormal_one_that_may_be_later_or_of_another_test) {
+  const std::string high = "'id':'a','code':{'text':'X'},'valueInteger':62," + status("interpretation", "H"),
+                    plain = "'id':'b','code':{'text':'X'},'valueInteger':4";
+  const auto after = [&](const std::string& time) {
+    return charted({observation(high + ",'effectiveDateTime':'2026-12-01'"), observation(plain + "," + time)});
+  };
+  EXPECT_THAT(after("'effectiveDateTime':'2026-12-02'"), ElementsAre("results: X: 4"));
+  EXPECT_THAT(after("'effectiveDateTime':'2026-12-01T08:00:00Z'"), ElementsAre(HasSubstr("X: 62 (high)")));
+  EXPECT_THAT(after("'issued':'2026-12-20T08:00:00Z'"), Contains("results: X: 62 (high)"));
+  EXPECT_THAT(charted({bundle({observation(high), report_with("Aorta", "2025", {"a"})}),
+                       bundle({observation(plain), report_with("Bile duct", "2026", {"b"})})}),
+              ElementsAre("results: X: 4 — Also recorded (h1:1, 2025, Aorta): X: 62 (high)."));
+  EXPECT_THAT(
+      charted({observation("'code':{'text':'Gas'},'effectiveDateTime':'2025','component':[{" + high + "}]"),
+               observation("'code':{'text':'Gas'},'effectiveDateTime':'2026','component':[{'code':{'text':'pH'},'valueInteger':7}]")}),
+      Contains("results: Gas: X 62 (high)"));
+}
+
+TEST(context, routine_results_and_messages_push_no_finding_or_note_off_the_summary) {
+  const Texts names{"a", "b", "c", "d", "e", "f", "g"};
+  Texts all{resource("DiagnosticReport", "'code':{'text':'CT'},'effectiveDateTime':'2025','conclusion':'Haematoma'"),
+            resource("DocumentReference", "'description':'Letter','date':'2025'"), report_with("Urine", "2026", names)};
+  for (const std::string& name : names) {
+    all.push_back(observation(coded("code", name).append("'valueCodeableConcept':{'text':'None'},'id':'").append(name).append("'")));
+    all.push_back(observation(coded("code", name + "2") + "'valueInteger':4,'effectiveDateTime':'2026'"));
+    all.push_back(resource("Composition", "'title':'Transfer','date':'2026','meta':{'tag':[{'system':'caduceus:derived'}]}"));
+  }
+  EXPECT_THAT(summary_texts(chart_from({bundle(all)})), AllOf(Contains("results: CT: Haematoma"), Contains("documents: Letter")));
+}
+
+TEST(context, a_later_entry_of_the_same_code_does_not_rewrite_the_past) {
+  const std::string clot = coded("code", "128053003", "DVT");
+  EXPECT_THAT(charted({condition(clot + "'recordedDate':'2010'," + status("clinicalStatus", "resolved")),
+                       condition(clot + "'recordedDate':'2020'," + status("verificationStatus", "refuted"))}),
+              ElementsAre("past_problems: DVT (resolved) — Conflict (h1:2, 2020): DVT (refuted, ruled out)."));
+  const auto operation = [](const std::string& name) {
+    return resource("Procedure", coded("code", "387713003", name) + "'status':'completed'");
+  };
+  EXPECT_THAT(charted({operation("Splenectomy"), operation("Biopsy")}), ElementsAre("procedures: Biopsy", "procedures: Splenectomy"));
+  const std::string device = "'patient':{},'type':{'text':'Pacemaker'},'status':";
+  EXPECT_THAT(charted({resource("Device", device + "'active'"), resource("Device", device + "'inactive'")}),
+              Contains("implants: Pacemaker"));
+}
+
+TEST(context, a_number_or_the_order_of_arrival_alone_decides_nothing_in_silence) {
+  const auto item = [](const std::string& name, const std::string& state, const std::string& year) {
+    return medicine("Request", name, "'identifier':[{'system':'urn:a','value':'5'}],'status':'" + state + "','authoredOn':'" + year + "'");
+  };
+  EXPECT_THAT(charted({item("Cortisone tablets", "active", "2025"), item("Cortisone cream", "stopped", "2026")}),
+              Contains(StartsWith("medicines: Cortisone tablets")));
+  EXPECT_THAT(charted({item("X", "stopped", "2025"), item("X", "active", "2025")}), ElementsAre(HasSubstr("also sent as stopped")));
+  EXPECT_THAT(charted({item("X", "stopped", "2025"), item("X", "active", "2026")}), ElementsAre("medicines: X"));
+}
+
+TEST(context, advice_against_a_vaccine_or_a_treatment_is_an_alert) {
+  const Chart chart = chart_from(
+      {resource("ServiceRequest", "'code':{'text':'MRI'},'intent':'proposal','doNotPerform':true"),
+       resource(
+           "ImmunizationRecommendation",
+           "'recommendation':[{'vaccineCode':[{'text':'Flu'}],'contraindicatedVaccineCode':[{'text':'BCG'}]},{'vaccineCode':[{'text':'MMR'}]," +
+               status("forecastStatus", "contraindicated") + "}]")});
+  EXPECT_THAT(texts(chart, Section::alerts),
+              ElementsAre("Vaccination advice: must not be done: BCG; MMR", StartsWith("Order: MRI (must not be done")));
+  EXPECT_THAT(summary_texts(chart_from(
+                  {resource("Immunization", "'vaccineCode':{'text':'MMR'},'status':'not-done','statusReason':{'text':'steroids'}")})),
+              ElementsAre("other_entries: MMR (not done; reason: steroids)"));
 }
 
 TEST(context, a_list_marks_what_its_own_issuers_earlier_list_had) {
@@ -213,9 +295,13 @@ TEST(context, the_highest_version_of_a_document_replaces_the_others) {
              "Composition",
              "'meta':{'tag':[{'system':'caduceus:derived'}]},'extension':[{'url':'caduceus:set-id'," "'valueIdentifier':{'value':'S'}},{'url':'clinicaldocument-versionNumber','valueString':'" +
                  number + "'}]"),
-         medicine("Statement", name, "'status':'active'")});
+         name.empty() ? resource("Binary", "'contentType':'application/pdf'") : medicine("Statement", name, "'status':'active'")});
   };
   EXPECT_THAT(texts(chart_from({version("2", "Hydroxyzine"), version("1", "Hydralazine")}), Section::medicines),
+              ElementsAre("Hydroxyzine"));
+  EXPECT_THAT(texts(chart_from({version("2", "Hydroxyzine"), version("3", ""), version("1", "Hydralazine")}), Section::medicines),
+              ElementsAre("Hydroxyzine (may be outdated: its document was replaced)"));
+  EXPECT_THAT(texts(chart_from({version("1", "Hydralazine"), version("2", ""), version("3", "Hydroxyzine")}), Section::medicines),
               ElementsAre("Hydroxyzine"));
 }
 
@@ -237,6 +323,7 @@ TEST(context, a_medicine_with_an_allergys_code_or_whole_name_is_marked) {
   EXPECT_TRUE(is_marked("Allergy to penicillins", "Oral penicillin V"));
   EXPECT_TRUE(is_marked("青霉素过敏", "注射用青霉素钠"));
   EXPECT_TRUE(is_marked("Érythromycine", "érythromycine 500 mg"));
+  EXPECT_TRUE(is_marked("Penicillin", "Benzylpenicillin"));
   EXPECT_FALSE(is_marked("Diclofenac sodium", "Sodium chloride 0.9%"));
   EXPECT_FALSE(is_marked("Iron", "Spironolactone"));
 }

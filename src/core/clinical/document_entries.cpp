@@ -30,6 +30,7 @@ constexpr auto type_names = std::to_array<TypeName>({
     {"FamilyMemberHistory", "Family history"_t},
     {"Goal", "Goal"_t},
     {"ImagingStudy", "Imaging study"_t},
+    {"ImmunizationRecommendation", "Vaccination advice"_t},
     {"Invoice", "Invoice"_t},
     {"Medication", "Medicinal product"_t},
     {"NutritionOrder", "Diet"_t},
@@ -247,11 +248,11 @@ void EntryReader::read_other_status() {
   if (resource_["doNotPerform"].is_true()) {
     entry_.labels.insert(entry_.labels.begin(), format_.say("must not be done"_t));
     entry_.reason = reasons();
-    if (entry_.status == Status::current) entry_.status = Status::forbidden;
+    if (entry_.status <= Status::planned) entry_.status = Status::forbidden;
   }
 }
 
-// A care plan that forbids an activity is an alert.
+// A care plan that forbids an activity, or advice against a vaccine, is an alert.
 void EntryReader::read_prohibitions() {
   Texts forbidden;
   for (const Value& activity : resource_["activity"].list()) {
@@ -260,6 +261,11 @@ void EntryReader::read_prohibitions() {
     forbidden.push_back(first_of({format_.list({format_.name(detail["code"]), format_.name(detail["productCodeableConcept"]),
                                                 referenced_name(detail["productReference"]), detail["description"].text()}),
                                   "?"}));
+  }
+  for (const Value& advice : resource_["recommendation"].list()) {
+    for (const Value& vaccine : advice["contraindicatedVaccineCode"].list()) forbidden.push_back(format_.name(vaccine));
+    if (status_code(advice["forecastStatus"]) == "contraindicated")
+      forbidden.push_back(first_of({format_.names(advice["vaccineCode"]), format_.name(advice["targetDisease"]), "?"}));
   }
   if (forbidden.empty()) return;
   entry_.kind = Kind::alert;

@@ -39,9 +39,16 @@ bool lacks_result(const Entry& entry) {
   return entry.status == Status::cancelled || (entry.value.empty() && entry.notes.empty() && !stands_out(entry));
 }
 
-// Dated measurements form a series. Other results share a line only if they read alike.
+// Dated measurements with the same components form a series. A date of issue cannot be compared with one of collection.
+// Other results share a line only if they read alike.
 std::string result_key(const Entry& result) {
-  if (!result.time.empty() && result.is_measurement) return test_key(result);
+  if (!result.time.empty() && result.is_measurement) {
+    std::set<std::string> parts;
+    for (const Entry& part : result.parts) {
+      if (result.kind == Kind::result && part.is_measurement) parts.insert(wording_key(part.name));
+    }
+    return test_key(result) + (result.has_clinical_time ? "\ttaken\t" : "\tissued\t") + joined({parts.begin(), parts.end()}, "\t");
+  }
   return wording_key(result.name) + "\n" + result.type_name + "\n" + result.value + "\n" + joined(result.notes, "\n") + "\n" +
          std::to_string(static_cast<int>(result.flag)) + (stands_out(result) ? joined(result.labels, "\n") : "");
 }
@@ -77,12 +84,21 @@ std::vector<Group> line_groups(const Chart& chart, const Group& family) {
     const bool is_constant = std::ranges::all_of(family, [&](std::size_t i) { return is_blood_group(chart.entries[i]); });
     return is_constant ? std::vector<Group>{family} : result_groups(chart, family);
   }
-  if (first.kind != Kind::medicine && first.kind != Kind::problem) return {family};
+  // An inactive pacemaker may be in the body beside its successor.
+  if (first.kind == Kind::implant)
+    return split_by(chart, family, [](const Entry& one) { return one.status == Status::current ? "\n" + joined(one.labels, "\n") : ""; });
+  if (first.kind != Kind::medicine && first.kind != Kind::problem && first.kind != Kind::procedure) return {family};
   std::vector<Group> all;
   for (const Group& worded : split_by(chart, family, [](const Entry& one) { return one.is_named ? wording_key(one.name) : ""; })) {
     for (Group& group : split_by(chart, worded, [](const Entry& one) { return one.route; })) all.push_back(std::move(group));
   }
   return all;
+}
+
+std::string examination_of(const Chart& chart, const Entry& entry) {
+  if (!entry.is_measurement || !entry.report || has_loinc(entry) || !entry.specimen.empty()) return {};
+  const Entry& report = chart.entries[*entry.report];
+  return report.is_nameless || report.name == entry.name ? std::string() : excerpt(report.name);
 }
 
 std::string specimen_key(const Entry& entry) {

@@ -81,6 +81,7 @@ std::vector<Link> links_of(const Resources& record, const Resource& from, const 
     }
   };
   add(stay, resource[resource["encounter"].is_null() ? "context" : "encounter"]);
+  if (resource["resourceType"].raw() == "Encounter") add(stay, resource["partOf"]);
   add(specimen, resource["specimen"]);
   add(line, resource["result"]);
   add(line, resource["hasMember"]);

@@ -41,6 +41,14 @@ std::string start_of_dosages(const Value& resource) {
   return all.empty() ? std::string() : std::ranges::min(all);
 }
 
+// A stop may name its order only by number.
+void note_order_number(const Formatter& format, const Value& identifier, Entry& entry) {
+  std::string number = identifier["value"].text();
+  if (number.starts_with("placer/") || number.starts_with("filler/")) number.erase(0, number.find('/') + 1);
+  const std::string issuer = identifier["assigner"]["display"].text();
+  if (!number.empty()) entry.notes.push_back(format.say("Order number {0}"_t, {format.list({number, issuer})}));
+}
+
 }  // namespace
 
 void EntryReader::read_product() {
@@ -184,6 +192,7 @@ void EntryReader::forbid() {
 void EntryReader::read_medicine() {
   entry_.kind = Kind::medicine;
   read_product();
+  if (entry_.name.empty()) note_order_number(format_, resource_["identifier"], entry_);
   read_dosages();
   if (has_code(resource_["category"], {"inpatient"}) || entry_.type == "MedicationAdministration") entry_.tenure = Tenure::stay;
   if (has_code(resource_["category"], {"discharge", "outpatient", "community", "patientspecified"})) entry_.tenure = Tenure::lasting;

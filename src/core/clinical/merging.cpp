@@ -185,18 +185,23 @@ class Merger {
     Line line{newest == group.end() ? group.front() : *newest, {}, {}};
     const Entry& head = at(line.entry);
     const bool is_constant = is_blood_group(head);
-    std::set<std::string_view> names{head.name}, values{head.value};
+    const std::string examination = examination_of(chart_, head);
+    std::set<std::string> tests{head.name + examination}, values{head.value};
     for (const std::size_t i : group) {
       const Entry& other = at(i);
       if (!has_value(i)) continue;
       const bool differs = other.value != head.value || (other.source == head.source && other.name != head.name);
-      // With another name and scale, the last value may be of another test under the same code.
-      const bool is_other_test =
-          names.insert(other.name).second && stands_out(other) && (other.unit != head.unit || other.range != head.range);
+      // With another name or examination, the last value may be of another test, unless its scale shows that it is not.
+      const std::string its_examination = examination_of(chart_, other);
+      const bool has_one_scale =
+          other.unit == head.unit && other.range == head.range && (!head.range.empty() || its_examination == examination);
+      const bool is_other_test = tests.insert(other.name + its_examination).second && stands_out(other) && !has_one_scale;
+      // A day without a time, or a year, may be later than a moment in it.
+      const bool may_be_latest = times_[i] == times_[line.entry] || (stands_out(other) && head.time.starts_with(other.time));
       // A directive or a pregnancy does not end by a later observation.
       const bool is_other_state =
           !is_result(other) && !other.is_measurement && other.status == Status::current && values.insert(other.value).second;
-      if (is_other_test || is_other_state || (differs && (is_constant || times_[i] == times_[line.entry]))) line.conflicts.push_back(i);
+      if (is_other_test || is_other_state || (differs && (is_constant || may_be_latest))) line.conflicts.push_back(i);
     }
     return line;
   }
@@ -204,7 +209,7 @@ class Merger {
   [[nodiscard]] Line reconciled_line(const Group& group, const Endings& of_family) const {
     const Endings endings = endings_in(group);
     const Status best = at(std::ranges::min(group, {}, [&](std::size_t i) { return at(i).status; })).status;
-    if (best > Status::paused) return {ended_head(group, endings), {}, {}};
+    if (best > Status::paused) return ended_line(group, endings);
     Group in_force;
     std::ranges::copy_if(group, std::back_inserter(in_force), [&](std::size_t i) { return at(i).status == best; });
     // A dispense rarely has the dose.
@@ -239,6 +244,14 @@ class Merger {
       doses.push_back(&at(i).doses);
       line.conflicts.push_back(i);
     }
+  }
+
+  // That a thrombosis was ruled out once does not undo the one that the patient had.
+  [[nodiscard]] Line ended_line(const Group& group, const Endings& endings) const {
+    const std::size_t head = ended_head(group, endings);
+    const auto is_denied = [&](std::size_t i) { return at(i).status == Status::refuted || is_doubtful(at(i)); };
+    const auto had = std::ranges::find_if(group, [&](std::size_t i) { return at(i).status == Status::past && !is_denied(i); });
+    return is_denied(head) && had != group.end() ? Line{*had, {}, {head}} : Line{head, {}, {}};
   }
 
   // Chooses what heads a line in which nothing is in force: the last ending, unless the thing happened again since.

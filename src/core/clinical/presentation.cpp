@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/line_groups.h"
 #include "core/clinical/mentions.h"
 #include "core/clinical/stops.h"
 
@@ -299,7 +300,7 @@ std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other)
   const bool is_unlike = (head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name)) ||
                          (!head.route.empty() && !other.route.empty() && head.route != other.route);
   const bool is_further = source.hospital == chart_.sources[head.source].hospital && (other.status == head.status || is_unlike);
-  const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
+  const std::string where = format_.list({first_of({source.hospital_name, source.name}), when_of(other), examination_of(chart_, other)});
   return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
 }
 
@@ -325,6 +326,7 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }
   if (entry.kind <= Kind::allergy) shown.facts = earlier_notes(format_, chart_, line);
+  if (entry.range.empty()) format_.add(shown.facts, "Examination"_t, examination_of(chart_, entry));
   shown.name = first_of({joined(names, " / "), entry.name});
   for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
   // Why a medicine was stopped, such as a bleed, still matters when it is given again.
@@ -352,7 +354,8 @@ std::map<std::size_t, std::string> ChartPresenter::doubted_entries() const {
   };
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     const Entry& entry = chart_.entries[i];
-    if (entry.changed_by && !entry.is_ended_by_tag && chart_.fates[i] <= Fate::merged) add(i, shown_entry(format_, entry).text);
+    const bool is_doubted = entry.changed_by || (!is_observed(entry) && stands_out(entry));
+    if (is_doubted && !entry.is_ended_by_tag && chart_.fates[i] <= Fate::merged) add(i, shown_entry(format_, entry).text);
   }
   for (const Section section : {Section::medicines, Section::problems}) {
     for (const Line& line : chart_.lines(section)) {

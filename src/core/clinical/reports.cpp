@@ -62,7 +62,7 @@ class ResultContext {
     }
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       if (is_observed(at(i))) take_organism(i);
-      if (is_observed(at(i))) take_visit(at(i));
+      if (is_observed(at(i))) explain_date(at(i));
     }
   }
 
@@ -128,7 +128,8 @@ class ResultContext {
     result.is_text = result.is_text && organism.empty() && panel.empty() && !lines_.contains(i);
   }
 
-  void take_visit(Entry& result) {
+  void explain_date(Entry& result) {
+    if (!result.time.empty() && !result.has_clinical_time) format_.add(result.facts, "Date"_t, format_.say("that of its issue"_t));
     const auto visit = linked(result, Link::Role::stay);
     if (!result.time.empty() || !visit || at(*visit).time.empty()) return;
     result.time = at(*visit).time.substr(0, 10);

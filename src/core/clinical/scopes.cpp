@@ -37,6 +37,16 @@ std::string during_stay(const Formatter& format, const Entry& stay) {
   return format.say(stay.is_admission ? "during the stay of {0}"_t : "during the visit of {0}"_t, {days});
 }
 
+// A transfer ends a ward's encounter, and not the admission that it is part of.
+std::size_t whole_stay(const Chart& chart, std::size_t part) {
+  constexpr int deepest = 4;
+  for (int depth = 0; depth < deepest; ++depth) {
+    const auto whole = linked(chart.entries[part], Link::Role::stay);
+    if (whole && chart.entries[*whole].is_admission) part = *whole;
+  }
+  return part;
+}
+
 void apply_stay(Chart& chart, Entry& entry, std::size_t index, bool is_confined) {
   const Formatter format(chart.language);
   const Entry& stay = chart.entries[index];
@@ -45,13 +55,25 @@ void apply_stay(Chart& chart, Entry& entry, std::size_t index, bool is_confined)
   const bool is_later = entry.kind == Kind::medicine && end_of(stay.until) && seconds_of(entry.time) > end_of(stay.until);
   if (!is_confined || is_later || !stay.not_understood.empty()) {
     const bool is_unclear = entry.tenure != Tenure::lasting && (stay.is_admission || entry.kind == Kind::problem);
-    if (!is_later && (is_unclear || stay.status >= Status::cancelled)) format.add(entry.facts, "Recorded"_t, during_stay(format, stay));
+    if (is_later || (!is_unclear && stay.status < Status::cancelled)) return;
+    entry.labels.push_back(format.say("{0}; not known whether it continues"_t, {during_stay(format, stay)}));
+    entry.assessment = Assessment::doubtful;
     return;
   }
   entry.status = Status::past;
   entry.end = seconds_of(stay.until).value_or(chart.time_of(entry));
   entry.changed_by = index;
   entry.labels.push_back(during_stay(format, stay));
+}
+
+// The reader may lack the discharge, and few stays last a month.
+void label_inpatient_order(const Chart& chart, Entry& order) {
+  if (order.tenure != Tenure::stay || is_supply(order) || order.kind != Kind::medicine || order.status > Status::planned) return;
+  const Formatter format(chart.language);
+  const std::string label = format.say("inpatient order"_t);
+  const bool is_old = chart.time_of(order) + 30 * one_day < chart.now;
+  order.labels.push_back(is_old ? format.say("{0}; not known whether it continues"_t, {label}) : label);
+  if (is_old) order.assessment = Assessment::doubtful;
 }
 
 void apply_stays(Chart& chart) {
@@ -67,10 +89,8 @@ void apply_stays(Chart& chart) {
     if (entry.kind != Kind::medicine && entry.kind != Kind::problem) continue;
     const bool is_named = entry.tenure != Tenure::lasting && diagnosed_at.contains(i);
     const auto stay = is_named ? diagnosed_at[i] : linked(entry, Link::Role::stay);
-    if (stay) apply_stay(chart, entry, *stay, is_named || entry.tenure == Tenure::stay);
-    // The reader may lack the discharge.
-    if (entry.tenure == Tenure::stay && entry.type == "MedicationRequest" && entry.status <= Status::planned)
-      entry.labels.push_back(Formatter(chart.language).say("inpatient order"_t));
+    if (stay) apply_stay(chart, entry, whole_stay(chart, *stay), is_named || entry.tenure == Tenure::stay);
+    label_inpatient_order(chart, entry);
   }
 }
 

@@ -71,14 +71,16 @@ bool is_filed_apart(const Entry& one, const Entry& other) {
   return !a.empty() && !b.empty() && a != b;
 }
 
-// Many files count their ids from 1. An id alone makes no version of what has another wording, and another date or route.
-bool reuses_id(const Entry& one, const Entry& other) {
-  const auto has_only_id = [](const Entry& entry) {
+// Many files count their ids from 1, and all items of a prescription may have its number. Either label alone makes no
+// version of what has another wording, and another date or route. A message's order number stays when the order changes.
+bool reuses_label(const Entry& one, const Entry& other) {
+  const auto has_one_label = [](const Entry& entry) {
     const bool is_listed = entry.kind == Kind::medicine || entry.kind == Kind::problem;
-    return is_listed && entry.is_named && entry.lineage.identifiers.empty() && entry.lineage.version.value_or(1) <= 1;
+    const bool lacks_one = entry.lineage.identifiers.empty() || (entry.lineage.id.empty() && !entry.is_derived);
+    return is_listed && entry.is_named && lacks_one && entry.lineage.version.value_or(1) <= 1;
   };
   const auto differ = [](const std::string& a, const std::string& b) { return !a.empty() && !b.empty() && a != b; };
-  if (!has_only_id(one) || !has_only_id(other) || (!one.lineage.address.empty() && one.lineage.address == other.lineage.address))
+  if (!has_one_label(one) || !has_one_label(other) || (!one.lineage.address.empty() && one.lineage.address == other.lineage.address))
     return false;
   return wording_key(one.name) != wording_key(other.name) && (differ(one.time, other.time) || differ(one.route, other.route));
 }
@@ -86,8 +88,7 @@ bool reuses_id(const Entry& one, const Entry& other) {
 // Says whether two entries with one identifier and code are different items, as a prescription's cream and tablets are,
 // or the final results of two cultures under one order.
 bool is_other_item(const Entry& one, const Entry& other) {
-  if (one.lineage.id.empty() || other.lineage.id.empty()) return false;
-  if (one.lineage.id == other.lineage.id) return reuses_id(one, other);
+  if (one.lineage.id.empty() || other.lineage.id.empty() || one.lineage.id == other.lineage.id) return reuses_label(one, other);
   const auto is_final = [](const Entry& result) { return result.certainty == Certainty::confirmed && !is_revision(result); };
   if (is_result(one) && !one.is_derived && is_final(one) && is_final(other) && one.value != other.value) return true;
   if (one.kind != Kind::medicine && one.kind != Kind::problem) return false;
@@ -121,13 +122,12 @@ Texts labels_of(const Chart& chart, const Entry& entry) {
 }
 
 // Returns each entry that names an earlier version, with that version.
-using Updates = std::vector<std::pair<std::size_t, std::size_t>>;
-Updates updates_in(const Chart& chart) {
+Successions updates_in(const Chart& chart) {
   std::multimap<std::string, std::size_t> naming;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (!chart.entries[i].lineage.updates.empty()) naming.emplace(chart.entries[i].lineage.updates, i);
   }
-  Updates all;
+  Successions all;
   for (std::size_t i = 0; i < chart.entries.size() && !naming.empty(); ++i) {
     const Entry& earlier = chart.entries[i];
     if (!earlier.is_whole_resource || earlier.kind == Kind::context) continue;
@@ -141,7 +141,7 @@ Updates updates_in(const Chart& chart) {
 
 // Returns the entries that are among the updates or have a label in common with another, in order. Most have none, and
 // tables of all labels would outgrow the processor's cache. A collision of hashes only adds an entry.
-std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Updates& updates) {
+std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Successions& updates) {
   std::vector<std::pair<std::size_t, std::size_t>> hashes;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (chart.entries[i].kind == Kind::context) continue;
@@ -157,111 +157,6 @@ std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Up
   for (std::size_t i = 0; i < is_shared.size(); ++i) {
     if (is_shared[i]) all.push_back(i);
   }
-  return all;
-}
-
-// Returns a derived Composition, or the letter that is shown in its place.
-std::size_t shown_document(const Chart& chart, std::size_t composition) {
-  const Entry& wrapper = chart.entries[composition];
-  if (wrapper.kind != Kind::context) return composition;
-  for (std::size_t i = composition; i < chart.entries.size() && chart.entries[i].source == wrapper.source; ++i) {
-    if (chart.entries[i].type == "DocumentReference") return i;
-  }
-  return composition;
-}
-
-// Returns each derived document that names one of its hospital as replaced, with that one. An identifier that several
-// documents share names none.
-Updates named_replacements(const Chart& chart) {
-  std::map<std::string, std::vector<std::size_t>> documents;
-  const auto key = [&](const Entry& entry, const Texts& names) { return chart.sources[entry.source].hospital + "\n" + names.front(); };
-  std::vector<std::size_t> replacing;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    const Entry& entry = chart.entries[i];
-    if (!entry.is_derived || entry.type != "Composition") continue;
-    if (!entry.lineage.identifiers.empty()) documents[key(entry, entry.lineage.identifiers)].push_back(i);
-    if (!entry.lineage.replaces.empty()) replacing.push_back(i);
-  }
-  Updates all;
-  for (const std::size_t i : replacing) {
-    const std::vector<std::size_t>& named = documents[key(chart.entries[i], chart.entries[i].lineage.replaces)];
-    // The order keeps documents that name each other from both vanishing.
-    const auto order = [&](std::size_t one) {
-      return std::tuple(!chart.entries[one].lineage.replaces.empty(), chart.time_of(chart.entries[one]), one);
-    };
-    // One document may have come in several wrappings.
-    constexpr std::size_t most_copies = 16;
-    const auto is_copy = [&](std::size_t one) {
-      return chart.entries[one].lineage.address == chart.entries[named.front()].lineage.address &&
-             (one == named.front() || !chart.entries[one].lineage.address.empty());
-    };
-    if (named.empty() || named.size() > most_copies || !std::ranges::all_of(named, is_copy) || order(named.back()) >= order(i)) continue;
-    for (const std::size_t copy : named) all.emplace_back(i, copy);
-  }
-  return all;
-}
-
-// Adds the highest version in each hospital's set of documents, with each lower one.
-void add_set_versions(const Chart& chart, Updates& replacements) {
-  std::map<std::string, std::vector<std::size_t>> sets;
-  const auto version = [&](std::size_t i) { return chart.entries[i].lineage.version; };
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    const Entry& entry = chart.entries[i];
-    if (entry.is_derived && version(i) && !entry.lineage.document_set.empty())
-      sets[chart.sources[entry.source].hospital + "\n" + entry.lineage.document_set].push_back(i);
-  }
-  for (const auto& [name, documents] : sets) {
-    const std::size_t highest = std::ranges::max(documents, {}, version);
-    for (const std::size_t i : documents) {
-      if (version(i) < version(highest)) replacements.emplace_back(highest, i);
-    }
-  }
-}
-
-// Supersedes the marked entries, and all that was unwrapped from them.
-void supersede_with_contents(Chart& chart, std::vector<bool> is_gone) {
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    Entry& entry = chart.entries[i];
-    if (entry.within && is_gone[*entry.within]) is_gone[i] = true;
-    if (!is_gone[i] || (entry.kind == Kind::context && !entry.issuer)) continue;
-    chart.fates[i] = Fate::superseded;
-    entry.lineage = {};
-  }
-}
-
-// Lets stops follow their entries from one entry's record into another's.
-void count_as_correction(Chart& chart, std::size_t later, std::size_t earlier) {
-  const std::size_t to = chart.entries[later].source, from = chart.entries[earlier].source;
-  if (to != from) chart.sources[to].earlier_ids.push_back(chart.sources[from].id);
-}
-
-// Supersedes all that was derived from a replaced document. Its record counts as an earlier version of the one that remains.
-// Returns each replacing document with the replaced one.
-Updates supersede_replaced(Chart& chart) {
-  Updates replacements = named_replacements(chart), all;
-  add_set_versions(chart, replacements);
-  if (replacements.empty()) return all;
-  std::vector<std::size_t> successors(chart.entries.size());
-  std::iota(successors.begin(), successors.end(), 0);
-  const auto last_of = [&](std::size_t i) {
-    while (successors[i] != i) i = successors[i] = successors[successors[i]];
-    return i;
-  };
-  std::vector<bool> is_replaced(chart.sources.size()), is_gone(chart.entries.size());
-  for (const auto& [later, earlier] : replacements) {
-    const Entry& replaced = chart.entries[earlier];
-    const std::size_t last = last_of(later);
-    if (last == earlier || successors[earlier] != earlier || (!replaced.within && chart.entries[last].source == replaced.source)) continue;
-    successors[earlier] = last;
-    // A wrapped document is only a part of its record.
-    if (!replaced.within) is_replaced[replaced.source] = true;
-    all.emplace_back(shown_document(chart, later), shown_document(chart, earlier));
-  }
-  for (std::size_t i = 0; i < successors.size(); ++i) {
-    count_as_correction(chart, last_of(i), i);
-    is_gone[i] = successors[i] != i || is_replaced[chart.entries[i].source];
-  }
-  supersede_with_contents(chart, std::move(is_gone));
   return all;
 }
 
@@ -298,7 +193,7 @@ class Versions {
  public:
   explicit Versions(Chart& chart) : chart_(chart), parents_(chart.entries.size()) { std::iota(parents_.begin(), parents_.end(), 0); }
 
-  std::vector<std::size_t> reconcile() {
+  Reconciled reconcile() {
     for (const auto& [update, earlier] : updates_) link(update, earlier);
     link_by_keys();
     link_revisions();
@@ -309,12 +204,13 @@ class Versions {
     for (auto& [root, group] : groups) {
       put_newest_first(group);
       decide(group);
+      warn_of_revival(group);
       for (const std::size_t i : group) newest[i] = group.front();
     }
     end_results(newest);
     void_members(newest);
     supersede_documents();
-    return newest;
+    return {std::move(newest), std::move(successions_)};
   }
 
  private:
@@ -322,6 +218,7 @@ class Versions {
   struct LaterVersions {
     const Entry* last = nullptr;
     std::set<std::string> things;
+    std::size_t oldest = 0;
   };
 
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
@@ -470,7 +367,8 @@ class Versions {
     std::map<std::string, LaterVersions> by_hospital;
     for (const std::size_t i : group) {
       const bool is_in_force = at(i).status == Status::current;
-      const auto [place, is_last] = by_hospital.try_emplace(hospital_of(i), LaterVersions{&at(i), {}});
+      const auto [place, is_last] = by_hospital.try_emplace(hospital_of(i), LaterVersions{&at(i), {}, i});
+      if (!is_last) successions_.emplace_back(std::exchange(place->second.oldest, i), i);
       const bool contradicts = is_last && is_in_force != (newest.status == Status::current);
       const bool is_open_allergy =
           newest.kind == Kind::allergy && (!is_covered(at(i), place->second) || is_thinner_repeat(newest, at(i))) && is_in_force;
@@ -479,6 +377,16 @@ class Versions {
     }
     for (std::size_t k = group.size() - 1; k > 0; --k) keep_dose(chart_.entries[group[k - 1]], at(group[k]));
     if (newest.kind == Kind::medicine && at(group[1]).status <= Status::paused) chart_.entries[group.front()].ends_earlier_version = true;
+  }
+  // An old copy of an order may arrive after its stop.
+  void warn_of_revival(const std::vector<std::size_t>& group) {
+    Entry& newest = chart_.entries[group.front()];
+    const auto age = [](const Lineage& one) { return std::tie(one.version, one.updated, one.asserted, one.updates); };
+    const auto may_be_later = [&](std::size_t i) {
+      return chart_.fates[i] == Fate::superseded && at(i).status == Status::stopped && age(at(i).lineage) == age(newest.lineage);
+    };
+    if (newest.status == Status::current && std::ranges::any_of(group, may_be_later))
+      newest.cautions.push_back(Formatter(chart_.language).say("It was also sent as stopped, and nothing says which is newer."_t));
   }
   // Says whether a hospital's later versions restate or end an allergy, and adds it to them. An edit that names another
   // substance, or that is not understood, does neither.
@@ -504,8 +412,8 @@ class Versions {
   }
 
   // Returns each report that is cancelled or in error, with each result of any of its versions.
-  [[nodiscard]] Updates withdrawn_results(const std::vector<std::size_t>& newest) const {
-    Updates all;
+  [[nodiscard]] Successions withdrawn_results(const std::vector<std::size_t>& newest) const {
+    Successions all;
     std::map<std::string, std::size_t> orders;
     for (std::size_t i = 0; i < newest.size(); ++i) {
       const Entry& last = at(newest[i]);
@@ -527,7 +435,7 @@ class Versions {
   // A withdrawn report ends the newest version of each of its results, unless that came with the withdrawal or after it.
   void end_results(std::vector<std::size_t>& newest) {
     const Formatter format(chart_.language);
-    Updates waiting = withdrawn_results(newest);
+    Successions waiting = withdrawn_results(newest);
     // NOLINTNEXTLINE(modernize-loop-convert): panels add to the list
     for (std::size_t next = 0; next < waiting.size(); ++next) {
       const std::size_t by = waiting[next].first, i = newest[waiting[next].second];
@@ -576,60 +484,23 @@ class Versions {
       names.insert(names.end(), {at(i).lineage.id, at(i).lineage.address});
       for (const std::string& name : names) {
         const auto by = replacing.find(hospital_of(i) + "\n" + name);
-        if (by != replacing.end() && root_of(by->second) != root_of(i)) chart_.fates[i] = Fate::superseded;
+        if (by == replacing.end() || root_of(by->second) == root_of(i)) continue;
+        chart_.fates[i] = Fate::superseded;
+        successions_.emplace_back(by->second, i);
       }
     }
   }
 
   Chart& chart_;
-  Updates updates_ = updates_in(chart_);
+  Successions successions_;
+  Successions updates_ = updates_in(chart_);
   std::vector<std::size_t> candidates_ = entries_with_shared_labels(chart_, updates_);
   std::vector<std::size_t> parents_;  // a forest whose trees are the resources
 };
 
-// Supersedes what was unwrapped from an attachment that its hospital has withdrawn or replaced. The wrappers are reconciled
-// first and by themselves, so that a withdrawn entry cannot supersede its version in another document.
-void supersede_unwrapped(Chart& chart) {
-  std::set<std::size_t> holders;
-  for (const Entry& entry : chart.entries) {
-    if (entry.within) holders.insert(*entry.within);
-  }
-  if (holders.empty()) return;
-  Chart wrappers;
-  wrappers.sources = chart.sources;
-  std::vector<std::size_t> indexes;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    if (!is_among(chart.entries[i].type, {"DocumentReference", "DiagnosticReport", "Media", "Binary"})) continue;
-    indexes.push_back(i);
-    wrappers.entries.emplace_back(chart.entries[i]).members.clear();
-    wrappers.entries.back().links.clear();
-  }
-  wrappers.fates.assign(indexes.size(), Fate::shown);
-  const std::vector<std::size_t> newest = Versions(wrappers).reconcile();
-  std::set<std::size_t> ended;
-  for (std::size_t k = 0; k < indexes.size(); ++k) {
-    const Entry& last = wrappers.entries[newest[k]];
-    if (!holders.contains(indexes[k]) || chart.sources[last.source].hospital != chart.sources[wrappers.entries[k].source].hospital)
-      continue;
-    // A version that has only new metadata, or only a PDF, leaves the entries.
-    const bool is_renewed = newest[k] != k && holders.contains(indexes[newest[k]]);
-    if (is_renewed) count_as_correction(chart, indexes[newest[k]], indexes[k]);
-    if (is_renewed || last.status >= Status::past || wrappers.fates[newest[k]] == Fate::superseded) ended.insert(indexes[k]);
-  }
-  std::vector<bool> is_gone(chart.entries.size());
-  for (std::size_t i = 0; i < is_gone.size(); ++i) is_gone[i] = chart.entries[i].within && ended.contains(*chart.entries[i].within);
-  supersede_with_contents(chart, std::move(is_gone));
-}
-
 }  // namespace
 
-std::vector<std::size_t> reconcile_versions(Chart& chart) {
-  supersede_unwrapped(chart);
-  const Updates replaced = supersede_replaced(chart);
-  std::vector<std::size_t> newest = Versions(chart).reconcile();
-  for (const auto& [later, earlier] : replaced) newest[earlier] = later;
-  return newest;
-}
+Reconciled reconcile_versions(Chart& chart) { return Versions(chart).reconcile(); }
 
 std::string server_of(const Entry& entry) {
   const std::string& address = entry.lineage.address;

@@ -5,11 +5,18 @@
 
 namespace caduceus::clinical {
 
-// Marks the entries that a newer version supersedes. Returns for each entry the index of its resource's newest version.
-// For the last version of a result whose report was cancelled, that is the cancellation.
+using Successions = std::vector<std::pair<std::size_t, std::size_t>>;  // a later entry, and the one whose place it takes
+
+struct Reconciled {
+  // For each entry, its resource's newest version. For the last version of a result whose report was cancelled, the cancellation.
+  std::vector<std::size_t> newest;
+  Successions successions;  // within each hospital; those of one resource begin with the newest
+};
+
+// Marks the entries that a newer version supersedes.
 // A hospital's last version stays if it contradicts another hospital's newer one: that is a conflict, and is shown.
 // REQUIRES: the entries are in the order in which their records were written.
-[[nodiscard]] std::vector<std::size_t> reconcile_versions(Chart& chart);
+[[nodiscard]] Reconciled reconcile_versions(Chart& chart);
 
 // Returns the base URL of the server in an entry's address. Empty: the entry names none.
 [[nodiscard]] std::string server_of(const Entry& entry);

@@ -100,7 +100,7 @@ TEST(versions, of_a_document_in_error_leave_an_allergy_that_it_only_quotes) {
   EXPECT_THAT(charted({bundle({letter("final"), latex}), letter("entered-in-error")}), IsEmpty());
   EXPECT_THAT(charted({latex, bundle({letter("entered-in-error"), latex})}), ElementsAre("allergies: Latex"));
   EXPECT_THAT(charted({latex, bundle({letter("final"), latex}), letter("entered-in-error")}),
-              ElementsAre("allergies: Latex — Conflict (h1:2, 2026-12-26): Latex (entered in error)."));
+              ElementsAre("allergies: Latex — Conflict (h1:2, in a record of 2026-12-26): Latex (entered in error)."));
 }
 
 TEST(versions, include_a_letter_that_replaces_another) {
@@ -136,7 +136,7 @@ TEST(merging, shows_a_disagreement_as_a_conflict) {
   for (const std::string type : {"AllergyIntolerance", "Condition"}) {
     for (const std::string hospital : {"h1", "h2"}) {
       EXPECT_THAT(charted({said(type, "1", "confirmed"), {said(type, "2", "refuted"), hospital}}),
-                  ElementsAre(HasSubstr("s: X — Conflict (" + hospital + ":2, 2026-12-26): X (refuted, ruled out).")));
+                  ElementsAre(HasSubstr("s: X — Conflict (" + hospital + ":2, in a record of 2026-12-26): X (refuted, ruled out).")));
     }
   }
   EXPECT_THAT(charted({said("Condition", "1", "provisional"), said("Condition", "2", "refuted")}),

@@ -178,10 +178,7 @@ void translate_prescription(Translation& to, Segments order, Segments from) {
                {"authoredOn", clinical::first_of({to.time(orc[9]), to.sent})},
                {"requester", {{"display", clinician_in(orc[12])}}},
                {"note", list_of("text", to.take_notes(from))}};
-  if (from.front().name() == "ORC") {
-    const std::string numbers = clinical::joined({orc[2].code(), orc[3].code()}, " / ");
-    request["note"].push_back(Json{{"text", clinical::joined({"Order", numbers, "as reported by", to.sender}, " ")}});
-  } else {
+  if (from.front().name() != "ORC") {
     add_dosages(to, request, order, from);
     // Without a namespace, only the product shows that another system quotes the placer's number.
     const Field product = from.front()[from.front().name() == "RXE" ? 2 : 1];

@@ -105,7 +105,7 @@ TEST(interop, a_stay_is_listed_once_with_its_dates) {
 }
 
 TEST(interop, a_bare_stop_and_an_unread_goal_say_what_they_are_about) {
-  EXPECT_THAT(records_of_files({sample_file("same-order-number.2.hl7")}).at(0).json, HasSubstr("Order 5001 as reported by "));
+  EXPECT_THAT(lines({"same-order-number.2.hl7"}), Contains(line_like("not_understood", "Order number 5001, ONCO")));
   const std::string goal = with_text(cda_result("<value value='2' unit='g'/>"), "<observation>", "<observation moodCode='GOL'>");
   EXPECT_THAT(section_lines("30954-2", goal), Contains(line_like("results: Unread part", "Troponin")));
 }

@@ -33,15 +33,23 @@ std::string random_content(std::mt19937& random) {
        prescription_bundle("Warfarin " + number)});
 }
 
+// A wrapper adds only its own title.
+Texts summary_of_file(const std::string& file) {
+  Texts all = summary_texts(chart_from(records_of_files({file})));
+  std::erase_if(all, [](const std::string& line) { return line.starts_with("documents: "); });
+  return all;
+}
+
 TEST(unwrapping, the_same_content_gives_the_same_chart_in_every_wrapping) {
   for (unsigned seed = 0; seed < 48; ++seed) {
     std::mt19937 random(seed);
     std::string file = random_content(random);
-    const Texts bare = lines_of_files({file});
+    const Texts bare = lines_of_files({file}), summary = summary_of_file(file);
     ASSERT_FALSE(bare.empty());
     for (const std::size_t choice : {std::size_t{seed}, std::size_t{random()}}) {
       file = wrappings.at(choice % wrappings.size())(file);
       EXPECT_THAT(lines_of_files({file}), UnorderedElementsAreArray(bare)) << "seed " << seed;
+      EXPECT_THAT(summary_of_file(file), UnorderedElementsAreArray(summary)) << "seed " << seed;
     }
   }
 }
@@ -62,8 +70,10 @@ TEST(unwrapping, entries_end_with_their_wrapper_and_take_nothing_else_along) {
   EXPECT_THAT(lines_of_files({first, patients_message("MDM^T11", "TXA|1|DS||||||||||A")}), IsEmpty());
   EXPECT_THAT(lines_of_files({first, numbered_mdm(other, "A")}), ElementsAre(line_like("medicines: Warfarin")));
   EXPECT_THAT(lines_of_files({first, first}), ElementsAre(line_like("allergies: Penicillin")));
-  for (const char* const status : {"'status':'entered-in-error'", "'status':'superseded'"})
-    EXPECT_THAT(lines_of_files({patients_bundle(reference_entry(attached_data(other), status))}), IsEmpty());
+  const auto outdated = ElementsAre(line_like("medicines: Warfarin", "its document was replaced"));
+  EXPECT_THAT(lines_of_files({first, numbered_mdm(other, "A"), numbered_mdm("%PDF-1.4", "A")}), outdated);
+  EXPECT_THAT(lines_of_files({patients_bundle(reference_entry(attached_data(other), "'status':'superseded'"))}), outdated);
+  EXPECT_THAT(lines_of_files({patients_bundle(reference_entry(attached_data(other), "'status':'entered-in-error'"))}), IsEmpty());
   const std::string listed = "'status':'current','identifier':[{'system':'urn:oid:2.999.8','value':'1'}]",
                     sent = patients_bundle(reference_entry(attached_data(other), listed));
   EXPECT_THAT(lines_of_files({sent, patients_bundle(reference_entry("'title':'Renamed'", listed))}),
@@ -74,7 +84,8 @@ TEST(unwrapping, entries_end_with_their_wrapper_and_take_nothing_else_along) {
       cda_section("8648-8", "", "Well"),
       "<relatedDocument typeCode='RPLC'><parentDocument><id root='2.999.1' extension='1'/></parentDocument></relatedDocument>");
   EXPECT_THAT(lines_of_files({in_reference(zipped({{"a", allergy_document()}, {"b", other}})), in_mdm(replacement)}),
-              ElementsAre(line_like("medicines: Warfarin")));
+              ElementsAre(line_like("allergies: Penicillin", "was replaced"),
+                          AllOf(line_like("medicines: Warfarin"), Not(line_like("", "replaced")))));
 }
 
 TEST(unwrapping, payloads_keep_their_ids_to_themselves) {
