@@ -2,7 +2,7 @@
 // doctor whose grant does not follow gets corrections and a dated gap. The patient then shares with a ward, and takes records back.
 //   node following_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll, namesOf } from './consents.mjs';
 import { loseInRestore } from './notes.mjs';
@@ -106,7 +106,8 @@ async function theNightShiftReads() {
   await net.of('kim', 'doctor', 'start', (await net.of('h4', 'hospital', 'invite', ...nurse)).invitation);
   await patient('sync');
   await patient('grant', '--team', 'h4', '--follow', '--purpose', 'ward stay', '--days', '7');
-  const [{ patient: known }] = (await net.of('kim', 'doctor', 'patients')).patients;
+  const [{ patient: known, name, birth_date }] = (await net.of('kim', 'doctor', 'patients')).patients;
+  assert.deepEqual([name, birth_date], ['Agnes Quennell', person.birthDate], 'only h2 has registered the name');
   const look = () => net.of('kim', 'doctor', 'chart', '--known', known);
   expectTrueChart((await look()).summary, '6.8 mmol/L');
   assert.deepEqual((await chart('dr-chen')).allergies, [], "another hospital's doctor");
@@ -145,8 +146,36 @@ async function thePatientDecides(grant) {
   assert.doesNotMatch(JSON.stringify(without), /overdose/);
   assert.match(without.gaps.join(), /no longer shared with you/);
   await patient('revoke', '--grant', grant);
-  assert.doesNotMatch(JSON.stringify(await chart(family)), /Penicillin/);
+  const ended = await chart(family);
+  assert.doesNotMatch(JSON.stringify(ended), /Penicillin/);
+  assert.deepEqual([ended.patient.name, ended.patient.birth_date], ['Agnes Quennell', person.birthDate]);
+  for (const { gaps } of [ended, await doctor(family, 'timeline')]) assert.match(gaps.join(), /A consent for .* ended on or before \d{4}-/);
   await assert.rejects(fetchAll(net, family, [{ grant }]), /grant_revoked/);
+  await patient('grant', '--doctor', `${family}.h1`, '--follow', '--purpose', 'treatment', '--days', '7');
+  assert.deepEqual(namesOf((await chart(family)).allergies), ['Penicillin'], 'a new consent needs no sync');
+}
+
+async function anAllergyIsGuarded() {
+  const tried = await doctor(family, 'prescribe', '--medicine', 'Amoxicillin', '--dosage', '500 mg', '--dry-run');
+  assert.match(tried.before_prescribing.join(), /Penicillin/);
+  const end = (entry) => doctor(family, 'resolve', '--allergy', '--entry', entry, '--reason', 'tolerated');
+  await assert.rejects(end('pen'), /whole name/);
+  await doctor(ward, 'allergy', '--substance', 'Penicillin', '--reaction', 'cardiac arrest');
+  await doctor(family, 'refresh');
+  await assert.rejects(end('penicillin'), /has changed since you last looked/);
+  assert.deepEqual((await doctor(family, 'written')).records, []);
+}
+
+async function aCorrectionIsHeldBack() {
+  const [{ place }] = (await doctor(ward, 'prescribe', '--medicine', 'Levothyroxine', '--dosage', '500 mcg')).records;
+  assert(namesOf((await chart(family)).medicines).includes('Levothyroxine'));
+  const labelled = { ...order('Levothyroxine'), encounter: undefined, meta: { security: [{ code: 'R' }] } };
+  const entry = [person, labelled].map((resource) => ({ resource }));
+  writeFileSync(net.path('fix.json'), JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }));
+  await doctor(ward, 'correct', '--record', place, net.path('fix.json'));
+  const seen = await chart(family);
+  assert.match(seen.patient.warnings.join(), /a correction that you do not have.*Levothyroxine/);
+  assert.doesNotMatch(JSON.stringify(seen), /500 mcg/);
 }
 
 await runAndReset(net, async () => {
@@ -154,4 +183,6 @@ await runAndReset(net, async () => {
   await careGoesOnElsewhere();
   await theNightShiftReads();
   await thePatientDecides(grant);
+  await anAllergyIsGuarded();
+  await aCorrectionIsHeldBack();
 });

@@ -44,6 +44,7 @@
   X(242, reader_progress, cache)                                                        \
   X(243, chart_versions, cache)                                                         \
   X(244, care_team_patients, cache)                                                     \
+  X(237, ended_consents, cache)                                                         \
   /* The index is rebuilt when its salt is missing. */                                  \
   X(246, patient_index_salt, cache)                                                     \
   X(247, rows_by_patient, cache)                                                        \
@@ -53,6 +54,7 @@
   X(48, doctor_fetches, local)                                                          \
   X(49, doctor_cases, local)                                                            \
   X(199, waiting_handovers, local)                                                      \
+  X(198, sent_handovers, local)                                                         \
   X(50, doctor_readings, local)                                                         \
   X(51, doctor_asked_readings, local)                                                   \
   /* A restored referral would send the patient its consent request again. */           \
