@@ -263,8 +263,10 @@ void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent exte
   report.say(one_line(presenter.patient_line()));
   for (const std::string& warning : presenter.patient_warnings()) report.say("! " + one_line(warning));
   const auto cutoff = chart_cutoff(presenter.chart());
-  for (const std::string& sentence : presenter.completeness())
+  for (const std::string& sentence : presenter.completeness()) {
+    if (std::ranges::count(presenter.chart().patient_warnings, sentence) > 0) continue;
     report.say((cutoff && sentence == cutoff->text ? "! " : "  ") + one_line(sentence));
+  }
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
     say_section(presenter, static_cast<Section>(i), extent, report);
   }

@@ -110,7 +110,7 @@ class ResultPanels {
 }  // namespace
 
 ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report) {
-  ChartResults all{{}, chart_cutoff(presenter.chart())};
+  ChartResults all{{}, chart_cutoff(presenter.chart()), {}, presenter.gaps()};
   const std::u32string wanted = clinical::folded_text(test);
   std::map<std::string, std::size_t> namesakes;
   ResultPanels panels(presenter);

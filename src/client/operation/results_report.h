@@ -62,7 +62,8 @@ struct ChartResults {
   std::vector<ResultSeries> series;
   std::optional<ChartCutoff> cutoff{};
   std::vector<ResultPanel> panels{};  // the newest first, without vital signs
-  CADUCEUS_KEYS(ChartResults, series, cutoff, panels);
+  std::vector<std::string> gaps{};
+  CADUCEUS_KEYS(ChartResults, series, cutoff, panels, gaps);
 };
 
 // Adds the tests that have `test` in a name as lines for people, and returns them.

@@ -24,8 +24,9 @@ void warn_of_missed_entries(Chart& chart, std::vector<Entry> missed) {
       "Missing or outdated here: {0}. The hospital has corrected their record. Ask for the correction."_t, {format.clauses(names)}));
   for (Entry& entry : chart.entries) {
     if (entry.kind > Kind::problem) continue;
-    if (std::ranges::any_of(merge_keys(chart, entry), [&](const std::string& key) { return keys.contains(key); }))
-      entry.labels.push_back(format.say("may be outdated: a correction is missing"_t));
+    if (std::ranges::none_of(merge_keys(chart, entry), [&](const std::string& key) { return keys.contains(key); })) continue;
+    entry.assessment = Assessment::doubtful;
+    entry.labels.push_back(format.say("may be outdated: a correction is missing"_t));
   }
 }
 

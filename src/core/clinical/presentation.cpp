@@ -271,7 +271,7 @@ std::string ChartPresenter::stay_title(const Entry& stay) const {
 }
 
 Texts ChartPresenter::before_prescribing() const {
-  Texts all;
+  Texts all = patient_warnings();
   const auto add = [&](Section section, const std::string& text) {
     all.push_back(format_.labelled(format_.say(heading_of(section).title), text));
   };

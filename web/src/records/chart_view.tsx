@@ -168,7 +168,7 @@ export function ChartLine({ of: line, sourceAddress, mark }: { of: Line; sourceA
         <span>
           <bdi class="headline">{line.headline}</bdi>
           <Labels of={line} />
-          {mark && <> {mark}</>}
+          {mark && <> {mark}</>}{" "}
           <span class="hint">
             {line.range && <>{tell("range_is", { range: line.range })} · </>}
             {[dating ? `${dating[0]} ${whenOf(line)}` : whenOf(line), hospitalName(line.hospital)].filter(Boolean).join(" · ")}

@@ -194,20 +194,22 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
   );
 }
 
-// What is missing is said in full. What is there is counted, and explained in the fold.
+// Each fault has a line. The consent's scope is always there, so it must not look like one. The fold explains the rest.
 function Completeness({ of: chart, basis }: { of: DoctorSummary; basis: string }) {
-  const gaps = chart.gaps.filter((one) => one !== chart.cutoff?.text && !chart.patient.warnings.includes(one)); // the banner has those
+  const elsewhere = [chart.cutoff?.text, chart.following, ...chart.patient.warnings];
   const line = (
     <>
-      <Icon name={chart.is_complete ? "info" : "warning"} />
+      <Icon name="info" />
       <span dir="auto">
-        {say("made_of", { n: chart.read })} {gaps.join(" ")} {basis} {say("may_have_others")}
+        {say("made_of", { n: chart.read })} {chart.following || `${basis} ${say("may_have_others")}`}
       </span>
     </>
   );
   return (
-    <div class={chart.is_complete ? "completeness" : "completeness incomplete"}>
+    <div class="completeness">
+      <Warnings of={chart.gaps.filter((one) => !elsewhere.includes(one))} />
       <Details summary={line}>
+        {chart.following && <p dir="auto">{basis}</p>}
         {chart.completeness
           .filter((one) => !chart.gaps.includes(one))
           .map((one) => (

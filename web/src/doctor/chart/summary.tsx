@@ -1,9 +1,8 @@
 // The chart's first tab: the lines that the program has chosen for the Summary.
 
-import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
 import { mayPrescribe } from "../../names.ts";
-import { Guard, List } from "../../parts/index.ts";
+import { Details, Guard, List } from "../../parts/index.ts";
 import { emptyTextOf } from "../../records/chart.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
 import { OriginMark } from "../../records/origin.tsx";
@@ -15,25 +14,16 @@ import { NewMark } from "./news.tsx";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
-const second: readonly Key[] = ["documents", "results", "vital_signs"];
+const year = 365 * 86_400_000;
 const history: readonly Key[] = ["past_problems", "procedures"];
 
 export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
-  const cards = (sections: ChartSection[], last?: ComponentChildren) => (
-    <div>
-      {sections.map((one) => (
-        <SectionCard key={one.key} of={one} chart={chart} scope={scope} />
-      ))}
-      {last}
-    </div>
-  );
   return (
     <div class="chart columns">
-      {cards(chart.sections.filter((one) => !second.includes(one.key)))}
-      {cards(
-        second.flatMap((key) => chart.sections.filter((one) => one.key === key)),
-        chart.left_out.length > 0 && <Files of={chart} scope={scope} />,
-      )}
+      {chart.sections.map((one) => (
+        <SectionCard key={one.key} of={one} chart={chart} scope={scope} />
+      ))}
+      {chart.left_out.length > 0 && <Files of={chart} scope={scope} />}
     </div>
   );
 }
@@ -64,8 +54,10 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
   const { key, title } = section;
   const empty = emptyTextOf(chart, section);
   const lines = chart[key].filter((line) => line.is_on_summary);
-  const unassessed = key === "results" ? chart[key].filter((line) => !line.is_on_summary && !line.is_normal).length : 0;
+  const unassessed = key === "results" ? chart[key].filter((line) => !line.is_on_summary && !line.is_normal) : [];
   if (lines.length === 0 && !empty) return null;
+  // One stay can leave dozens of finished orders.
+  const isHistory = (line: Line) => history.includes(key) || (key === "stopped_medicines" && lines.length > 3 && line.status === "past");
   const isMeasured = key === "results" || key === "vital_signs";
   const adds = key === "allergies" ? "allergy" : key === "medicines" && mayPrescribe() ? "prescribe" : undefined;
   return (
@@ -90,11 +82,10 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
       </div>
       <Unread of={chart} section={key} />
       {lines.length === 0 && <p class="quiet">{chart.read > 0 ? empty : say("nothing_read")}</p>}
-      {history.includes(key) ? (
-        <History of={lines} scope={scope} />
-      ) : (
-        <ul class="entries">
-          {lines.map((line) => (
+      <ul class="entries">
+        {lines
+          .filter((line) => !isHistory(line))
+          .map((line) => (
             // Without a key, a focused Stop button would pass to another medicine when a line arrives above it.
             <li key={line.id || undefined} class={line.tone}>
               <Guard>
@@ -103,9 +94,13 @@ function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: D
               </Guard>
             </li>
           ))}
-        </ul>
+      </ul>
+      {lines.some(isHistory) && <History of={lines.filter(isHistory)} scope={scope} />}
+      {unassessed.length > 0 && (
+        <Details summary={say("not_assessed", { n: unassessed.length })}>
+          <History of={unassessed} scope={scope} />
+        </Details>
       )}
-      {unassessed > 0 && <p class="quiet">{say("not_assessed", { n: unassessed })}</p>}
     </section>
   );
 }
@@ -120,7 +115,11 @@ function History({ of: lines, scope }: { of: Line[]; scope: Scope }) {
           <a href={scope.source(line.record)} dir="auto">
             {line.headline}
           </a>{" "}
-          <bdi class="quiet">{[line.date.slice(0, 4), ...line.labels, ...line.warnings].filter(Boolean).join(", ")}</bdi>
+          <bdi class="quiet">
+            {[line.date.slice(0, Date.now() - Date.parse(line.date) < year ? 10 : 4), ...line.labels, ...line.warnings]
+              .filter(Boolean)
+              .join(", ")}
+          </bdi>
         </>
       ))}
     </p>
