@@ -345,6 +345,7 @@ DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, 
   const auto look = session.step().get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{});
   for (const ReadableRecord& one : chart.records) {
     if (one.source.content == clinical::Content::notice) continue;
+    if (!one.source.earlier_ids.empty()) summary.corrections.push_back(one.name());
     if (one.is_fetchable(roles::agent::FetchCost::look)) ++summary.retrievable;
     const bool is_replaced = one.status == clinical::RecordStatus::corrected && !one.source.lacks_correction;
     if (look.is_before(one.change) && !is_replaced && !one.is_own) summary.new_records.push_back(one.name());

@@ -61,7 +61,8 @@ struct DoctorSummary {
   std::uint64_t retrievable = 0;  // records that `doctor refresh --documents` would fetch
   std::uint64_t version = 0;  // for `doctor seen`
   std::vector<std::string> new_records{};  // that came or changed since the last look
-  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own, hospitals, following, retrievable, version, new_records);
+  std::vector<std::string> corrections{};  // the records that correct an earlier one
+  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own, hospitals, following, retrievable, version, new_records, corrections);
 };
 // Returns the chart for programs, and adds it to the report for people.
 [[nodiscard]] DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, Report& report,

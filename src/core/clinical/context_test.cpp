@@ -90,6 +90,8 @@ TEST(context, only_dated_measurements_form_a_series) {
   const Chart chart = case_chart("a08");
   EXPECT_THAT(texts(chart, Section::results), ElementsAre("Creatinine: 412 umol/L (high)", "Creatinine: 71 umol/L"));
   EXPECT_EQ(ChartPresenter(chart).when_of(line_head(chart, Section::results, 1)), "undated");
+  EXPECT_EQ(chart_from({observation("'issued':'2026-12-01T08:00:00Z','meta':{'tag':[{'system':'caduceus:derived'}]}")}).entries.at(0).time,
+            "");
   EXPECT_THAT(case_summary("a09"), ElementsAre("results: Haemoglobin: 68 g/L (critically low)"));
   EXPECT_EQ(case_chart("a09").entries.at(2).time, "2014-02-11");
   EXPECT_THAT(case_summary("a14"), ElementsAre("results: Sodium, Serum specimen: 140 mmol/L"));
@@ -213,6 +215,7 @@ TEST(context, a_number_hides_no_abnormal_one_that_may_be_later_or_of_another_tes
   };
   EXPECT_THAT(after("'effectiveDateTime':'2026-12-02'"), ElementsAre("results: X: 4"));
   EXPECT_THAT(after("'effectiveDateTime':'2026-12-01T08:00:00Z'"), ElementsAre(HasSubstr("X: 62 (high)")));
+  EXPECT_THAT(after("'issued':'2019-12-20T08:00:00Z'"), ElementsAre("results: X: 62 (high)"));
   EXPECT_THAT(after("'issued':'2026-12-20T08:00:00Z'"), Contains("results: X: 62 (high)"));
   EXPECT_THAT(charted({bundle({observation(high), report_with("Aorta", "2025", {"a"})}),
                        bundle({observation(plain), report_with("Bile duct", "2026", {"b"})})}),

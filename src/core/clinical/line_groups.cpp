@@ -39,15 +39,14 @@ bool lacks_result(const Entry& entry) {
   return entry.status == Status::cancelled || (entry.value.empty() && entry.notes.empty() && !stands_out(entry));
 }
 
-// Dated measurements with the same components form a series. A date of issue cannot be compared with one of collection.
-// Other results share a line only if they read alike.
+// Dated measurements with the same components form a series. Other results share a line only if they read alike.
 std::string result_key(const Entry& result) {
   if (!result.time.empty() && result.is_measurement) {
     std::set<std::string> parts;
     for (const Entry& part : result.parts) {
       if (result.kind == Kind::result && part.is_measurement) parts.insert(wording_key(part.name));
     }
-    return test_key(result) + (result.has_clinical_time ? "\ttaken\t" : "\tissued\t") + joined({parts.begin(), parts.end()}, "\t");
+    return test_key(result) + "\t" + joined({parts.begin(), parts.end()}, "\t");
   }
   return wording_key(result.name) + "\n" + result.type_name + "\n" + result.value + "\n" + joined(result.notes, "\n") + "\n" +
          std::to_string(static_cast<int>(result.flag)) + (stands_out(result) ? joined(result.labels, "\n") : "");
@@ -64,9 +63,13 @@ bool is_forerunner(const Entry& result, const Entry& later) {
 std::vector<Group> result_groups(const Chart& chart, const Group& family) {
   Texts keys;
   std::map<std::string, std::string> newest;  // the key of each test's last result
+  std::set<std::string> taken;  // the series that have a later value with a time of collection
   for (const std::size_t i : family) {
     const Entry& result = chart.entries[i];
     keys.push_back(keys.size() == 1 && is_forerunner(result, chart.entries[family.front()]) ? keys.back() : result_key(result));
+    // A value may have been taken long before it was issued, so it can follow such a series, but not head it.
+    if (result.is_measurement && result.has_clinical_time) taken.insert(keys.back());
+    if (result.is_measurement && !taken.contains(keys.back())) keys.back() += "\nissued";
     if (!lacks_result(result)) newest.emplace(test_key(result), keys.back());
   }
   for (std::size_t k = 0; k < family.size(); ++k) {

@@ -129,6 +129,12 @@ class ResultContext {
   }
 
   void explain_date(Entry& result) {
+    // A message may be sent again years later.
+    if (result.is_derived && !result.has_clinical_time && !result.time.empty()) {
+      format_.add(result.facts, "Reported"_t, shown_time(result.time));
+      result.time.clear();
+      return;
+    }
     if (!result.time.empty() && !result.has_clinical_time) format_.add(result.facts, "Date"_t, format_.say("that of its issue"_t));
     const auto visit = linked(result, Link::Role::stay);
     if (!result.time.empty() || !visit || at(*visit).time.empty()) return;

@@ -41,8 +41,8 @@ void choose_summary(Chart& chart) {
       const bool is_withheld = section == other && entry.status == Status::not_done && !entry.reason.empty();
       // An allergy that a doctor has ended stays in view, with the reason.
       const bool is_overruled = section == past_allergies && !entry.lineage.ends.empty();
-      line.is_on_summary = section <= not_understood || section == past_problems || section == procedures || is_overruled ||
-                           ((is_note || is_withheld) && count++ < most_notes) || entry.is_allergen;
+      line.is_on_summary = section <= not_understood || section == past_problems || section == procedures || is_overruled || is_withheld ||
+                           (is_note && count++ < most_notes) || entry.is_allergen;
     }
     if (section == results || section == vital_signs) choose_results(chart, chart.sections.at(i));
   }

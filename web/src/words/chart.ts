@@ -34,6 +34,7 @@ export const { say, tell, table } = wordsOf({
   hospital_as_of: ["{hospital}: as of {time}", "{hospital}：截至 {time}"],
   hospital_behind: ["{hospital}: not up to date; last checked {time}", "{hospital}：不是最新；上次核对于 {time}"],
   hospital_silent: ["{hospital}: not checked yet", "{hospital}：尚未核对"],
+  is_correction: ["Record corrected", "病历已更正"],
   is_new: ["New", "新"],
   has_changed: ["Changed", "有变化"],
   new_since_look: ["{n} {n|record is|records are} new or changed since you last looked.", "自您上次查看以来，有 {n} 份病历新增或变更。"],

@@ -39,5 +39,6 @@ export function useNewRecords(patient: string, chart: DoctorSummary | undefined,
 }
 
 export function NewMark({ record, scope }: { record: string; scope: Scope }) {
-  return scope.newRecords?.has(record) ? <span class="label warning no-print">{say("is_new")}</span> : null;
+  const mark = say(scope.corrections?.includes(record) ? "is_correction" : "is_new");
+  return scope.newRecords?.has(record) ? <span class="label warning no-print">{mark}</span> : null;
 }

@@ -40,7 +40,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
   const chart = error ? undefined : report?.summary;
   const { patient } = given;
   const { isBusy } = useReading("case" in given.input ? given.input.case : patient);
-  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy) };
+  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
   const content = () => {
     if (tab === "access") return access;

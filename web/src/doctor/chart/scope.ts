@@ -7,6 +7,7 @@ export interface Scope {
   address: (...below: Path) => string;
   source: (record: string) => string; // the address of a record
   newRecords?: ReadonlySet<string>; // since the last look
+  corrections?: readonly string[];
 }
 
 export function scopeOf(patient: string, emergency?: string): Scope {
