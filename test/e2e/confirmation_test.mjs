@@ -101,7 +101,7 @@ async function restoresPinAndOwnRecords() {
   assert((await author('written', ...card)).records.find((one) => one.htxm === latex.htxm).withdrawn_by);
   assert.deepEqual((await allergiesByFhir('dr-chen')).sort(), ['Iodine', 'Penicillin']);
   const checked = await chart();
-  assert.deepEqual(checked.gaps, []);
+  assert.match(checked.gaps.join('|'), /^Without consent you see only what you wrote[^|]*$/);
   assert.deepEqual(checked.allergies.map((one) => one.name).sort(), ['Iodine', 'Penicillin']);
   assert.doesNotMatch(JSON.stringify(checked), /not confirmed as current/);
   await author('emergency', 'open', ...card, '--scan', net.path('scan'), '--reason', '1', ...net.withPin);

@@ -174,7 +174,7 @@ async function aCorrectionIsHeldBack() {
   writeFileSync(net.path('fix.json'), JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }));
   await doctor(ward, 'correct', '--record', place, net.path('fix.json'));
   const seen = await chart(family);
-  assert.match(seen.patient.warnings.join(), /a correction that you do not have.*Levothyroxine/);
+  assert.match(seen.patient.warnings.join(), /Missing or outdated here: Levothyroxine/);
   assert.doesNotMatch(JSON.stringify(seen), /500 mcg/);
 }
 

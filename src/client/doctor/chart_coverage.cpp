@@ -67,7 +67,8 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
     add_hospital_coverage(all, one, name(hospital), basis.emergency.has_value(), language);
     if (one.successor) all.push_back({say(language, Phrase::chart_closed, {name(hospital), name(*one.successor)}), true});
   }
-  if (!basis.emergency) all.push_back({say(language, Phrase::chart_by_consent), false});
+  const bool is_granted = std::ranges::any_of(basis.hospitals, [](const auto& one) { return one.second.is_granted; });
+  if (!basis.emergency) all.push_back({say(language, is_granted ? Phrase::chart_by_consent : Phrase::chart_without_consent), !is_granted});
   std::map<std::string, clinical::Texts> ended;  // by day
   for (const auto& [hospital, when] : basis.ended) ended[to_text(when).substr(0, 10)].push_back(name(hospital));
   for (const auto& [day, hospitals] : ended)
@@ -83,15 +84,12 @@ void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& ba
   std::set<std::string> names;
   for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) {
     chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));
+    chart.entries[i].assessment = clinical::Assessment::doubtful;
     names.insert(shown_text(chart.entries[i].name, 80));
   }
-  warn_of_entries(chart, Phrase::chart_outdated, names);
-}
-
-void warn_of_entries(clinical::Chart& chart, Phrase warning, const std::set<std::string>& names) {
   if (names.empty()) return;
   const std::string listed = clinical::Formatter(chart.language).clauses({names.begin(), names.end()});
-  chart.coverage.push_back({say(chart.language, warning, {listed}), true});
+  chart.coverage.push_back({say(chart.language, Phrase::chart_outdated, {listed}), true});
   chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 

@@ -2,9 +2,7 @@
 #pragma once
 
 #include <functional>
-#include <set>
 
-#include "client/words/phrases.h"
 #include "core/roles/doctor/chart_basis.h"
 
 namespace caduceus {
@@ -16,8 +14,6 @@ using HospitalNames = std::function<std::string(const Identity& hospital)>;
                                                           const HospitalNames& name);
 // Says which topics and hospitals the chart follows; empty if it follows none.
 [[nodiscard]] std::string following_in_words(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name);
-// Names the entries, if there are any, in the banner and as a gap.
-void warn_of_entries(clinical::Chart& chart, Phrase warning, const std::set<std::string>& names);
 // Labels the entries that may be outdated, and names them in a gap. REQUIRES: as roles::agent::outdated_entries().
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
 

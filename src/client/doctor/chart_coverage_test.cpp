@@ -36,6 +36,12 @@ TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
   EXPECT_TRUE(all.at(3).is_gap && all.at(3).text.starts_with("h2 has not confirmed its records since 2026-03-04"));
 }
 
+TEST_F(ChartCoverage, own_records_alone_are_never_complete) {
+  EXPECT_TRUE(said().at(0).is_gap && said().at(0).text.starts_with("Without consent"));
+  basis.emergency.emplace();
+  EXPECT_TRUE(said().empty());
+}
+
 TEST_F(ChartCoverage, an_ended_consent_has_its_hospitals_and_its_day) {
   for (const char* name : {"h1", "h2"}) basis.ended[{Role::hospital, {name}, 1}] = march(4);
   EXPECT_EQ(said().at(1).text, "A consent for h1, h2 ended on or before 2026-03-04.");

@@ -87,34 +87,17 @@ void say_news(const DoctorSession& session, const clinical::ChartPresenter& pres
   }
 }
 
-// Names the alerts, allergies, medicines and problems in the doctor's copy of a record that has left the chart.
-clinical::Texts main_entries_of(const DoctorChart& chart, std::size_t source) {
-  clinical::Texts names;
-  const auto read = clinical::record_entries(chart.json_of(source), chart.chart.language, chart.chart.now);
-  for (const clinical::Entry& entry : read.entries) {
-    if (entry.kind <= clinical::Kind::problem && !entry.is_denial) names.push_back(shown_text(entry.name, 80));
-  }
-  return names;
-}
-
-// The old version is known to be wrong, so it gives no line. But the patient may still have that allergy, or take that medicine.
-void warn_of_missing_corrections(DoctorChart& made) {
-  clinical::Chart& chart = made.chart;
-  std::set<std::string> names;
-  for (std::size_t i = 0; i < chart.sources.size(); ++i) {
-    if (chart.sources[i].lacks_correction) std::ranges::move(main_entries_of(made, i), std::inserter(names, names.end()));
-  }
-  warn_of_entries(chart, Phrase::chart_lacks_correction, names);
-}
-
 // The doctor has read these records, and may have acted on them.
 void say_withdrawals(const DoctorChart& chart, const roles::agent::ChartLook& look, Report& report) {
   const clinical::Formatter format(chart.chart.language);
   for (std::size_t i = 0; i < chart.records.size(); ++i) {
     const ReadableRecord& one = chart.records[i];
     if (one.status != clinical::RecordStatus::withdrawn || one.file.empty() || !look.is_before(one.change)) continue;
-    clinical::Texts names = main_entries_of(chart, i);
-    names.insert(names.begin(), one.title);
+    clinical::Texts names{one.title};
+    const auto read = clinical::record_entries(chart.json_of(i), chart.chart.language, chart.chart.now);
+    for (const clinical::Entry& entry : read.entries) {
+      if (entry.kind <= clinical::Kind::problem) names.push_back(entry.name);
+    }
     report.say("  " + format.labelled(shown_text(format.list(names), 256), status_text(format, one.status)));
   }
 }
@@ -300,7 +283,6 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   return session.charts.get(to_string(patient), std::move(key), terms.now, [&](const DoctorChart* earlier) {
     DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
     warn_of_outdated(made.chart, basis);
-    warn_of_missing_corrections(made);
     label_by_chart(session, patient, made.chart);
     if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
     basis.records = std::vector<roles::agent::ReadableRow>();

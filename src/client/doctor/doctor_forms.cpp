@@ -3,6 +3,7 @@
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/names.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
@@ -204,7 +205,9 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
     }
   }
   if (found.size() > 1) return session.fail(Phrase::form_several_lines, {names});
-  if (kind == clinical::Kind::allergy && !found.empty() && clinical::folded_text(chart.entries[found.front()->entry].name) != part)
+  if (kind == clinical::Kind::allergy && !found.empty() &&
+      clinical::folded_text(clinical::without_tag(chart.entries[found.front()->entry].name)) !=
+          clinical::folded_text(clinical::without_tag(text)))
     return session.fail(Phrase::form_whole_allergy, {names});
   return found.empty() ? nullptr : found.front();
 }

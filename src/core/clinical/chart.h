@@ -45,10 +45,8 @@ struct Source {
   Texts earlier_ids{};  // the ids of the records that it corrects, directly or not; a stop follows its entry through them
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
-  // Says whether the chart names what it lacks without the record. A system replaces a whole record to change one entry,
-  // whereas a doctor's correction may be of another patient's data.
-  [[nodiscard]] bool is_missed() const { return lacks_correction && origin == RecordOrigin::system; }
-  [[nodiscard]] bool is_parsed() const { return (feeds_chart() || is_missed()) && content == Content::fhir; }
+  // A record whose correction is missing is read only to name what the chart lacks.
+  [[nodiscard]] bool is_parsed() const { return (feeds_chart() || lacks_correction) && content == Content::fhir; }
   // Says whether the record holds, and has to be read by itself.
   [[nodiscard]] bool is_left_out() const { return feeds_chart() && content != Content::fhir && content != Content::notice; }
 };

@@ -54,7 +54,7 @@ TEST(chart, warns_of_a_medicine_whose_stop_left_with_a_corrected_record) {
   const Chart chart = without_correction(RecordOrigin::system);
   EXPECT_THAT(chart.patient_warnings, ElementsAre(HasSubstr("outdated here: Amoxicillin; Warfarin 5 mg tablet; Pulmonary embolism.")));
   EXPECT_THAT(texts(chart, Section::medicines), ElementsAre(HasSubstr("may be outdated: a correction is missing")));
-  EXPECT_TRUE(without_correction(RecordOrigin::doctor).patient_warnings.empty());
+  EXPECT_EQ(without_correction(RecordOrigin::doctor).patient_warnings, chart.patient_warnings);
 }
 
 TEST(chart, tells_current_medicines_from_the_others) {

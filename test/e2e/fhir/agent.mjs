@@ -74,7 +74,7 @@ async function kit({ kitClient }, agent, token, patient) {
   expect(posted.entry.length === all.entry.length, 'by POST it is something else');
   const first = await client.search({ resourceType: 'Observation', searchParams: { patient, _count: 10 } });
   const second = await client.nextPage({ bundle: first });
-  expect(second.entry.length === 10 && second.entry[0].fullUrl !== first.entry[0].fullUrl, 'no second page');
+  expect(resourcesOf(second).length === 10 && second.entry[0].fullUrl !== first.entry[0].fullUrl, 'no second page');
   const written = await client.batch({ body: letter(patient, `from the kit ${process.pid}`) });
   expect(written.entry[0].response.status.startsWith('201'), JSON.stringify(written));
   const { response } = await refusal(() => client.read({ resourceType: 'Observation', id: 'none' }));
@@ -83,7 +83,7 @@ async function kit({ kitClient }, agent, token, patient) {
 
 async function smart({ smartClient }, agent, token, patient) {
   const client = smartClient(agent.base, token);
-  const found = await client.request(`Observation?patient=${patient}&_count=40`, { pageLimit: 0, flat: true });
+  const found = (await client.request(`Observation?patient=${patient}&_count=40`, { pageLimit: 0 })).flatMap((page) => resourcesOf(page));
   expect(found.length > 50 && found.every(({ resourceType }) => resourceType === 'Observation'), `fhirclient reads ${found.length}`);
   const made = await client.create(letter(patient, 'from fhirclient').entry[0].resource);
   expect(made.valueString === 'from fhirclient' && made.id, JSON.stringify(made));

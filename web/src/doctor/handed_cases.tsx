@@ -36,6 +36,7 @@ function HandedCase({ of }: { of: HandoverRow }) {
       <Form send={say("accept")} kind="danger" onSend={accept}>
         <p>{say("from", { name: doctorName(of.from), time: formatTime(of.until) })}</p>
         {hasPin && <TextField label={sayDoctor("pin")} type="password" value={pin} onValue={setPin} required />}
+        {hasPin === false && <p class="caution">{say("needs_pin")}</p>}
       </Form>
     </Card>
   );

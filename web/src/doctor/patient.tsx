@@ -1,5 +1,6 @@
 // A patient's chart by consent, with what the patient has granted and what the doctor has asked for.
 import { useState } from "preact/hooks";
+import { formatTime } from "../format.ts";
 import { Button, Details, Facts, Form, Icon, List, Notice, Progress, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
@@ -43,6 +44,8 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
   const [waiting] = questions.filter((one) => one.state === "waits" && one.until > Date.now()).sort((a, b) => b.asked - a.asked);
   const isWaiting = !!waiting;
+  const followedUntil = Math.max(0, ...current.filter((one) => one.follows.length > 0).map((one) => one.expires));
+  const endsSoon = followedUntil > 0 && followedUntil - Date.now() < 30 * 86_400_000;
   if (!isKnown)
     return (
       <Notice title={say("not_met")}>
@@ -82,6 +85,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
         </div>
       )}
       {isFirstTab && isWaiting && current.length > 0 && <p class="quiet">{say("no_answer_yet")}</p>}
+      {isFirstTab && endsSoon && <p class="quiet">{say("ends_soon", { time: formatTime(followedUntil) })}</p>}
       {isFirstTab && waiting && <Notified of={waiting} />}
       {isFirstTab && passedOn && <Notice>{passedOn.sentence}</Notice>}
       {isFirstTab && lacksName && current.length === 0 && <NameForm patient={patient} />}

@@ -16,5 +16,6 @@ export const { say, table } = wordsOf({
   ],
   waiting: ["Emergency handed to you: {name}", "交接给您的紧急访问：{name}"],
   from: ["From {name}, until {time}. The patient will see that you opened it.", "由{name}交接，有效至 {time}。患者会看到您的访问记录。"],
+  needs_pin: ["Choose your PIN for emergencies first.", "请先设置紧急访问 PIN。"],
   accept: ["Accept and open", "接收并打开"],
 });
