@@ -66,11 +66,37 @@ void rename_references(ExactTree& tree, const Renamed& renamed, bool may_be_refe
   if (!tree.contains("display") && !tree.contains("identifier")) set_exact_string(tree, "display", reference);
 }
 
-void require_time(ExactTree& resource, const std::string& name) {
+// Finds "value" as valueQuantity or _valueString, too.
+bool has_element(const ExactTree& resource, const std::string& name) {
   for (auto one = resource.begin(); one != resource.end(); ++one) {
-    if (one.key().starts_with(name) || one.key().starts_with("_" + name)) return;
+    if (one.key().starts_with(name) || one.key().starts_with("_" + name)) return true;
   }
-  resource["_" + name + "DateTime"] = unknown_element();
+  return false;
+}
+
+// Adds what a resource's profile requires. `patient` is the Patient's address.
+void add_required(ExactTree& resource, const std::string& type, const std::string& patient) {
+  const auto require = [&](const std::string& name, const std::string& as, std::initializer_list<std::string_view> types) {
+    if (!clinical::is_among(type, types) || has_element(resource, name)) return;
+    resource[ExactTree::json_pointer(as)] = unknown_element();
+  };
+  require("effective", "/_effectiveDateTime", {"Observation", "DiagnosticReport", "MedicationStatement"});
+  require("performed", "/_performedDateTime", {"Procedure"});
+  require("occurrence", "/_occurrenceDateTime", {"Immunization"});
+  require("timing", "/_timingDateTime", {"DeviceUseStatement"});
+  require("performer", "/performer/0", {"Observation"});
+  require("category", "/category/0", {"DiagnosticReport"});
+  require("code", "/code", {"Condition", "Procedure", "Medication", "AllergyIntolerance"});
+  require("medication", "/medicationCodeableConcept", {"MedicationStatement", "MedicationRequest"});
+  require("clinicalStatus", "/clinicalStatus", {"Condition"});
+  require("type", "/type", {"Specimen"});
+  require("name", "/name/0", {"Practitioner"});
+  require("name", "/_name", {"Organization"});
+  require("birthDate", "/_birthDate", {"Patient"});
+  const bool has_status =
+      clinical::is_among(type, {"Observation", "DiagnosticReport", "MedicationStatement", "MedicationRequest", "Procedure"});
+  if (has_status && !has_element(resource, "status")) set_exact_string(resource, "status", "unknown");
+  if (has_status && !resource.contains("subject")) set_exact_string(resource["subject"], "reference", patient);
 }
 
 // Returns the quantity's code.
@@ -92,12 +118,16 @@ std::string code_quantity(ExactTree& holder) {
 void fit_result(ExactTree& result) {
   const std::string unit = code_quantity(result);
   if (result.contains("component")) std::ranges::for_each(result["component"], code_quantity);
-  if (!result.contains("performer")) result["performer"].push_back(unknown_element());
   const std::string category = result.contains("category") ? clinical::lower_case(exact_text(result["category"])) : "";
   const bool is_concentration = unit.find('/') != std::string::npos && (unit.ends_with('L') || unit.ends_with('l'));
   const bool is_laboratory = category.empty() ? result.contains("specimen") || is_concentration
                                               : result["category"].is_array() && (category.find(R"("lab")") != std::string::npos ||
                                                                                   category.find(R"("laboratory")") != std::string::npos);
+  // The profile wants the reason for a missing value in the value's place.
+  if (is_laboratory && !has_element(result, "value") && !result.contains("hasMember") && !result.contains("component")) {
+    result["valueCodeableConcept"] = result.value("dataAbsentReason", unknown_element());
+    result.erase("dataAbsentReason");
+  }
   if (!is_laboratory || category.find("codesystem/observation-category") != std::string::npos) return;
   result["category"].push_back(
       exact_tree(R"({"coding":[{"system":"http://terminology.hl7.org/CodeSystem/observation-category","code":"laboratory"}]})"));
@@ -114,7 +144,6 @@ std::string ucum_term(std::string_view term) {
                                                    {"hr", "h"},
                                                    {"24h", "(24.h)"},
                                                    {"1.73m2", "{1.73_m2}"},
-                                                   {"{1.73_m2}", "{1.73_m2}"},
                                                    {"hpf", "[HPF]"},
                                                    {"dl", "dL"},
                                                    {"ml", "mL"},
@@ -139,7 +168,9 @@ std::string ucum_term(std::string_view term) {
                                                    {"m3", "m3"}});
   if (const auto found = std::ranges::find(others, clinical::lower_case(std::string(term)), &Spelling::first); found != others.end())
     return std::string(found->second);
-  if (clinical::is_among(term, {"h", "d", "mm", "cm", "[pH]"})) return std::string(term);
+  const bool is_annotation = term.starts_with('{') && term.ends_with('}') &&
+                             std::ranges::all_of(term.substr(1, term.size() - 2), [](char c) { return c > ' ' && c < '{'; });
+  if (is_annotation || clinical::is_among(term, {"h", "d", "wk", "a", "mm", "cm", "[pH]"})) return std::string(term);
   for (const std::string_view prefix : {"", "k", "d", "m", "u", "\u00b5", "\u03bc", "n", "p", "f"}) {
     const auto found = term.starts_with(prefix) ? std::ranges::find(metric, term.substr(prefix.size()), &Spelling::first) : metric.end();
     if (found != metric.end()) return std::string(prefix.size() > 1 ? "u" : prefix).append(found->second);
@@ -181,12 +212,8 @@ std::string ips_resource(std::string_view resource, const std::string& id, const
     if (is_by_number) set_exact_string(tree[name], "reference", patient);
   }
   const std::string type = exact_string(tree, "resourceType");
-  if (clinical::is_among(type, {"Observation", "DiagnosticReport", "MedicationStatement"})) require_time(tree, "effective");
-  if (type == "Procedure") require_time(tree, "performed");
-  if (type == "Immunization") require_time(tree, "occurrence");
-  if (type == "Observation" && !tree.contains("subject")) set_exact_string(tree["subject"], "reference", patient);
+  add_required(tree, type, patient);
   if (type == "Observation") fit_result(tree);
-  if (type == "DiagnosticReport" && !tree.contains("category")) tree["category"].push_back(unknown_element());
   return exact_text(tree);
 }
 

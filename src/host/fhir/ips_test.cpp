@@ -188,6 +188,21 @@ TEST_F(IpsTest, has_no_resource_that_would_mislead_a_program) {
   EXPECT_NE(section(made, "104605-1")["text"]["div"].get<std::string>().find("Ibuprofen (must not be given)"), std::string::npos);
 }
 
+TEST(ips_profiles, marks_what_a_profile_requires_as_unknown) {
+  const auto fitted = [](const std::string& type, const std::string& more = "") {
+    return json::parse(ips_resource(R"({"resourceType":")" + type + "\"" + more + "}", "1", "urn:p",
+                                    [](const std::string& to, bool /*is_url*/) { return to; }));
+  };
+  const std::string laboratory = R"(,"category":[{"text":"laboratory"}])";
+  EXPECT_EQ(fitted("Condition")["clinicalStatus"]["extension"][0]["valueCode"], "unknown");
+  EXPECT_EQ(fitted("Practitioner")["name"][0]["extension"][0]["valueCode"], "unknown");
+  EXPECT_EQ(fitted("Procedure")["status"], "unknown");
+  EXPECT_EQ(fitted("Observation", laboratory)["valueCodeableConcept"]["extension"][0]["valueCode"], "unknown");
+  EXPECT_EQ(fitted("Observation", laboratory + R"(,"dataAbsentReason":{"text":"Clotted"})")["valueCodeableConcept"]["text"], "Clotted");
+  EXPECT_FALSE(fitted("Observation", laboratory + R"(,"valueString":"No growth")").contains("valueCodeableConcept"));
+  EXPECT_EQ(ucum_code("{pack}/d"), "{pack}/d");
+}
+
 // An import takes what is broken beside the point. A document that goes elsewhere has to be right.
 TEST_F(IpsTest, what_the_schema_refuses_is_there_in_words) {
   const std::string broken =
