@@ -18,6 +18,7 @@
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/chart_looks.h"
 #include "host/formats/current_reading.h"
+#include "host/formats/plain_files.h"
 
 namespace caduceus {
 namespace {
@@ -42,13 +43,20 @@ std::string file_key(const ReadableRecord& record) {
 
 using ReadEntries = std::vector<std::shared_ptr<const clinical::RecordEntries>>;
 
+// What a patient has uploaded gives no entries.
+bool is_plain_file(const ReadableRecord& record, const clinical::Source& source) {
+  std::error_code gone;
+  return source.content == clinical::Content::document && source.feeds_chart() && source.origin != clinical::RecordOrigin::patient &&
+         formats::may_be_plain_file(media_type_of_record(record.file, record.key), std::filesystem::file_size(record.file, gone));
+}
+
 // Reads the sources that feed the chart and have no entries yet, on a few threads.
 void read_missing(const DoctorChart& made, const clinical::ChartInput& input, ReadEntries& all) {
   constexpr std::size_t most_threads = 4, records_for_a_thread = 32;
   std::atomic<std::size_t> next = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < all.size(); i = next++) {
-      if (all[i] || !input.sources[i].is_parsed()) continue;
+      if (all[i] || (!input.sources[i].is_parsed() && !is_plain_file(made.records[i], input.sources[i]))) continue;
       all[i] = std::make_shared<const clinical::RecordEntries>(clinical::record_entries(made.json_of(i), input.language, input.now));
     }
   };
@@ -235,11 +243,17 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
     const std::string& key = keys.emplace_back(file_key(one));
     const bool is_read = earlier != nullptr && earlier->chart.language == language && earlier->read.contains(key);
     entries.push_back(is_read ? earlier->read.at(key) : nullptr);
-    input.sources.push_back(source_of(one, is_read));
+    input.sources.push_back(source_of(one, is_read && entries.back()->is_fhir));
     if (!one.file.empty() && one.corrected_by && unfetched.contains(*one.corrected_by)) input.sources.back().lacks_correction = true;
   }
   read_missing(made, input, entries);
-  input.read = [&](std::size_t source) { return *(made.read[keys[source]] = entries[source]); };
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (!entries[i]) continue;
+    made.read[keys[i]] = entries[i];
+    clinical::Content& content = input.sources[i].content;
+    if (content == clinical::Content::document && entries[i]->is_fhir) content = clinical::Content::fhir;
+  }
+  input.read = [&](std::size_t source) { return *entries[source]; };
   made.chart = clinical::chart_of(std::move(input));
   for (clinical::Entry& entry : made.chart.entries) {
     const ReadableRecord& record = made.records[entry.source];

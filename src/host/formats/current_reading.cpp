@@ -12,6 +12,7 @@
 #include "host/formats/first_derivation.h"
 #include "host/formats/hl7v2.h"
 #include "host/formats/payloads.h"
+#include "host/formats/plain_files.h"
 
 namespace caduceus::formats {
 namespace {
@@ -144,6 +145,7 @@ std::string entry_origin(std::string_view full_url, std::string_view resource) {
 }
 
 std::string current_reading(std::string record) {
+  if (auto wrapped = wrapped_plain_file(record)) record = *std::move(wrapped);
   const bool is_older = clinical::has_older_derivation(record);
   if (!is_older && !has_unopened_attachment(record)) return record;
   const RecordBundle stored = RecordBundle::of(record);

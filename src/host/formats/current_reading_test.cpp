@@ -3,6 +3,7 @@
 #include "core/clinical/original.h"
 #include "core/clinical/stops.h"
 #include "test/documents/file_charts.h"
+#include "test/documents/wrappings.h"
 
 namespace caduceus::formats::current_reading_test {
 namespace {
@@ -71,6 +72,17 @@ TEST(current_reading, opens_stored_attachments_but_not_a_strangers) {
   const std::string wrapper = clinical::bundle({Json::parse(sample_file("cda-in-fhir.json")).dump()});
   EXPECT_THAT(lines_today(wrapper), ElementsAre(line_like("allergies: Penicillin G")));
   EXPECT_THAT(lines_today(stored("another-patients-cda")), AllOf(Not(IsEmpty()), Each(line_like("", "names another patient"))));
+}
+
+TEST(current_reading, reads_a_file_that_was_stored_as_it_was) {
+  const std::string document = sample_file("prescription.xml");
+  for (const std::string& file : {document, sample_file("local-flag.hl7"), zipped({{"a.xml", document}})})
+    EXPECT_THAT(lines_today(file), AllOf(SizeIs(1), Eq(lines_of_files({file}))));
+  for (const std::string& file : {std::string("Dear colleague"), document.substr(0, 300), zipped({{"a.txt", "Dear colleague"}})})
+    EXPECT_EQ(current_reading(file), file);
+  const auto other = records_of_files({cda_document(cda_section("8648-8", "", "Well"))}).at(0);
+  EXPECT_THAT(clinical_lines(clinical::chart_from({other, other, current_reading(document)})),
+              ElementsAre(HasSubstr("names another person")));
 }
 
 TEST(current_reading, a_chart_without_it_says_so) {
