@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/terminology.h"
 #include "host/fhir/file.h"
 #include "host/fhir/resource.h"
 #include "host/formats/cda.h"
@@ -62,7 +63,9 @@ Result<Reading> translated_reading(const Derived& derived, ByteView original, st
   Reading reading = single_record(media_type == cda_media_type ? Format::cda : Format::hl7v2, std::move(record));
   reading.imported.resources = derived.resources.size();
   reading.headings = {derived.heading};
-  reading.unread = derived.unread.size();
+  // The chart shows a plain denial as such.
+  reading.unread =
+      derived.unread.size() - static_cast<std::size_t>(std::ranges::count_if(derived.unread, clinical::is_denial_phrase, &Unread::text));
   return reading;
 }
 

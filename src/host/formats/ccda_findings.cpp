@@ -1,7 +1,6 @@
 // Translates the allergies and problems of C-CDA.
 #include <algorithm>
 
-#include "core/clinical/terminology.h"
 #include "host/formats/ccda_section.h"
 #include "host/formats/cda_products.h"
 
@@ -18,9 +17,7 @@ Concept denial_of(const std::string& type) {
 }
 
 // Systems negate "No known allergies", too, and mean no double negative.
-bool is_worded_as_denial(const Concept& what) {
-  return clinical::is_denial(clinical::Value::parse(what.json().dump())) || lower_case(what.name()).starts_with("no ");
-}
+bool is_worded_as_denial(const Concept& what) { return what.is_denial() || lower_case(what.name()).starts_with("no "); }
 
 // A brand's code must not hide the ingredient that a translation names, nor any code what the author wrote.
 std::string allergen_name(const Concept& what, const std::string& written) {

@@ -43,7 +43,8 @@ std::string SectionReader::medicine_status(Node activity, Stated stated, const S
   if (stated == Stated::unclear || (stated == Stated::active && (is_stopped || is_held))) return "unknown";
   if (is_stopped || stated == Stated::ended) return "stopped";
   if (is_held || stated == Stated::paused) return "on-hold";
-  if (is_over(end)) return stated == Stated::active ? "unknown" : "completed";
+  const bool ends_before_start = end.substr(0, 10) < time_of(course_of(activity)).substr(0, std::min<std::size_t>(end.size(), 10));
+  if (is_over(end)) return stated == Stated::active || ends_before_start ? "unknown" : "completed";
   if (listing_ == Listing::plans && !has_happened(activity)) return "intended";
   const bool is_active = stated == Stated::active || code == "active" || !end.empty();
   return is_active && listing_ != Listing::earlier_medicines ? "active" : "unknown";
@@ -51,11 +52,13 @@ std::string SectionReader::medicine_status(Node activity, Stated stated, const S
 
 void SectionReader::read_medicine(Node activity, const Setting& setting) {
   const Node material = material_of(activity);
-  const Concept what = product_of(document_, activity);
+  Concept what = product_of(document_, activity);
   // A negation without a product may mean "none", "none given here" or "not known". Its words say which.
-  if (what.is_placeholder() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty()))
+  if (what.is_placeholder() || !activity.attribute("nullFlavor").empty() ||
+      (is_negated(activity) && (what.codings.empty() || what.is_denial())))
     return leave_unread(activity);
   const Row* const row = row_of(activity, material.child("code"), what);
+  what = with_ingredients(document_, material, std::move(what));
   const Node course = course_of(activity);
   const std::string end = time_of(course.child("high"));
   const std::string words = row == nullptr ? "" : " " + lower_case(document_.quote(row->text));
@@ -74,15 +77,45 @@ void SectionReader::read_medicine(Node activity, const Setting& setting) {
   // What was taken at admission or given on the ward may have the id of the long-term prescription, and must not end it.
   if (listing_ == Listing::medicines || (listing_ == Listing::none && !setting.is_of_procedure))
     medicine["identifier"] = identifiers_of(activity);
-  medicine["dosage"] = dosages_of(document_, activity);
+  if (!what.is_denial()) medicine["dosage"] = dosages_of(document_, activity);
   medicine["reasonCode"] = reasons_for(document_, activity);
   // A coded rhythm would read as a standing order if only the narrative says "as needed".
   const bool is_in_dosage = row != nullptr && (says(" prn") || says("as needed"));
   if (is_in_dosage) medicine["dosage"][0]["text"] = row->text;
-  if (const std::string name = flat_text(material.child("name")); !EntryWords(what, {}).say_all_of(name)) add_note(medicine, name);
+  for (const std::string& more :
+       {flat_text(material.child("name")), flat_text(material.child("desc")), document_.concept_of(material.child("formCode")).name()}) {
+    if (lower_case(what.name()).find(lower_case(more)) == std::string::npos) add_note(medicine, more);
+  }
   if (row == nullptr) add_note(medicine, document_.words_of(activity.child("text")));
   text_.cover(row, what);
-  medicines_.push_back(add(std::move(medicine), activity, is_in_dosage ? nullptr : row, what, !is_in_dosage));
+  Json reference = add(std::move(medicine), activity, is_in_dosage ? nullptr : row, what, !is_in_dosage);
+  // A list of which nothing is known omits no medicine.
+  if (std::ranges::count(what.codings, "no-medication-info", &Concept::Coding::code) == 0) medicines_.push_back(std::move(reference));
+}
+
+bool SectionReader::read_prohibition(Node act, const Setting& setting) {
+  if (!is_negated(act) || has_happened(act) || !act.attribute("nullFlavor").empty() || listing_ == Listing::given_medicines) return false;
+  const bool is_procedure = kind_of(act) == Listing::procedures;
+  const Node code = (is_procedure ? act : material_of(act)).child("code");
+  const Concept what = is_procedure ? document_.concept_of(code) : product_of(document_, act);
+  // Systems also negate an entry that only fills an empty section, such as "Procedure".
+  if (!what.has_specific_code() || code_in(act) == "71388002" || what.is_denial() || lower_case(what.name()).starts_with("no "))
+    return false;
+  const Json period{{"start", time_of(course_of(act))}, {"end", time_of(course_of(act).child("high"))}};
+  const bool is_lifted = is_among(code_in(act, "statusCode"), {"aborted", "cancelled"});
+  const char* const lifted = is_procedure ? "revoked" : "cancelled";
+  Json order{{"resourceType", is_procedure ? "ServiceRequest" : "MedicationRequest"},
+             {"identifier", identifiers_of(act)},
+             {"status", is_lifted ? lifted : "active"},
+             {"intent", "order"},
+             {"doNotPerform", true},
+             {is_procedure ? "code" : "medicationCodeableConcept", what.json()},
+             {"authoredOn", document_.date()},
+             {"reasonCode", reasons_for(document_, act)}};
+  (is_procedure ? order["occurrencePeriod"] : order["dosageInstruction"][0]["timing"]["repeat"]["boundsPeriod"]) = period;
+  if (setting.concern == "nullified") order["status"] = "entered-in-error";
+  add(std::move(order), act, row_of(act, code, what), what, true);
+  return true;
 }
 
 void SectionReader::read_dispense(Node supply, const Setting& setting) {
@@ -93,7 +126,7 @@ void SectionReader::read_dispense(Node supply, const Setting& setting) {
   Json dispense{{"resourceType", "MedicationDispense"},
                 {"identifier", identifiers_of(supply)},
                 {"status", setting.concern == "nullified" ? "entered-in-error" : status},
-                {"medicationCodeableConcept", what.json()},
+                {"medicationCodeableConcept", with_ingredients(document_, material_of(supply), what).json()},
                 {"quantity", quantity_of(supply.child("quantity"))},
                 // IHE Pharmacy dates a dispense by its author, who may be the document's.
                 {"whenHandedOver",
@@ -126,7 +159,8 @@ void SectionReader::read_advice(Node advice, const Setting& setting) {
 void SectionReader::read_vaccination(Node activity, const Setting& setting) {
   const Node material = material_of(activity);
   const Concept what = product_of(document_, activity);
-  if (what.is_placeholder() || !activity.attribute("nullFlavor").empty()) return leave_unread(activity);
+  if (what.is_placeholder() || (is_negated(activity) && what.is_denial()) || !activity.attribute("nullFlavor").empty())
+    return leave_unread(activity);
   const bool is_omitted =
       is_negated(activity) || is_among(lower_case(code_in(activity, "statusCode")), {"aborted", "cancelled", "held", "suspended"});
   const std::string time = first_of({time_of(activity.child("effectiveTime")), time_of(activity.child("effectiveTime").child("high"))});

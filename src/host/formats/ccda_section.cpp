@@ -67,14 +67,34 @@ void collect_words(const Json& value, Texts& all) {
   }
 }
 
+// The chart shows a denial of allergies, medicines or problems as such.
+bool says_nothing_of(Unread::Topic topic, const std::string& text) {
+  return is_filler_text(text) && (topic > Unread::Topic::problems || !clinical::is_denial_phrase(text));
+}
+
+// Returns a row's text, or only its denial if the other cells have no more than dates and a status.
+std::string statement_in(const Row& row) {
+  const auto is_denial = [](const std::string& cell) {
+    return cell.size() > 4 && (clinical::is_denial_phrase(cell) || is_filler_text(cell));
+  };
+  Texts cells = row.cells;
+  std::erase(cells, "");
+  if (cells.size() == 1 && clinical::is_denial_phrase(cells.front())) return cells.front();
+  std::erase_if(cells, [](const std::string& cell) {
+    return lower_case(cell) == "active" || cell.find_first_not_of("0123456789/-") == std::string::npos;
+  });
+  return cells.size() == 1 && is_denial(cells.front()) && cells.front() == row.cells.front() ? cells.front() : row.text;
+}
+
 }  // namespace
 
 Listing listing_of(Node section, Listing parent) {
   const std::string code = code_in(section), title = lower_case(flat_text(section.child("title")));
   if (const Listing coded = coded_listing(section); coded != Listing::none) return coded;
   if (is_among(title, {"implants", "medical equipment"})) return Listing::devices;
-  if (title.find("allergies") != std::string::npos || is_among(title, {"allergy", "allergien", "alergias", "过敏史"}))
+  if (title.find("allergies") != std::string::npos || is_among(title, {"allergy", "allergien", "alergias", "过敏史", "adverse reactions"}))
     return Listing::allergies;
+  if (is_among(title, {"immunisations", "immunizations", "vaccinations"})) return Listing::vaccinations;
   if (is_among(title, {"medications", "current medications"})) return code.empty() ? Listing::medicines : Listing::none;
   return code.empty() || parent == Listing::results ? parent : Listing::none;
 }
@@ -96,7 +116,27 @@ void SectionReader::read(Node section, const Setting& setting) {
   const bool is_in_force =
       listing_ == Listing::allergies || listing_ == Listing::medicines || listing_ == Listing::problems || listing_ == Listing::devices;
   if (is_in_force || ((listing_ == Listing::results || listing_ == Listing::vaccinations) && has_nothing())) report_uncovered();
-  if (listing_ == Listing::allergies && has_nothing() && is_leaf) derived_.unread.push_back({Unread::Topic::allergies, text_.text()});
+  // "Not available" beside a coded "no known allergy" must stay.
+  const bool says_nothing = (listing_ != Listing::allergies || !has_read_) && drop_fillers(before);
+  if (listing_ != Listing::allergies || !has_nothing() || !is_leaf) return;
+  if (!says_nothing) return derived_.unread.push_back({Unread::Topic::allergies, text_.text()});
+  derived_.add({{"resourceType", "AllergyIntolerance"},
+                {"clinicalStatus", coded("allergyintolerance-clinical", "active")},
+                {"code", absence("no-allergy-info").json()},
+                {"note", Json::array({Json{{"text", text_.text()}}})}},
+               place_of(section));
+}
+
+bool SectionReader::drop_fillers(std::size_t first) {
+  std::vector<Unread>& all = derived_.unread;
+  const std::size_t size = all.size();
+  const bool is_empty_section = size > first && !text_.text().empty() && is_filler_text(text_.text());
+  const auto is_filler = [&](const Unread& one) {
+    if (one.text.empty()) return is_empty_section && one.topic != Unread::Topic::allergies;
+    return says_nothing_of(one.topic, one.text);
+  };
+  all.erase(std::remove_if(all.begin() + static_cast<std::ptrdiff_t>(first), all.end(), is_filler), all.end());
+  return all.size() < size;
 }
 
 Listing SectionReader::kind_of(Node act) const {
@@ -104,6 +144,7 @@ Listing SectionReader::kind_of(Node act) const {
     return listing_ == Listing::vaccinations || is_vaccination(act) ? Listing::vaccinations : Listing::medicines;
   if (is_named(act, "supply")) return listing_ == Listing::devices || material_of(act).empty() ? Listing::devices : Listing::medicines;
   if (is_named(act, "procedure") || has_template(act, {"4.12"})) return Listing::procedures;
+  if (listing_ == Listing::allergies && !act.find_child_by_attribute("participant", "typeCode", "CAGNT").empty()) return listing_;
   if (!is_named(act, "observation")) return Listing::none;
   const Listing own = own_kind(act);
   // Older guides build allergies on the template of problems, and vital signs on that of results.
@@ -136,6 +177,8 @@ void SectionReader::read_act(Node act, Setting setting) {
 
 void SectionReader::read_statement(Node act, const Setting& setting) {
   const Listing kind = kind_of(act);
+  if (read_prohibition(act, setting)) return;
+  if (kind == Listing::allergies && has_happened(act)) return read_allergy(act, setting.concern);
   if (kind == Listing::vaccinations) return read_vaccination(act, setting);
   if (kind == Listing::procedures) return read_procedure(act, setting);
   if (kind == Listing::medicines && is_named(act, "observation")) return read_advice(act, setting);
@@ -143,7 +186,6 @@ void SectionReader::read_statement(Node act, const Setting& setting) {
     return is_named(act, "supply") && has_happened(act) ? read_dispense(act, setting) : read_medicine(act, setting);
   if (kind == Listing::devices && (is_negated(act) || read_devices(act, setting, {}))) return;
   if (!is_named(act, "observation") || !has_happened(act)) return leave_unread(act);
-  if (kind == Listing::allergies) return read_allergy(act, setting.concern);
   return kind == Listing::problems ? read_problem(act, setting) : read_result(act, setting);
 }
 
@@ -188,6 +230,7 @@ void SectionReader::leave_unread(Node act) {
   const Row* const row = text_.row_of(document_.target_of(act.child("text")), {});
   text_.cover(row, {});
   std::string words = row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text);
+  if (row != nullptr && !words.empty()) words = statement_in(*row);
   if (words.empty() && topic_of(kind) == Unread::Topic::results) words = document_.concept_of(act.child("code")).name();
   // What was given during a visit does not belong among the current medicines.
   const bool is_past = listing_ == Listing::given_medicines || listing_ == Listing::procedures || is_named(act, "observationMedia");
@@ -198,12 +241,10 @@ void SectionReader::report_uncovered() {
   const Unread::Topic topic = topic_of(listing_);
   Texts rest;
   for (const Row* const row : text_.uncovered()) {
-    const std::string cells = joined(row->cells, " ");
-    if (listing_ != Listing::allergies && is_filler_text(row->text) &&
-        (listing_ >= Listing::results || !clinical::is_denial_phrase(row->text)))
-      continue;
-    rest.push_back(clinical::is_denial_phrase(cells) ? cells : row->text);
+    // A row keeps a caption such as "Resolved problems".
+    rest.push_back(first_of({is_filler_text(row->text) ? "" : joined(text_.endings_of({}, row), ""), statement_in(*row)}));
   }
+  if (listing_ != Listing::allergies) std::erase_if(rest, [&](const std::string& one) { return says_nothing_of(topic, one); });
   if (rest.empty()) return;
   // An entry that was left unread without words is probably one of these rows.
   if (!derived_.unread.empty() && derived_.unread.back().topic == topic && derived_.unread.back().text.empty()) derived_.unread.pop_back();
@@ -212,8 +253,9 @@ void SectionReader::report_uncovered() {
 
 const Row* SectionReader::row_of(Node act, Node code, const Concept& what) const {
   const Node named = document_.target_of(code.child("originalText"));
-  const Row* const row = text_.row_of(named, what.names());
-  return row != nullptr ? row : text_.row_of(document_.target_of(act.child("text")), {});
+  const Row* row = text_.row_of(named, what.names());
+  if (row == nullptr) row = text_.row_of(document_.target_of(act.child("text")), {});
+  return row != nullptr ? row : text_.row_with_code_of(what);
 }
 
 SectionReader::Stated SectionReader::stated_status(Node act, const Row* row) {
@@ -268,6 +310,11 @@ void SectionReader::add_detail(Node act, Json& resource) {
 Json SectionReader::add(Json resource, Node act, const Row* row, const Concept& what, bool quotes_row) {
   Texts shown;
   collect_words(resource, shown);
+  // A narrative spells out what the resource has as codes and dates.
+  if (resource.contains("criticality")) shown.push_back("criticality " + resource.value("criticality", ""));
+  if (resource.contains("onsetDateTime"))
+    shown.emplace_back("onset start since date disorder finding jan feb mar apr may jun jul aug sep oct nov dec");
+  if (resource.contains("abatementDateTime")) shown.emplace_back("end");
   const EntryWords words(what, joined(shown, " "));
   if (const Row* const alike = row == nullptr && quotes_row ? text_.row_beginning_like(what) : nullptr;
       alike != nullptr && stated_status({}, alike) <= Stated::active)

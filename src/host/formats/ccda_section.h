@@ -61,6 +61,8 @@ class SectionReader {
   [[nodiscard]] bool stands_alone(Node act, Listing parent) const;
   void leave_unread(Node act);
   void report_uncovered();
+  // Takes back the unread parts from this position on that only say that there is nothing. Returns whether there were any.
+  bool drop_fillers(std::size_t first);
   [[nodiscard]] const Row* row_of(Node act, Node code, const Concept& what) const;
   // Returns what an entry's status observation and its row say.
   [[nodiscard]] Stated stated_status(Node act, const Row* row);
@@ -81,6 +83,8 @@ class SectionReader {
 
   // ccda_medicines.cpp
   void read_medicine(Node activity, const Setting& setting);
+  // Reads an order not to give a product or not to do a procedure. Returns false for any other act.
+  bool read_prohibition(Node act, const Setting& setting);
   void read_dispense(Node supply, const Setting& setting);
   void read_advice(Node advice, const Setting& setting);
   void read_vaccination(Node activity, const Setting& setting);

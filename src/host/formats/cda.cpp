@@ -146,6 +146,7 @@ class BodyReader {
     if (!bytes || flat_text(text).empty() || !text.attribute("compression").empty()) return derived_.unread.push_back({});
     const std::string type = first_of({attribute_of(text, "mediaType"), "text/plain"});
     Json file{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", derived_.heading.title}};
+    if (document_.date().size() > 10) file["date"] = document_.date();  // FHIR takes no day without a time here
     file["content"][0]["attachment"] = {
         {"contentType", type}, {"title", type == "application/pdf" ? "document.pdf" : ""}, {"data", to_base64(*bytes)}};
     derived_.add(std::move(file), place_of(text));

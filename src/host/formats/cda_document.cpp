@@ -36,6 +36,16 @@ std::string unit_name(const std::string& unit) {
   return known == names.end() ? "[code " + unit + "]" : known->second;
 }
 
+// A name that refers to a whole row does not include the row's codes.
+std::string without_leading_codes(std::string_view words) {
+  while (!words.empty()) {
+    const std::string_view first = words.substr(0, words.find(' '));
+    if (first != "UNK" && (first.size() < 8 || first.find_first_not_of("0123456789") != std::string_view::npos)) break;
+    words.remove_prefix(std::min(words.size(), first.size() + 1));
+  }
+  return std::string(words);
+}
+
 }  // namespace
 
 Texts Concept::names() const {
@@ -60,8 +70,12 @@ bool Concept::has_specific_code() const {
 bool Concept::is_placeholder() const {
   const std::string words = lower_case(text);
   if (has_specific_code() || clinical::is_denial_phrase(text)) return false;
-  return is_among(words, {"", "unknown", "other"}) || words.starts_with("no ") || words.ends_with("not documented") ||
+  return is_among(words, {"", "unknown", "other", "unk", "na", "n/a"}) || words.starts_with("no ") || words.ends_with("not documented") ||
          words.ends_with("not available");
+}
+
+bool Concept::is_denial() const {
+  return !empty() && clinical::is_denial(clinical::Value::parse(json().dump(-1, ' ', false, Json::error_handler_t::replace)));
 }
 
 Json Concept::json() const {
@@ -126,8 +140,8 @@ Concept Document::concept_of(Node code) {
   constexpr std::size_t most_codings = 16;
   Concept made;
   const auto add = [&](Node one) {
-    const std::string value = attribute_of(one, "code"), display = attribute_of(one, "displayName"),
-                      system = attribute_of(one, "codeSystem");
+    const std::string value = attribute_of(one, "code"), system = attribute_of(one, "codeSystem"),
+                      display = attribute_of(one, "displayName") == "null" ? "" : attribute_of(one, "displayName");
     const bool is_absent = value.empty() || system == "2.16.840.1.113883.5.1008" || is_among(value, {"UNK", "NI", "OTH"});
     if (is_among(lower_case(display), {"unknown", "other"}) && (is_absent || !is_named(code, "value"))) return;
     if (is_absent && made.text.empty()) made.text = display;
@@ -139,6 +153,7 @@ Concept Document::concept_of(Node code) {
   // Many references lead to a whole row, or to the wrong cell, so the name of a specific code comes first.
   const bool has_name = made.has_specific_code() && !made.codings.front().display.empty();
   made.text = has_name ? "" : first_of({words_of(code.child("originalText")), made.text, one_line(code.child_value())});
+  if (is_named(target_of(code.child("originalText")), "tr")) made.text = without_leading_codes(made.text);
   return made;
 }
 

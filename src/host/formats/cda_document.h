@@ -31,8 +31,14 @@ struct Concept {
   [[nodiscard]] bool has_specific_code() const;
   // Says whether it is empty, or only fills a required entry, as "No data" does.
   [[nodiscard]] bool is_placeholder() const;
+  [[nodiscard]] bool is_denial() const;
   [[nodiscard]] Json json() const;
 };
+
+// Returns a code of the International Patient Summary such as "no-allergy-info".
+[[nodiscard]] inline Concept absence(const char* code) {
+  return {{{"http://hl7.org/fhir/uv/ips/CodeSystem/absent-unknown-uv-ips", code, {}}}};
+}
 
 class Document {
  public:

@@ -42,6 +42,39 @@ const std::string& subject_of(const Row& row) {
 }
 Texts subject_words(const Row& row) { return telling_words(subject_of(row)); }
 
+// Returns the longest runs of a text's characters that pass a test.
+Texts runs_in(const std::string& text, bool (*belongs)(unsigned char)) {
+  Texts all{""};
+  for (const char c : text) {
+    if (belongs(static_cast<unsigned char>(c))) {
+      all.back() += c;
+    } else if (!all.back().empty()) {
+      all.emplace_back();
+    }
+  }
+  if (all.back().empty()) all.pop_back();
+  return all;
+}
+Texts words_in(const std::string& text) {
+  return runs_in(lower_case(text), [](unsigned char c) { return (c >= 'a' && c <= 'z') || c >= 0x80; });
+}
+
+// Says whether a word names a section or a column, and nothing about a patient.
+bool is_heading_word(std::string word) {
+  if (word.ends_with('s') && !is_among(word, {"status", "diagnosis"})) word.pop_back();
+  return word.starts_with("immuni") || word.starts_with("implant") || word.starts_with("allerg") ||
+         is_among(word, {"information", "data",    "section", "advance",   "directive", "medical", "equipment",  "device", "medication",
+                         "drug",        "problem", "concern", "diagnosis", "discharge", "lab",     "laboratory", "test",   "result",
+                         "value",       "history", "code",    "substance", "reaction",  "status",  "date",       "name"});
+}
+
+// Many systems write "Resolved problems" as a plain line.
+bool is_problems_caption(const std::string& text) {
+  const Texts words = words_in(text);
+  const auto is_status = [](const std::string& word) { return is_among(word, {"active", "inactive", "resolved", "current"}); };
+  return !words.empty() && is_among(words.back(), {"problems", "concerns"}) && std::all_of(words.begin(), words.end() - 1, is_status);
+}
+
 }  // namespace
 
 std::string flat_text(Node node) {
@@ -51,14 +84,7 @@ std::string flat_text(Node node) {
 }
 
 Texts telling_words(const std::string& text) {
-  Texts all{""};
-  for (const char c : lower_case(text)) {
-    if ((c >= 'a' && c <= 'z') || static_cast<unsigned char>(c) >= 0x80) {
-      all.back() += c;
-    } else if (!all.back().empty()) {
-      all.emplace_back();
-    }
-  }
+  Texts all = words_in(text);
   std::erase_if(all, [](const std::string& word) {
     return word.size() < 3 || word.starts_with("allerg") ||
            is_among(word, {"the", "and", "with", "has", "patient", "acute", "chronic", "history", "drug", "status", "active", "reaction",
@@ -72,11 +98,23 @@ Texts telling_words(const std::string& text) {
 
 bool is_filler_text(const std::string& text) {
   const auto is_filler = [](const std::string& word) {
-    return is_among(word,
-                    {"none", "not", "information", "data",    "available", "recorded", "documented", "provided", "found",   "file",
-                     "for",  "thi", "section",     "advance", "directive", "medical",  "equipment",  "device",   "implant", "implantable"});
+    return is_heading_word(word) ||
+           is_among(word, {"no",           "none",     "not",   "known", "available", "recorded", "documented", "provided", "entered",
+                           "administered", "excluded", "found", "file",  "active",    "current",  "patient",    "has",      "this",
+                           "the",          "for",      "on",    "of",    "in",        "is",       "or"});
   };
-  return text.empty() || (lower_case(text).starts_with("no") && std::ranges::all_of(telling_words(text), is_filler));
+  // Each sentence has to deny: "Advance directive on file" has only such words, too.
+  const auto is_absence = [&](const std::string& sentence) {
+    const Texts words = words_in(sentence);
+    const std::string said = joined(words, " ");
+    return std::ranges::all_of(words, is_filler) &&
+           (said.empty() || is_among(words.front(), {"no", "none"}) || said.find("patient has no ") != std::string::npos ||
+            (words.size() > 1 && words[words.size() - 2] == "not" &&
+             is_among(words.back(), {"available", "documented", "recorded", "provided"})));
+  };
+  return text.empty() ||
+         (!words_in(text).empty() && text.find_first_of("0123456789") == std::string::npos &&
+          std::ranges::all_of(runs_in(text, [](unsigned char c) { return c != '\n' && c != '.' && c != ';' && c != ','; }), is_absence));
 }
 
 void EntryWords::add(const Concept& what, const std::string& details) {
@@ -100,6 +138,9 @@ SectionText::SectionText(Node text) {
     };
     for (const std::string& cell : rows_[i].cells) note(by_cell_, lower_case(cell));
     if (rows_[i].is_heading || rows_[i].cells.size() < 2) continue;
+    for (const std::string& number : runs_in(rows_[i].text, [](unsigned char c) { return c >= '0' && c <= '9'; })) {
+      if (number.size() > 4) note(by_number_, number);  // a shorter one could be a dose or a year
+    }
     if (const Texts words = subject_words(rows_[i]); !words.empty()) note(by_first_word_, words.front());
   }
 }
@@ -145,7 +186,8 @@ Texts SectionText::endings_of(const Concept& what, const Row* own) const {
 }
 
 void SectionText::end_line(bool is_heading) {
-  if (std::string text = one_line(std::exchange(line_, {})); !text.empty()) rows_.push_back({std::move(text), {}, is_heading});
+  if (const std::string text = one_line(std::exchange(line_, {})); !text.empty())
+    rows_.push_back({text, {}, is_heading || is_problems_caption(text)});
 }
 
 void SectionText::claim(Node node) {
@@ -172,7 +214,10 @@ void SectionText::read_table_row(Node row) {
   for (const Node cell : row.children()) {
     if (cell.type() == pugi::node_element) cells.push_back(flat_text(cell));
   }
-  const bool is_heading = row.child("td").empty() || is_named(row.parent(), "thead");
+  // Some systems write the headings into ordinary cells. "Drug | Allergy | Latex" begins alike, but has no label last.
+  const auto is_label = [&](std::size_t i) { return cells[i].find(' ') == std::string::npos && is_heading_word(lower_case(cells[i])); };
+  const bool has_labels = columns_.empty() && cells.size() > 2 && is_label(0) && is_label(1) && is_label(cells.size() - 1);
+  const bool is_heading = row.child("td").empty() || is_named(row.parent(), "thead") || has_labels;
   const bool is_labelled = !is_heading && cells.size() == columns_.size() && cells.size() > 1;
   std::string text;
   for (std::size_t i = 0; i < cells.size(); ++i) {
@@ -205,6 +250,14 @@ const Row* SectionText::row_of(Node target, const Texts& names) const {
   return found != by_node_.end() && found->second < rows_.size() ? &rows_[found->second] : nullptr;
 }
 
+const Row* SectionText::row_with_code_of(const Concept& what) const {
+  for (const Concept::Coding& one : what.codings) {
+    if (const auto found = by_number_.find(one.code); found != by_number_.end() && found->second < rows_.size())
+      return &rows_[found->second];
+  }
+  return nullptr;
+}
+
 const Row* SectionText::row_beginning_like(const Concept& what) const {
   for (const std::string& name : what.names()) {
     const Texts words = telling_words(name);
@@ -227,7 +280,7 @@ void SectionText::cover(const Row* row, const Concept& what, const std::string& 
 std::vector<const Row*> SectionText::uncovered() const {
   std::vector<const Row*> all;
   for (const Row& row : rows_) {
-    if (row.is_heading || covered_.contains(&row)) continue;
+    if (row.is_heading || covered_.contains(&row) || words_in(row.text) == Texts{"problem"}) continue;  // "Problem #1"
     if (std::ranges::any_of(row.cells, [&](const std::string& cell) { return covered_codes_.contains(cell); })) continue;
     if (!covered_words_.say_all_of(subject_of(row))) all.push_back(&row);
   }

@@ -39,6 +39,8 @@ class SectionText {
   [[nodiscard]] std::string text() const;
   // Returns the only row with a cell of one of these names, or else the row that a node of the narrative is in, or null.
   [[nodiscard]] const Row* row_of(Node target, const Texts& names) const;
+  // Returns the only row of a table that has one of a concept's codes among its words, or null.
+  [[nodiscard]] const Row* row_with_code_of(const Concept& what) const;
   // Returns the only row of a table whose subject begins with the same word as a name, or null.
   [[nodiscard]] const Row* row_beginning_like(const Concept& what) const;
   // Returns the rows, with their captions, that are about a concept and speak of an end. `own` is its row, or null.
@@ -60,7 +62,7 @@ class SectionText {
   std::string line_;
   Texts columns_;
   std::map<Node, std::size_t> by_node_;
-  std::map<std::string, std::size_t> by_cell_, by_first_word_;  // SIZE_MAX if several rows have the cell
+  std::map<std::string, std::size_t> by_cell_, by_first_word_, by_number_;  // SIZE_MAX if several rows have the cell
   std::map<const Row*, std::string> endings_;
   std::map<std::string, std::vector<const Row*>> endings_by_word_;
   std::set<const Row*> covered_;

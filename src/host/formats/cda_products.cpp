@@ -1,8 +1,10 @@
 #include "host/formats/cda_products.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "core/clinical/terminology.h"
+#include "host/formats/cda_narrative.h"
 
 namespace caduceus::formats::cda {
 namespace {
@@ -12,9 +14,13 @@ Json repeat_of(Node time) {
   const std::string length = attribute_of(least, "value"), unit = attribute_of(least, "unit");
   const bool is_read = is_among(unit, {"s", "min", "h", "d", "wk", "mo", "a"}) && (most.empty() || attribute_of(most, "unit") == unit);
   if (!is_read || decimal(length).is_null() || length.find_first_not_of("0.") == std::string::npos) return {};
-  // CDA writes "three times a day" as every 8 hours, at times that the institution chooses.
-  if (attribute_of(time, "institutionSpecified") == "true" && most.empty() && unit == "h" && is_among(length, {"6", "8", "12", "24"}))
-    return {{"frequency", 24 / least.attribute("value").as_int()}, {"period", 1}, {"periodUnit", "d"}};
+  // CDA writes "three times a day" as every 8 hours or 0.33 days, at times that the institution chooses.
+  if (attribute_of(time, "institutionSpecified") == "true" && most.empty() && is_among(unit, {"h", "d"})) {
+    const double daily = (unit == "h" ? 24 : 1) / least.attribute("value").as_double();
+    for (const int times : {1, 2, 3, 4}) {
+      if (std::abs(daily / times - 1) < 0.011) return {{"frequency", times}, {"period", 1}, {"periodUnit", "d"}};
+    }
+  }
   return {{"frequency", 1}, {"period", decimal(length)}, {"periodMax", decimal(attribute_of(most, "value"))}, {"periodUnit", unit}};
 }
 
@@ -93,6 +99,8 @@ void add_amount(Json& both, const std::string& name, Node amount, const std::str
     if (!quantity.is_null() && is_among(quantity.value("unit", ""), {"", "1"})) quantity["unit"] = unit;
     return quantity;
   };
+  // Systems write a bare zero for an amount that they lack. In a step of a schedule, it is a pause.
+  if (attribute_of(amount, "value") == "0" && amount.attribute("unit").empty() && is_named(amount.parent().parent(), "entry")) return;
   const Json exact = read(amount.child("center").empty() ? amount : amount.child("center")), low = read(amount.child("low")),
              high = read(amount.child("high"));
   if (!exact.is_null() || low == high) {
@@ -135,6 +143,36 @@ void add_dosage_parts(Document& document, Node act, const std::string& product, 
   }
 }
 
+std::string strength_of(Node ingredient) {
+  const auto amount = [&](const char* name) {
+    const Node part = ingredient.child("quantity").child(name);
+    const Json quantity = quantity_of(part);
+    const std::string unit = quantity.is_null() ? "" : quantity.value("unit", "");
+    return part.attribute("value").as_double() > 0 ? joined({attribute_of(part, "value"), unit == "1" ? "" : unit}, " ") : "";
+  };
+  const std::string content = amount("numerator"), per = amount("denominator");
+  if (content.find(' ') == std::string::npos) return {};  // it has no unit
+  return is_among(per, {"", "1", "1.0"}) ? content : content + "/" + per.substr(per.starts_with("1 ") ? 2 : 0);
+}
+
+std::string ingredients_of(Document& document, Node material) {
+  Texts all;
+  for (const Node one : material.children("ingredient")) {
+    const Node substance = one.child(one.child("ingredient").empty() ? "ingredientSubstance" : "ingredient");
+    const Concept what{{}, first_of({document.words_of(substance.child("name")), document.concept_of(substance.child("code")).name()})};
+    if (!what.is_placeholder() && attribute_of(one, "classCode") != "IACT") all.push_back(joined({what.text, strength_of(one)}, " "));
+  }
+  return joined(all, " + ");
+}
+
+// Patient summaries say by the act's code that there is no medicine, or that none is known.
+Concept absence_stated_by(Document& document, Node act) {
+  if (code_in(act) == "182904002") return absence("no-medication-info");
+  if (code_in(act) == "182849000") return absence("no-known-medications");
+  const Concept own = document.concept_of(act.child("code"));
+  return own.is_denial() ? own : Concept();
+}
+
 }  // namespace
 
 Node material_of(Node act) {
@@ -146,21 +184,27 @@ Concept product_of(Document& document, Node act) {
   const Node material = material_of(act);
   Concept what = document.concept_of(material.child("code"));
   if (!what.has_specific_code()) what.codings.clear();
+  const std::string ingredients = ingredients_of(document, material);
+  if (Concept none = absence_stated_by(document, act); !none.empty() && what.codings.empty() && ingredients.empty()) return none;
   if (what.name().empty() || what.is_placeholder()) what.text = document.words_of(material.child("name"));
   // A reference may lead to words such as "see the PDF", by which different products would become one.
   if (const std::string name = document.words_of(material.child("name"));
       what.codings.empty() && lower_case(what.text).find(lower_case(name)) == std::string::npos)
     what.text = joined({what.text, name}, " / ");
-  if (!what.name().empty()) return what;
-  Texts ingredients;
-  for (const Node one : material.children("ingredient")) {
-    const Node substance = one.child(one.child("ingredient").empty() ? "ingredientSubstance" : "ingredient");
-    ingredients.push_back(first_of({document.words_of(substance.child("name")), document.concept_of(substance.child("code")).name()}));
-  }
-  what.text = joined(ingredients, " + ");
-  // The International Patient Summary says "no known medicines" by the act's code.
-  Concept own = document.concept_of(act.child("code"));
-  return what.empty() && clinical::is_denial(clinical::Value::parse(own.json().dump())) ? own : what;
+  if (what.name().empty() && !ingredients.empty())
+    what.text = joined({ingredients, document.concept_of(material.child("formCode")).name()}, ", ");
+  return what;
+}
+
+Concept with_ingredients(Document& document, Node material, Concept product) {
+  const auto generic = std::ranges::find(product.codings, "http://www.whocc.no/atc", &Concept::Coding::system);
+  const std::string name = product.name(),
+                    more = first_of({ingredients_of(document, material), generic == product.codings.end() ? "" : generic->display});
+  const auto has_digit = [](const std::string& text) { return text.find_first_of("0123456789") != std::string::npos; };
+  if (lower_case(name).find(lower_case(more)) != std::string::npos) return product;
+  if (!EntryWords({{}, name}, {}).say_all_of(more) || (has_digit(more) && !has_digit(name)))
+    product.text = !product.codings.empty() && lower_case(more).starts_with(lower_case(name)) ? more : joined({name, more}, " / ");
+  return product;
 }
 
 bool is_vaccination(Node activity) {

@@ -8,6 +8,8 @@ namespace caduceus::formats::cda {
 // Both take a substanceAdministration or a supply.
 [[nodiscard]] Node material_of(Node act);
 [[nodiscard]] Concept product_of(Document& document, Node act);
+// Returns the product with the ingredients and strengths that its name lacks: "Tresiba / insulin degludec 100 U/mL".
+[[nodiscard]] Concept with_ingredients(Document& document, Node material, Concept product);
 
 // Says whether a substanceAdministration states of itself that it is a vaccination.
 [[nodiscard]] bool is_vaccination(Node activity);

@@ -184,6 +184,87 @@ TEST(interop, only_a_vaccination_that_was_given_counts) {
     EXPECT_THAT(vaccine(attributes), ElementsAre(line_like("other", "MMR")));
 }
 
+TEST(interop, a_negated_plan_is_an_alert) {
+  const std::string never = "moodCode='INT' negationInd='true'", why = cda_related("RSON", "<value code='1' displayName='Pregnancy'/>");
+  for (const char* const section : {"11369-6", "10160-0", "18776-5"})
+    EXPECT_THAT(section_lines(section, cda_warfarin("active", why, never)),
+                ElementsAre(line_like("alerts: Warfarin", "must not be given", "Pregnancy")));
+  for (const std::string& over : {cda_warfarin("aborted", "", never), cda_warfarin("nullified", "", never),
+                                  cda_warfarin("active", "<effectiveTime><high value='2011'/></effectiveTime>", never)})
+    EXPECT_THAT(section_lines("10160-0", over), Each(Not(AnyOf(line_like("alerts"), line_like("medicines")))));
+  EXPECT_THAT(lines_of_files({cda_document(cda_section("10160-0", cda_warfarin("active"))),
+                              cda_document(cda_section("10183-2", cda_warfarin("active", "", never)), "", "20261202")}),
+              AllOf(Not(IsEmpty()), Each(HasSubstr("must not be given"))));
+  const std::string transfusion = "<entry><procedure " + never + "><code code='116859006' displayName='Transfusion'/></procedure></entry>";
+  EXPECT_THAT(section_lines("18776-5", transfusion), ElementsAre(line_like("alerts", "Transfusion", "must not be done")));
+  EXPECT_THAT(section_lines("18776-5", with_text(transfusion, "'116859006' displayName='Transfusion'", "'71388002'")),
+              Each(Not(line_like("alerts"))));
+}
+
+TEST(interop, a_product_is_named_with_its_ingredients_and_strengths) {
+  const auto product = [](const std::string& material) {
+    return section_lines("10160-0", with_text(cda_warfarin("active"), "<code code='11289' displayName='Warfarin'/>", material));
+  };
+  const std::string inside =
+      "<ingredient><quantity><numerator value='10' unit='mg'/><denominator value='5' unit='mL'/></quantity><ingredient><name>morphine</name></ingredient></ingredient>";
+  EXPECT_THAT(product("<name>Oramorph</name>" + inside), ElementsAre(line_like("medicines: Oramorph / morphine 10 mg/5 mL (")));
+  EXPECT_THAT(product("<name>Morphine 2 mg/mL</name>" + inside), ElementsAre(line_like("medicines: Morphine 2 mg/mL (")));
+  EXPECT_THAT(product("<formCode displayName='syrup'/>" + inside), ElementsAre(line_like("medicines: morphine 10 mg/5 mL, syrup (")));
+  EXPECT_THAT(
+      product(
+          "<code code='1' displayName='Blister'><translation code='N02AA01' codeSystem='2.16.840.1.113883.6.73' displayName='morphine'/></code>"),
+      ElementsAre(line_like("medicines: Blister / morphine (")));
+}
+
+TEST(interop, an_impossible_end_or_amount_is_not_believed) {
+  const std::string odd =
+      "<effectiveTime><low value='20200116'/><high value='20200115'/></effectiveTime><doseQuantity value='0'/><effectiveTime institutionSpecified='true'><period value='0.3333' unit='d'/></effectiveTime>";
+  EXPECT_THAT(section_lines("10160-0", cda_warfarin("completed", odd)),
+              ElementsAre(AllOf(line_like("medicines: Warfarin (status unknown", "3 times a day"), Not(HasSubstr("amount")))));
+}
+
+TEST(interop, an_unknown_treatment_is_no_medicine_and_no_list) {
+  const std::string unknown =
+      cda_document(cda_section("10160-0", "<entry><substanceAdministration><code code='182904002'/></substanceAdministration></entry>"),
+                   "<id root='2.999.1' extension='2'/>", "20261202");
+  EXPECT_THAT(lines_of_files({unknown}), ElementsAre(line_like("medicines: No information about medicines")));
+  EXPECT_THAT(lines_of_files({cda_document(cda_section("10160-0", cda_warfarin("active"))), unknown}),
+              ElementsAre(AllOf(line_like("medicines: Warfarin"), Not(HasSubstr("list")))));
+}
+
+TEST(interop, words_that_only_fill_a_section_are_not_unread) {
+  for (const char* const section : {"10160-0", "11450-4", "30954-2", "11369-6", "46264-8", "42348-3"}) {
+    for (const char* const text : {"No lab results recorded.", "Information is not available", "Patient has no history of implants"})
+      EXPECT_THAT(section_lines(section, "", text), IsEmpty()) << section;
+    for (const char* const text : {"No IV", "Not administered", "No data. Directive on file", "Patient has implant", "7.1", "No warfarin"})
+      EXPECT_THAT(section_lines(section, "", text), Contains(line_like("", "Unread", text))) << section;
+  }
+  EXPECT_THAT(section_lines("48765-2", "", "No information"), ElementsAre(line_like("allergies: No information about allergies")));
+  EXPECT_THAT(section_lines("48765-2", cda_concern("active", cda_allergen("nullFlavor='NA'"), "negationInd='true'"), "Not available"),
+              Contains(line_like("allergies: Unread", "Not available")));
+}
+
+TEST(interop, headings_and_rows_with_an_entrys_code_are_not_unread) {
+  const std::string table =
+      "<table><tr><td>Code</td><td>Medication</td><td>Status</td></tr><tr><td>RxNorm:11289</td><td>Coumadin</td><td>Active</td></tr></table>";
+  EXPECT_THAT(section_lines("10160-0", cda_warfarin("active"), table), ElementsAre(line_like("medicines: Warfarin")));
+  const std::string gout = cda_concern("active", "<value code='90560007' displayName='Gout'/>"),
+                    list = "<list><item>Gout (onset 2 Jun 2015)</item></list>";
+  EXPECT_THAT(section_lines("11450-4", gout, "Active concerns" + list + "Resolved concerns"),
+              ElementsAre(line_like("problems: Gout (derived")));
+  EXPECT_THAT(section_lines("11450-4", "", "Resolved concerns" + list), Contains(line_like("problems: Unread", "Resolved concerns: Gout")));
+  EXPECT_THAT(section_lines("11450-4", gout, "Resolved concerns" + list), ElementsAre(line_like("problems: Gout (status unknown")));
+}
+
+TEST(interop, an_allergen_may_be_an_acts_agent_or_a_whole_row) {
+  EXPECT_THAT(
+      section_lines("local", "<title>Adverse Reactions</title><entry><act>" + with_text(cda_allergen(), "CSM", "CAGNT") + "</act></entry>"),
+      ElementsAre(line_like("allergies: Penicillin")));
+  const std::string by_row = with_text(cda_allergen(""), "<code />", "<code><originalText><reference value='#a'/></originalText></code>");
+  EXPECT_THAT(section_lines("48765-2", cda_concern("active", by_row), "<table><tr ID='a'><td>420134006</td><td>Latex</td></tr></table>"),
+              ElementsAre(line_like("allergies: Latex (")));
+}
+
 TEST(interop, a_schedule_is_read_whole_or_warned_of) {
   const std::string document = sample_file("morning-and-evening.xml");
   EXPECT_THAT(lines_of_files({document}), ElementsAre(line_like("medicines: Metoprolol", "50 mg", "before breakfast", "before dinner")));

@@ -71,7 +71,7 @@ class Unwrapper {
     for (const Wrapped& one : wrapped_in(resources)) {
       const std::size_t position = first + one.position;
       if (!labels.contains(position)) labels[position] = fhir::wrapper_labels(entries_[position].resource());
-      TRY_VOID(open({position, one.title, labels[position], one.is_current}, one.data->raw()));
+      TRY_VOID(open({position, one.title, labels[position]}, one.data->raw()));
     }
     return {};
   }
@@ -83,12 +83,10 @@ class Unwrapper {
     std::size_t position;
     std::string title;
     const clinical::Value* data;
-    bool is_current;
   };
   struct Wrapper {
     std::size_t position;
     std::string title, labels;
-    bool is_current;
   };
 
   // A Binary belongs to the resource that refers to it. What was entered in error is not opened: it may be a stranger's.
@@ -110,7 +108,7 @@ class Unwrapper {
         const clinical::Value& data = ((*attachment)["data"].is_null() ? resources.find(url, one) : *attachment)["data"];
         if (data.is_null() && !url.empty()) found_.links.push_back(url);
         if (data.is_null() || !seen.insert(&data).second || standing(one) == 2) continue;
-        all.push_back({one.position, shown_text((*attachment)["title"].raw(), 160), &data, standing(one) != 1});
+        all.push_back({one.position, shown_text((*attachment)["title"].raw(), 160), &data});
       }
     }
     return all;
@@ -121,12 +119,12 @@ class Unwrapper {
     const std::size_t before = entries_.size();
     Result<void> read = read_file(wrapper, as_text(bytes));
     if (!read && arrival_ == Arrival::now && expansion_.refuses(read.error())) return read;
-    if (!read || !wrapper.is_current) entries_.resize(before);
+    if (read) return {};
+    entries_.resize(before);
     // The text is not translated later.
-    if (!read && wrapper.is_current)
-      leave_unread(wrapper,
-                   is_about_another(read.error()) ? "This attachment names another patient. 此附件写的是另一位患者。" : wrapper.title,
-                   base64);
+    leave_unread(wrapper,
+                 is_about_another(read.error()) ? "This attachment names another patient. 此附件写的是另一位患者。" : wrapper.title,
+                 base64);
     return {};
   }
 
