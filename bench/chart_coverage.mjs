@@ -25,10 +25,14 @@ function described(line) {
   return { text, codes: line.codes.map((one) => one.code), numbers: new Set(text.match(/\d+(\.\d+)?(e[-+]?\d+)?/g)?.map(Number)) };
 }
 
+// The chart rounds what has more digits than any instrument gives.
+const isNumberOf = (shown, value) =>
+  shown === Math.abs(value) || (/\.\d{6}/.test(value) && shown === Number(Math.abs(value).toPrecision(4)));
+
 // A line shows an entry if it has its code or its name, and the number of a result.
 const shows = (line, entry) =>
   (entry.codes.some((code) => line.codes.includes(code)) || entry.names.some((name) => line.text.includes(plain(name)))) &&
-  (entry.value === undefined || line.numbers.has(Math.abs(Number(entry.value))));
+  (entry.value === undefined || [...line.numbers].some((one) => isNumberOf(one, entry.value)));
 
 function measure(file, counts) {
   const stated = statedEntries(readFileSync(file, "utf8"));
@@ -38,7 +42,8 @@ function measure(file, counts) {
   for (const [kind, keys] of Object.entries(sections)) {
     const lines = keys.flatMap((key) => summary[key]);
     const read = lines.filter((line) => !isUnread(line)).map(described);
-    const isWarned = failed.length > 0 || [...lines, ...summary.other_entries].some(isUnread);
+    const isWarned =
+      failed.length > 0 || summary.gaps.some((gap) => gap.includes("refused entry")) || [...lines, ...summary.other_entries].some(isUnread);
     counts[kind] ??= { stated: 0, arrived: 0, unread: 0, silent: 0 };
     for (const entry of stated.filter((one) => one.kind === kind)) {
       const otherwise = isWarned ? "unread" : "silent";

@@ -78,11 +78,11 @@ function* messageEntries(text) {
 }
 
 function* fhirEntries(resource, products = []) {
-  const inner = resource.resourceType === "Bundle" ? (resource.entry ?? []).map((one) => one.resource ?? {}) : [];
+  const inner = resource.resourceType === "Bundle" ? (resource.entry ?? []).map((one) => ({ ...one.resource, fullUrl: one.fullUrl })) : [];
   for (const one of inner) yield* fhirEntries(one, inner);
   if ((resource.status ?? resource.verificationStatus?.coding?.[0].code) === "entered-in-error") return;
   const { reference, display } = resource.medicationReference ?? {};
-  const product = reference && products.find((one) => reference.endsWith(`${one.resourceType}/${one.id}`));
+  const product = reference && products.find((one) => reference === one.fullUrl || reference.endsWith(`${one.resourceType}/${one.id}`));
   const concept = resource.code ?? resource.vaccineCode ?? resource.medicationCodeableConcept ?? product?.code ?? { text: display };
   const thing = { codes: (concept.coding ?? []).map((one) => one.code), names: [concept.text] };
   if (resource.resourceType === "AllergyIntolerance") yield { kind: "allergies", ...thing };
@@ -99,4 +99,4 @@ function entriesIn(text) {
 export const statedEntries = (text) =>
   [...entriesIn(text.trim())]
     .map((one) => ({ ...one, codes: one.codes.filter(Boolean), names: one.names.filter(Boolean) }))
-    .filter((one) => one.codes.length + one.names.length > 0);
+    .filter((one) => one.codes.length + one.names.length > 0 && one.codes[0] !== "410942007"); // "drug or medication"
