@@ -22,7 +22,7 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
   if (frozen.empty()) return std::nullopt;
   const clinical::Seconds seconds = seconds_at(cutoff);
   const auto later = std::ranges::count_if(basis.records, [&](const roles::agent::ReadableRow& one) {
-    return seconds_at(one.row.written) > seconds && !following.contains(one.row.key.hospital);
+    return seconds_at(one.row.written) > seconds && !one.row.has_ended() && !following.contains(one.row.key.hospital);
   });
   const std::string text = later == 0 ? say(language, Phrase::chart_cutoff, {to_text(cutoff)})
                                       : say(language, Phrase::chart_cutoff_except, {to_text(cutoff), std::to_string(later)});
@@ -63,10 +63,16 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
   std::vector<clinical::Coverage> all;
   if (auto cutoff = earliest_cutoff(basis, language, name)) all.push_back(*std::move(cutoff));
   if (std::string text = following_in_words(basis, language, name); !text.empty()) all.push_back({std::move(text), true});
-  for (const auto& [hospital, one] : basis.hospitals)
+  for (const auto& [hospital, one] : basis.hospitals) {
     add_hospital_coverage(all, one, name(hospital), basis.emergency.has_value(), language);
+    if (one.successor) all.push_back({say(language, Phrase::chart_closed, {name(hospital), name(*one.successor)}), true});
+  }
   if (!basis.emergency) all.push_back({say(language, Phrase::chart_by_consent), false});
-  if (basis.lacks_ended) all.push_back({say(language, Phrase::chart_lacks_ended), true});
+  std::map<std::string, clinical::Texts> ended;  // by day
+  for (const auto& [hospital, when] : basis.ended) ended[to_text(when).substr(0, 10)].push_back(name(hospital));
+  for (const auto& [day, hospitals] : ended)
+    all.push_back({say(language, Phrase::chart_ended_on, {clinical::Formatter(language).list(hospitals), day}), true});
+  if (!ended.empty()) all.push_back({say(language, Phrase::chart_lacks_ended), true});
   if (basis.lacks_gone) all.push_back({say(language, Phrase::chart_lacks_gone), true});
   if (basis.lacks_team_grant) all.push_back({say(language, Phrase::chart_lacks_team_grant), true});
   if (basis.restored) all.push_back({say(language, Phrase::chart_restored, {to_text(*basis.restored)}), true});
@@ -79,9 +85,13 @@ void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& ba
     chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));
     names.insert(shown_text(chart.entries[i].name, 80));
   }
+  warn_of_entries(chart, Phrase::chart_outdated, names);
+}
+
+void warn_of_entries(clinical::Chart& chart, Phrase warning, const std::set<std::string>& names) {
   if (names.empty()) return;
   const std::string listed = clinical::Formatter(chart.language).clauses({names.begin(), names.end()});
-  chart.coverage.push_back({say(chart.language, Phrase::chart_outdated, {listed}), true});
+  chart.coverage.push_back({say(chart.language, warning, {listed}), true});
   chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 

@@ -3,9 +3,11 @@
 
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_readings.h"
 #include "core/crypto/hash.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_news.h"
+#include "core/roles/patient/patient_succession.h"
 #include "core/roles/patient/shared_records.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -33,6 +35,10 @@ class OfferFinder {
     add_hospitals(all);
     const pat::GrantView& longest = *std::ranges::max_element(all, {}, [](const pat::GrantView& one) { return one.held.policy.expires; });
     const auto decided = decided_up_to(all);
+    std::set<std::string> news;
+    for (const pat::HeldRecord& record : records_) {
+      if (is_news(record, decided, all.front().held.made)) news.insert(to_string(record.name()));
+    }
     std::optional<std::set<std::string>> needed;
     for (const pat::HeldRecord& record : records_) {
       const pat::RecordName name = record.name();
@@ -40,11 +46,15 @@ class OfferFinder {
         add_if_held_back(all, name, known->second);
         continue;
       }
-      const auto cursor = decided.find(name.hospital);
-      const bool is_later = cursor == decided.end() ? record.notice.terms.written >= all.front().held.made : cursor->second < name.place;
-      if (!is_later || is_declined(longest, OfferKind::update, name) || pat::is_taken_back(step_, longest.reader(), record)) continue;
-      if (!needed) needed = needed_records();
-      if (needed->contains(to_string(name)) || corrects_shared(record)) add(longest, OfferKind::update, name);
+      if (!news.contains(to_string(name)) || is_declined(longest, OfferKind::update, name) ||
+          pat::is_taken_back(step_, longest.reader(), record))
+        continue;
+      if (!needed) needed = needed_records(news);
+      if (needed->contains(to_string(name)) || corrects_shared(record)) {
+        add(longest, OfferKind::update, name);
+      } else if (is_long_fhir(record)) {
+        add(longest, OfferKind::large, name);
+      }
     }
   }
 
@@ -62,7 +72,7 @@ class OfferFinder {
   void add(const pat::GrantView& grant, OfferKind kind, const pat::RecordName& name) {
     if (is_declined(grant, kind, name)) return;
     const Bytes32 id = offer_id(grant.held, kind, name.hospital);
-    if (!offers_.contains(id)) offers_[id] = {kind, grant.held, grant.reader(), name.hospital};
+    if (!offers_.contains(id)) offers_[id] = {id, kind, grant.held.policy.id, grant.reader(), name.hospital};
     if (kind != OfferKind::hospital) offers_[id].records.insert(name.place);
   }
 
@@ -77,7 +87,7 @@ class OfferFinder {
     for (const pat::GrantView& grant : all) {
       if (grant.topics() == 0) continue;
       following = &grant;
-      if (pat::withheld_by(step_, grant)) followed.insert(grant.hospital());
+      if (!pat::has_lapsed(step_, grant)) followed.insert(grant.hospital());
     }
     if (following == nullptr) return;
     for (const Identity& hospital : pat::hospitals_to_follow(step_, {})) {
@@ -96,6 +106,13 @@ class OfferFinder {
     return cursors;
   }
 
+  // Says whether the patient could not know what the record says when they first decided.
+  [[nodiscard]] bool is_news(const pat::HeldRecord& record, const pat::NewestRecords& decided, Time made) const {
+    const auto cursor = decided.find(record.name().hospital);
+    if (cursor == decided.end() ? record.notice.terms.written >= made : cursor->second < record.notice.place) return true;
+    return held_reading(step_, record.htxm()).found_more > made;
+  }
+
   [[nodiscard]] bool corrects_shared(const pat::HeldRecord& record) const {
     return std::ranges::any_of(pat::versions_up_to(step_, record.htxm()), [&](const TransactionHash& version) {
       const auto found = shared_.find(step_.get(pat::records_by_hash, version).value_or(pat::RecordName{}));
@@ -104,7 +121,8 @@ class OfferFinder {
   }
 
   // Returns the records that update what the reader has, or have an allergy or alert that the reader does not know.
-  std::set<std::string> needed_records() {
+  // A stop misleads without the medicine or dose that takes its place, so after one, new medicines count, too.
+  std::set<std::string> needed_records(const std::set<std::string>& news) {
     if (rows_.empty()) rows_ = proposal_for(step_, {}, {}, Language::english, now_);
     const std::set<std::string> covered = covered_names(shared_);
     std::set<std::string> known, needed;
@@ -113,8 +131,13 @@ class OfferFinder {
       known.insert(row.dangers.begin(), row.dangers.end());
       needed.insert(row.updated_by.begin(), row.updated_by.end());
     }
+    clinical::Topics watched = bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts);
     for (const ProposedRecord& row : rows_) {
-      const bool warns = (clinical::topics_named(row.topics) & (bit_of(clinical::Topic::allergies) | bit_of(clinical::Topic::alerts))) != 0;
+      if (news.contains(row.record) && needed.contains(row.record) && std::ranges::count(row.topics, "medicines") > 0)
+        watched |= bit_of(clinical::Topic::medicines);
+    }
+    for (const ProposedRecord& row : rows_) {
+      const bool warns = (clinical::topics_named(row.topics) & watched) != 0;
       if (warns && std::ranges::any_of(row.dangers, [&](const std::string& one) { return !known.contains(one); }))
         needed.insert(row.record);
     }
@@ -129,12 +152,41 @@ class OfferFinder {
   std::map<Bytes32, SharingOffer> offers_;
 };
 
+// Returns until when each consent of earlier keys is offered. A grant under the present keys settles it.
+std::map<Identity, Time> renewals_of(const roles::WriteSet& step) {
+  std::map<Identity, Time> all;
+  step.for_each_under(pat::earlier_consents, {}, [&](const Identity& reader, const pat::EarlierConsent& one) {
+    all[reader] = one.offered_until;
+    return true;
+  });
+  for (pat::HeldGrant& held : pat::grants_of(step)) all[pat::view_of(step, std::move(held)).reader()] = {};
+  all.erase(care_team());
+  return all;
+}
+
+// A later decision about the doctor settles it.
+void add_expired_consents(const roles::WriteSet& step, Time now, std::vector<SharingOffer>& offers) {
+  constexpr std::uint64_t lately = 90ULL * 86'400'000;  // ms
+  std::map<Identity, pat::HeldGrant> last;  // that followed
+  for (const pat::HeldGrant& held : pat::grants_of(step)) {
+    const Identity& doctor = held.policy.doctor;
+    if (last.contains(doctor) && last.at(doctor).policy.expires < held.made) last.erase(doctor);
+    const bool lasts_longer = !last.contains(doctor) || last.at(doctor).policy.expires < held.policy.expires;
+    if (doctor != care_team() && lasts_longer && !held.revocation && pat::view_of(step, held).topics() != 0) last[doctor] = held;
+  }
+  for (const auto& [doctor, held] : last) {
+    const Bytes32 id = offer_id(held, OfferKind::expired, doctor);
+    if (held.policy.expires <= now && now < held.policy.expires + lately && !step.get(pat::declined_offers, id))
+      offers.push_back({id, OfferKind::expired, {}, doctor});
+  }
+}
+
 struct SharingOfferRow {
   std::string offer;
-  OneOf<"held_back", "update", "hospital"> kind;
+  OneOf<"held_back", "update", "hospital", "large", "renewal", "expired"> kind;
   std::string grant;
   Flattened<GrantReader> reader;
-  std::string hospital;
+  std::string hospital{};
   std::vector<std::string> records{};
   CADUCEUS_KEYS(SharingOfferRow, offer, kind, grant, reader, hospital, records);
 };
@@ -144,23 +196,37 @@ struct SharingOffers {
   CADUCEUS_KEYS(SharingOffers, offers, as_of);
 };
 
-Result<Reported<SharingOffers>> list_offers(Wallet& wallet, const ListInput& input) {
+SharingOfferRow say_offer(const Wallet& wallet, const SharingOffer& one, Report& report) {
   constexpr std::size_t digits = 8;
-  constexpr std::array phrases{Phrase::offer_held_back, Phrase::offer_update, Phrase::offer_hospital};
+  constexpr std::array phrases{Phrase::offer_held_back, Phrase::offer_update, Phrase::offer_hospital, Phrase::offer_large};
+  SharingOfferRow row{to_hex(one.id), one.kind, "", grant_reader(one.reader)};
+  const std::string reader = doctor_in_words(wallet, one.reader), id = row.offer.substr(0, digits);
+  if (one.kind == OfferKind::renewal) {
+    report.say(wallet.say(Phrase::offer_renewal, {reader}));
+    report.say("  " +
+               (row.reader.team ? wallet.say(Phrase::how_to_renew_team, {*row.reader.team, id}) : wallet.say(Phrase::how_to_renew, {id})));
+    return row;
+  }
+  if (one.kind == OfferKind::expired) {
+    report.say(wallet.say(Phrase::offer_expired, {reader})).say("  " + wallet.say(Phrase::how_to_follow_again, {row.reader.doctor, id}));
+    return row;
+  }
+  row.grant = to_hex(one.grant);
+  row.hospital = short_name(one.hospital);
+  const std::vector<RecordPlace> places(one.records.begin(), one.records.end());
+  for (const RecordPlace& place : places) row.records.push_back(to_string(pat::RecordName{one.hospital, place}));
+  report.say(wallet.say(phrases.at(static_cast<std::size_t>(one.kind)),
+                        {reader, wallet.display_name(one.hospital), records_in_words(wallet.step(), one.hospital, places)}));
+  const std::string option = places.empty() ? "--hospitals " + row.hospital : "--records " + clinical::joined(row.records, ",");
+  report.say("  " + wallet.say(Phrase::how_to_take_offer, {row.grant.substr(0, digits), option, id}));
+  return row;
+}
+
+Result<Reported<SharingOffers>> list_offers(Wallet& wallet, const ListInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   Reported<SharingOffers> report;
-  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock())) {
-    SharingOfferRow row{to_hex(offer_id(one.grant, one.kind, one.hospital)), one.kind, to_hex(one.grant.policy.id),
-                        grant_reader(one.reader), short_name(one.hospital)};
-    const std::vector<RecordPlace> places(one.records.begin(), one.records.end());
-    for (const RecordPlace& place : places) row.records.push_back(to_string(pat::RecordName{one.hospital, place}));
-    report.say(wallet.say(
-        phrases.at(static_cast<std::size_t>(one.kind)),
-        {doctor_in_words(wallet, one.reader), wallet.display_name(one.hospital), records_in_words(wallet.step(), one.hospital, places)}));
-    const std::string option = places.empty() ? "--hospitals " + row.hospital : "--records " + clinical::joined(row.records, ",");
-    report.say("  " + wallet.say(Phrase::how_to_take_offer, {row.grant.substr(0, digits), option, row.offer.substr(0, digits)}));
-    report.output.offers.push_back(std::move(row));
-  }
+  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock()))
+    report.output.offers.push_back(say_offer(wallet, one, report));
   if (report.output.offers.empty()) report.say(wallet.say(Phrase::nothing_here));
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
@@ -180,11 +246,11 @@ Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferIn
   roles::WriteSet step = wallet.step();
   const std::vector<SharingOffer> all = sharing_offers(step, wall_clock());
   std::set<Bytes32> ids;
-  for (const SharingOffer& one : all) ids.insert(offer_id(one.grant, one.kind, one.hospital));
+  for (const SharingOffer& one : all) ids.insert(one.id);
   const auto id = choose_id(input.offer, ids);
   if (!id) return wallet.fail(Phrase::which_offer);
   for (const SharingOffer& one : all) {
-    if (offer_id(one.grant, one.kind, one.hospital) == *id) decline_offer(step, one);
+    if (one.id == *id) decline_offer(step, one);
   }
   TRY_VOID(wallet.commit(step));
   Reported report(DeclinedOffer{to_hex(*id)});
@@ -195,24 +261,47 @@ Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferIn
 }  // namespace
 
 std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) {
-  std::map<Identity, std::vector<pat::GrantView>> by_reader;
-  for (const pat::GrantView& grant : pat::open_grants(step, now)) {
-    if (!grant.lacks_terms()) by_reader[grant.reader()].push_back(grant);
+  std::vector<SharingOffer> offers;
+  if (own_representation(step).has_ended(now)) return offers;
+  if (const auto by_reader = pat::open_grants_by_reader(step, now); !by_reader.empty()) {
+    OfferFinder finder(step, now);
+    for (const auto& [reader, all] : by_reader) finder.add_reader(all);
+    offers = finder.offers();
   }
-  if (by_reader.empty()) return {};
-  OfferFinder finder(step, now);
-  for (const auto& [reader, all] : by_reader) finder.add_reader(all);
-  return finder.offers();
+  for (const auto& [reader, until] : renewals_of(step)) {
+    if (now < until) offers.push_back({hash({as_bytes("renewal"), encode(reader)}), OfferKind::renewal, {}, reader});
+  }
+  add_expired_consents(step, now, offers);
+  return offers;
 }
 
 void decline_offer(roles::WriteSet& step, const SharingOffer& offer) {
-  step.put(pat::declined_offers, offer_id(offer.grant, offer.kind, offer.hospital),
-           offer.records.empty() ? catalogue_place : *offer.records.rbegin());
+  if (offer.kind != OfferKind::renewal)
+    return step.put(pat::declined_offers, offer.id, offer.records.empty() ? catalogue_place : *offer.records.rbegin());
+  pat::EarlierConsent earlier = step.get(pat::earlier_consents, offer.reader).value_or(pat::EarlierConsent{});
+  earlier.offered_until = {};
+  step.put(pat::earlier_consents, offer.reader, earlier);
 }
 
 void note_following_wish(roles::WriteSet& step, const pat::HeldGrant& grant, const Identity& hospital, bool is_wanted) {
-  if (!is_wanted) return decline_offer(step, {OfferKind::hospital, grant, {}, hospital});
-  step.erase(pat::declined_offers, offer_id(grant, OfferKind::hospital, hospital));
+  const Bytes32 id = offer_id(grant, OfferKind::hospital, hospital);
+  if (!is_wanted) return decline_offer(step, {id, OfferKind::hospital});
+  step.erase(pat::declined_offers, id);
+}
+
+void carry_over_consents(roles::WriteSet& step, const roles::WriteSet& old, Time now) {
+  const std::vector<pat::GrantView> open = pat::open_grants(old, now);
+  std::optional<PatientSummary> summary;
+  for (const auto& [reader, until] : renewals_of(old)) {
+    if (step.get(pat::earlier_consents, reader)) continue;
+    if (!summary) summary = summary_of(old, {}, Language::english, now);
+    pat::EarlierConsent earlier{until, {records_kept_from(old, *summary, reader)}};
+    earlier.left_out.items.resize(std::min(earlier.left_out.items.size(), pat::EarlierConsent::most_left_out));
+    for (const pat::GrantView& grant : open) {
+      if (grant.reader() == reader) earlier.offered_until = std::max(earlier.offered_until, grant.held.policy.expires);
+    }
+    step.put(pat::earlier_consents, reader, earlier);
+  }
 }
 
 void add_offers(std::vector<Operation<Wallet>>& table) {

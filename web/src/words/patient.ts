@@ -22,11 +22,21 @@ export const { say, tell, table } = wordsOf({
   protect_why: ["If you lost this device, not everything could be restored yet.", "如果丢失本设备，目前还无法找回全部内容。"],
   care_team: ["Care team of {hospital}", "{hospital}的诊疗团队"],
   offer: ["Share more with {doctor}?", "是否向{doctor}共享更多病历？"],
-  offer_held_back: ["{hospital} held back {n} new {n|record|records} for you to decide.", "{hospital}有 {n} 份新病历暂未共享，等您决定。"],
+  offer_held_back: ["{hospital} held back {n} new {n|record|records} for you to decide. Check for an allergy or a stopped medicine.", "{hospital}有 {n} 份新病历暂未共享，等您决定。请留意其中是否有过敏或停药记录。"],
   offer_update: [
-    "{hospital} recorded an allergy, or changed something that you shared. Without it, the doctor sees outdated information.",
-    "{hospital}记录了新的过敏，或更改了您共享过的内容。不共享的话，医生看到的是过时的信息。",
+    "{hospital} recorded an allergy, or changed your medicines or something that you shared. Without it, the doctor sees outdated information.",
+    "{hospital}记录了新的过敏，或更改了您的用药或共享过的内容。不共享的话，医生看到的是过时的信息。",
   ],
+  offer_large: [
+    "{hospital} added a large record, which may have an allergy or change a medicine.",
+    "{hospital}新增了较大的病历，其中可能有过敏记录或用药变更。",
+  ],
+  offer_again: ["Share with {doctor} again?", "是否重新向{doctor}共享病历？"],
+  offer_renewal: [
+    "Sharing ended when the other devices were signed out. They get no new records, not even an allergy.",
+    "其他设备退出后，授权已随之终止。对方收不到任何新病历，包括过敏记录。",
+  ],
+  offer_expired: ["Your consent has run out, so this doctor is no longer kept up to date.", "授权已到期，这位医生不再收到新病历。"],
   offer_hospital: ["New records at {hospital} are not shared automatically yet.", "{hospital}的新病历目前不会自动共享。"],
   new_records: ["New records", "新病历"],
   nothing_new: ["You have no new records", "没有新病历"],
@@ -52,7 +62,8 @@ export const { say, tell, table } = wordsOf({
   ],
   because: ["Reason: {reason}", "原因：{reason}"],
   records_gone: ["{n} of them {n|is|are} not on this device.", "其中 {n} 份不在本设备上。"],
-  signed: ["signed by the doctor", "医生已签名"],
+  stored_at: ["records at {hospital}", "{hospital}的病历"],
+  signed: ["signed by the reader", "查看者已签名"],
 
   // Why doctors read in emergencies: the numbers of the consortium's list.
   reason_1: ["you were unconscious", "昏迷"],

@@ -35,7 +35,7 @@ struct ReadableRow {
 };
 
 struct HospitalBasis {
-  Time as_of{UINT64_MAX};  // of its oldest listing; 0: one has never been complete
+  Time as_of{UINT64_MAX};  // of its oldest listing that has been complete
   bool is_behind = false;  // a listing has failed, is unfinished, or is too old for a grant that follows
   bool is_granted = false;
   bool is_listed_in_emergency = false;
@@ -43,14 +43,15 @@ struct HospitalBasis {
   std::uint16_t topics = 0;  // that are followed
   std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
   std::uint32_t unreadable = 0;
+  std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
 
-  [[nodiscard]] bool has_answered() const { return as_of != Time(0) && as_of != Time(UINT64_MAX); }
+  [[nodiscard]] bool has_answered() const { return as_of != Time(UINT64_MAX); }
 };
 
 struct ChartBasis {
   std::vector<ReadableRow> records{};  // in the order in which they came
   std::map<Identity, HospitalBasis> hospitals{};
-  bool lacks_ended = false;  // records of a consent that has ended
+  std::map<Identity, Time> ended{};  // the hospitals whose records are missing since a consent ended, at that time or before
   bool lacks_gone = false;  // records that a right in force no longer covers
   bool lacks_team_grant = false;  // the care team has a grant that this agent has not got
   std::optional<Time> restored{};  // set while the hospital has not listed what the doctor wrote after their backup

@@ -11,6 +11,7 @@
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/older_hospitals.h"
 #include "core/roles/doctor/older_tables.h"
+#include "core/roles/doctor/patient_names.h"
 #include "test/counting_tables.h"
 #include "test/doctor_agent.h"
 
@@ -36,6 +37,7 @@ struct ReaderRows : DoctorTest {
     CatalogueGrantContent content{{}, world.rng.bytes<16>(), {consent_names}, {points, {world.rng.bytes<16>(), {}, topics}}};
     for (const std::uint32_t n : chosen) content.grant.terms.chosen.items.push_back({n, 1});
     content.grant.keys.items.resize(chosen.size());
+    content.patient = {{"Ann\nLee"}, {"soon"}};
     ++points.policy.not_before;
     Policy& policy = content.grant.grant.policy;
     policy = catalogue_policy(policy, content.grant.terms);
@@ -150,7 +152,8 @@ TEST_F(ReaderRows, only_a_refusal_that_names_the_end_removes_records) {
   EXPECT_EQ(shown(), "");
   EXPECT_EQ(grants_in_force(writes, now), 0U);
   prune(writes, now);
-  EXPECT_TRUE(basis().lacks_ended);
+  prune(writes, now + 5);
+  EXPECT_EQ(basis(now + 9).ended[storing], now);
   EXPECT_EQ(rows_beside(writes, key).at(0).title.value, "");
 }
 
@@ -161,8 +164,47 @@ TEST_F(ReaderRows, a_copy_outlasts_its_grant_only_under_a_right_that_was_used) {
   EXPECT_EQ(shown(), "1 2");
   fetch(wide, {2});
   EXPECT_EQ(shown(), "1+ 2+");
-  EXPECT_FALSE(basis().lacks_ended);
+  EXPECT_TRUE(basis().ended.empty());
   EXPECT_EQ(shown(points.policy.expires), "");
+}
+
+TEST_F(ReaderRows, an_expired_consent_is_a_dated_gap_although_no_record_has_left) {
+  const Time end = right(give_and_read({}, 1)).until;
+  EXPECT_TRUE(basis().ended.empty());
+  EXPECT_EQ(basis(end + 5).ended[storing], end);
+  prune(writes, end + 5);
+  EXPECT_EQ(basis(end + 9).ended[storing], end);
+}
+
+TEST_F(ReaderRows, a_grant_names_only_a_patient_without_a_name) {
+  give({1});
+  take_stated_name(writes, subject, {{"Bo Ek"}, {"1950-03-02"}});
+  EXPECT_EQ(writes.get(patient_labels, subject), (PatientLabel{{"Ann Lee"}, {}, false}));
+}
+
+TEST_F(ReaderRows, a_refused_grant_yields_to_one_that_works) {
+  const std::array keys{give({1}, 1), give({1}, 1)};
+  for (const std::size_t refused : {0U, 1U}) {
+    take(keys.at(refused), Refusal::of(Reject::grant_forged));
+    list(keys.at(1 - refused), {item(1)}, true);
+    EXPECT_EQ(basis().records.at(0).supplier.value().right, keys.at(1 - refused));
+  }
+}
+
+TEST_F(ReaderRows, a_silent_employer_is_a_gap_in_an_empty_chart) {
+  const RightKey key = add_authorship(writes, self.licence.licence, subject);
+  note_failure(writes, key);
+  EXPECT_TRUE(basis().hospitals[key.hospital].is_behind);
+  list(key, {}, true);
+  EXPECT_TRUE(basis().hospitals.empty());
+}
+
+TEST_F(ReaderRows, a_closed_hospital_is_no_longer_followed) {
+  Right closed = right(give_and_read({1}, 1));
+  closed.successor = elsewhere;
+  writes.put(reader_rights, closed.key, closed);
+  const HospitalBasis known = basis().hospitals[storing];
+  EXPECT_TRUE(known.topics == 0 && known.cutoff && known.successor == elsewhere);
 }
 
 TEST_F(ReaderRows, only_a_successor_has_a_say_in_another_hospitals_record) {
@@ -191,6 +233,7 @@ TEST_F(ReaderRows, the_cutoff_is_the_newest_chosen_record_of_the_oldest_grant) {
   EXPECT_EQ(basis().hospitals[storing].cutoff, Time(5000));
   const RightKey emergency = open_emergency({}, now);
   EXPECT_FALSE(basis().hospitals[storing].is_listed_in_emergency);
+  EXPECT_TRUE(basis().hospitals[storing].is_behind && basis().hospitals[storing].as_of == now);
   list(emergency, {}, true);
   EXPECT_TRUE(basis().hospitals[storing].is_listed_in_emergency);
 }

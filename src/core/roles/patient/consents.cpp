@@ -6,6 +6,23 @@
 namespace caduceus::roles::patient {
 namespace {
 
+// The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
+using UnservedHospitals = List<Identity, 1024>;
+constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};
+
+std::set<Identity> unserved_in(const WriteSet& step, const ConsentId& consent) {
+  const UnservedHospitals kept = step.get(unserved_hospitals, consent).value_or(UnservedHospitals{});
+  return {kept.items.begin(), kept.items.end()};
+}
+
+void note_unserved(WriteSet& step, const ConsentId& consent, const ConsentChoice& choice) {
+  std::set<Identity> named = choice.followed;
+  for (const RecordName& one : choice.chosen) named.insert(one.hospital);
+  std::erase_if(named, [&](const Identity& hospital) { return has_catalogue(step, hospital); });
+  named.merge(unserved_in(step, consent));
+  if (!named.empty()) step.put(unserved_hospitals, consent, UnservedHospitals{{named.begin(), named.end()}});
+}
+
 std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& hospital) {
   std::vector<RecordPlace> all;
   for (const RecordName& one : records) {
@@ -89,7 +106,7 @@ Checked<GrantView> seal_draft(WriteSet& step, const Policy& plain, const GrantDr
 }
 
 Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std::span<const GrantView> made, const QuestionId& answered,
-                                    Time now, Rng& rng) {
+                                    const StatedName& patient, Time now, Rng& rng) {
   for (const GrantView& grant : made) {
     if (!grant.terms || grant.terms->team) continue;
     const auto agreement = step.get(doctors, grant.reader());
@@ -97,6 +114,7 @@ Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std
     if (!agreement || !agreement->is_active() || !doctor) return reject(Reject::agreement_unknown);
     TRY(CatalogueGrantContent content, grant_content(step, grant));
     content.question = answered;
+    content.patient = patient;
     send_letter(step, self, *doctor, seal_grant(self.identity(), grant.reader(), agreement->keys(), content, rng), now, rng);
   }
   return {};
@@ -120,7 +138,8 @@ Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& 
     step.put(grants, grant.held.policy.id, grant.held);
     made.push_back(std::move(grant));
   }
-  TRY_VOID(send_catalogue_grants(step, self, made, answered, now, rng));
+  if (choice.reader.role == Role::hospital) note_unserved(step, consent_id(made.front().held), choice);
+  TRY_VOID(send_catalogue_grants(step, self, made, answered, choice.patient, now, rng));
   return made;
 }
 
@@ -141,7 +160,7 @@ Checked<void> close_as_granted(WriteSet& step, const PatientSelf& self, const Co
 // Takes out of the choice what this grant covers, or can be made to cover. Each release costs an entry on SUP.
 Checked<void> extend_grant(WriteSet& step, const GrantView& grant, ConsentChoice& choice, Time now) {
   constexpr std::size_t most_released = 16;
-  if (grant.terms && !withheld_by(step, grant)) return {};
+  if (has_lapsed(step, grant)) return {};
   for (const RecordPlace& place : grant.chosen()) choice.chosen.erase({grant.hospital(), place});
   if (grant.topics() != 0) choice.followed.erase(grant.hospital());
   const std::vector<RecordPlace> added = numbers_at(choice.chosen, grant.hospital());
@@ -174,6 +193,14 @@ std::vector<GrantView> open_grants(const WriteSet& step, Time now) {
   return all;
 }
 
+std::map<Identity, std::vector<GrantView>> open_grants_by_reader(const WriteSet& step, Time now) {
+  std::map<Identity, std::vector<GrantView>> all;
+  for (const GrantView& grant : open_grants(step, now)) {
+    if (!grant.lacks_terms()) all[grant.reader()].push_back(grant);
+  }
+  return all;
+}
+
 // The id is derived, so a device that knows a grant only from a backup or an audit log groups it, too.
 ConsentId consent_id(const HeldGrant& grant) {
   if (grant.question != QuestionId{}) return grant.question;
@@ -202,6 +229,10 @@ std::optional<Withheld> withheld_by(const WriteSet& step, const GrantView& grant
   return *std::move(withheld);
 }
 
+bool has_lapsed(const WriteSet& step, const GrantView& grant) {
+  return grant.terms ? !withheld_by(step, grant) : step.get(departures, grant.hospital()).has_value();
+}
+
 NewestRecords newest_records(const WriteSet& step) {
   NewestRecords all;
   step.for_each_under(records_by_hash, {}, [&](const TransactionHash& /*htxm*/, const RecordName& name) {
@@ -212,11 +243,15 @@ NewestRecords newest_records(const WriteSet& step) {
   return all;
 }
 
+bool is_followed_by_default(const WriteSet& step, const Identity& hospital, bool is_wholly_withheld) {
+  return !is_wholly_withheld && !is_excluded(step, hospital, subject_of(hospital));
+}
+
 std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice) {
   std::set<Identity> all;
   for (const Identity& hospital : visited(step)) {
     const bool is_withheld = numbers_at(choice.chosen, hospital).empty() && !numbers_at(choice.withheld, hospital).empty();
-    if (!is_withheld && !is_excluded(step, hospital, subject_of(hospital))) all.insert(hospital);
+    if (is_followed_by_default(step, hospital, is_withheld)) all.insert(hospital);
   }
   return all;
 }
@@ -292,7 +327,8 @@ Checked<CatalogueGrantContent> grant_content(const WriteSet& step, const GrantVi
   std::ranges::transform(factors, pointers.begin(), [](const Secret<Scalar>& one) { return &one; });
   CatalogueGrantContent content{{}, consent_id(grant.held)};
   TRY(content.grant, make_catalogue_grant(grant.held.policy, *grant.terms, link, pointers));
-  std::set<Identity> hospitals{grant.hospital()};
+  std::set<Identity> hospitals = unserved_in(step, content.consent);
+  hospitals.insert(grant.hospital());
   for (const HeldGrant& other : grants_of(step)) {
     if (other.made == grant.held.made && consent_id(other) == content.consent) hospitals.insert(other.policy.hospital);
   }
