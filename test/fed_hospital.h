@@ -13,6 +13,7 @@
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/number_table.h"
+#include "host/formats/current_reading.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -55,6 +56,7 @@ struct FedHospital : HospitalTables {
     const auto inner = must(decode<IntakeRequest>(must(decode<IntakePart>(std::get<AskIntake>(request).part.value)).bytes.value));
     if (const auto* const ask = std::get_if<FindIntakeRows>(&inner)) return encode(find_intake_rows(view, *ask));
     if (const auto* const ask = std::get_if<ReadIntakeRecord>(&inner)) return bodies.at(must(intake_body(view, *ask)));
+    if (const auto* const ask = std::get_if<ReadSystemRecord>(&inner)) return bodies.at(system_record(view, ask->record).value().body);
     if (const auto* const ask = std::get_if<FeedQuestion>(&inner)) return answer_feeds(view, *ask, now);
     if (const auto* const ask = std::get_if<WriteIntake>(&inner)) return store({*ask});
     return store(std::get<WriteFeed>(inner));
@@ -84,7 +86,7 @@ struct FedHospital : HospitalTables {
     clinical::ChartInput input;
     input.sources.resize(all.size());
     for (std::size_t i = 0; i < all.size(); ++i) input.sources[i].sequence = i;
-    input.json_of = [&](std::size_t i) { return all[i]; };
+    input.json_of = [&](std::size_t i) { return formats::current_reading(all[i]); };
     input.now = clinical::seconds_of("2024-04-01").value();
     const clinical::Chart chart = clinical::chart_of(std::move(input));
     clinical::Texts names;

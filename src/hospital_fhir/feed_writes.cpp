@@ -123,7 +123,7 @@ FhirResult<HttpResponse> write_resource(const FeedCall& call) {
 
 // A document's own number decides. The sender's word counts where it has none of this hospital's, and must not contradict it.
 FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, clinical::Person& patient) {
-  const std::string reference = intake::relative(whose, {}, source_of(call));
+  const std::string reference = intake::relative(whose, {}, call.request.base);
   const clinical::Person named = reference.starts_with("Patient") ? clinical::person_behind(reference, {}) : clinical::Person{};
   if (named == clinical::Person{}) {
     if (whose.empty() && !patient.identifiers.empty()) return {};

@@ -143,6 +143,45 @@ TEST_F(FeedWritesTest, ADocumentThatIsOnlyALinkGivesAWarning) {
   EXPECT_THAT(current(), testing::Contains(testing::AllOf(testing::HasSubstr("JVBERi0x"), testing::Truly(clinical::has_security_label))));
 }
 
+TEST_F(FeedWritesTest, OnlyAVersionThatIsKnownToBeSomebodyElsesWithdraws) {
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/a", latex(to_nora)), "201 written");
+  EXPECT_EQ(put_latex("siv"), "202 unresolved unresolved_update");
+  EXPECT_EQ(charted(), "Latex");
+  EXPECT_EQ(send("PUT", "Patient/siv", person("9", {}, "Siv Dahl")), "202 not_member");
+  EXPECT_EQ(put_latex("siv"), "202 not_member");
+  EXPECT_EQ(charted(), "");
+  EXPECT_THAT(journal_of("ehr"), ElementsAre("unresolved_update AllergyIntolerance/a", "moved AllergyIntolerance/a"));
+}
+
+TEST_F(FeedWritesTest, ABinaryThatCameApartGoesWithTheLastReferenceToIt) {
+  EXPECT_EQ(send("PUT", "DocumentReference/early", document("'url':'http://h1.example/fhir/R4/Binary/77'")), "201 written link_only");
+  EXPECT_EQ(send("PUT", "Binary/77", binary(noras_cda())), "201 written patient_spelling");
+  EXPECT_EQ(send("PUT", "DocumentReference/late", document("'url':'Binary/77'")), "201 written");
+  EXPECT_EQ(send("DELETE", "DocumentReference/late"), "200 written");
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_EQ(send("DELETE", "DocumentReference/early"), "200 written");
+  EXPECT_THAT(current(), ElementsAre());
+}
+
+TEST_F(FeedWritesTest, ABinaryGoesWithAReferenceThatWasEnteredInError) {
+  EXPECT_EQ(send("PUT", "Binary/77", binary(noras_cda())), "201 written patient_spelling");
+  EXPECT_EQ(send("PUT", "DocumentReference/d", document("'url':'Binary/77'")), "201 written");
+  EXPECT_EQ(send("PUT", "DocumentReference/d", document("'url':'Binary/77'", ",'docStatus':'entered-in-error'")), "200 written");
+  EXPECT_EQ(charted(), "");
+}
+
+TEST_F(FeedWritesTest, EveryLaterVersionOfABinaryInheritsTheLabel) {
+  const std::string whose = ",'securityContext':" + to_nora;
+  const auto labelled = testing::Truly(clinical::has_security_label);
+  EXPECT_EQ(send("POST", "DocumentReference", document("'url':'Binary/77'", restricted)), "201 written link_only");
+  EXPECT_EQ(send("PUT", "Binary/77", binary("JVBERi0x", whose)), "201 written");
+  EXPECT_THAT(current(), ElementsAre(labelled, labelled));
+  EXPECT_EQ(send("PUT", "Binary/77", binary("JVBERi0y", whose)), "200 written");
+  EXPECT_THAT(current(), ElementsAre(labelled, labelled));
+  EXPECT_EQ(transact({binary("JVBERi0z", whose) + ",'request':{'method':'PUT','url':'Binary/77'}"}), "200");
+  EXPECT_THAT(current(), ElementsAre(labelled, testing::AllOf(labelled, testing::HasSubstr("JVBERi0z"))));
+}
+
 TEST_F(FeedWritesTest, ADocumentThatAnEarlierReleaseStoredIsARepeat) {
   auto documents = documents_of(formats::read_any(formats::NamedBytes{from_base64(noras_cda()).value()}).value());
   documents.at(0).digest = intake::content_digest(documents.at(0).record).value();

@@ -1,12 +1,15 @@
 #include "mllp/receiver.h"
 
+#include "client/intake/released_records.h"
 #include "client/intake/sent_documents.h"
+#include "core/clinical/base64.h"
 #include "test/fed_hospital.h"
 
 namespace caduceus::mllp {
 namespace {
 
 using testing::ElementsAre;
+using testing::HasSubstr;
 
 struct MllpReceiverTest : testing::Test, roles::FedHospital {
   std::string from = "EHR", pid = "7^^^H1^MR||Vik^Nora||19610514";
@@ -23,11 +26,30 @@ struct MllpReceiverTest : testing::Test, roles::FedHospital {
     const std::string msa = answer.substr(answer.find("MSA|") + 4);
     return msa.substr(0, 2) + " " + msa.substr(6, msa.find_first_of(":\r") - 6);
   }
-  IntakeOutcome::Status import_file(const std::string& text) {
-    return Intake(node)
-        .take({hl7v2_source, true}, documents_of(formats::read_any(formats::NamedBytes{as_bytes(text)}).value()))
-        .at(0)
-        .status;
+  static IntakeDocument file_of(const std::string& text) {
+    return documents_of(formats::read_any(formats::NamedBytes{as_bytes(text)}).value()).at(0);
+  }
+  IntakeOutcome::Status take(const IntakeSource& source, const IntakeDocument& one) {
+    return Intake(node).take(source, {&one, 1}).at(0).status;
+  }
+  IntakeOutcome::Status import_file(const std::string& text) { return take({"archive", true}, file_of(text)); }
+  static std::string replaced(std::string text, const std::string& part, const std::string& by) {
+    const std::size_t at = text.find(part);
+    return at == std::string::npos ? text : text.replace(at, part.size(), by);
+  }
+  // Stores a message as release 3e897c2 did, with what is derived from another text.
+  void store_as_released(const std::string& source, const std::string& original, const std::string& read) {
+    IntakeDocument one = file_of(read);
+    std::string text =
+        replaced(std::string(as_text(std::get<Bytes>(one.record.content))), to_base64(as_bytes(read)), to_base64(as_bytes(original)));
+    text.erase(text.find(R"("version")"), text.find(R"("code")") - text.find(R"("version")"));
+    one.record.content = Bytes(text.begin(), text.end());
+    one.digest = intake::content_digest(one.record).value();
+    one.key = std::exchange(one.number, {});
+    EXPECT_EQ(take({source}, one), IntakeOutcome::Status::written);
+  }
+  static std::string potassium_of(const std::string& number, const std::string& value, const std::string& status = "F") {
+    return "OBR|1||" + number + "|K^Potassium|||202403050800\rOBX|1|NM|K^Potassium||" + value + "|mmol/L|||||" + status;
   }
   static std::string letter(const std::string& number, const std::string& obx) { return "TXA|1|DS||||||||||" + number + "\rOBX|1|" + obx; }
 };
@@ -97,6 +119,99 @@ TEST_F(MllpReceiverTest, AnImportedDocumentReplacesOnlyAnOlderImportedOne) {
   EXPECT_EQ(send("MDM^T08", letter("D1", "TX|||Both")), "AA stored");
   EXPECT_EQ(import_file(second), outdated);
   EXPECT_EQ(current().size(), 1U);
+}
+
+TEST_F(MllpReceiverTest, AResultsNumberCountsOnlyWithItsNamespace) {
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^CHEM", "6.8")), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^POC", "4.1")), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^POC", "4.6", "C")), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr(":6.8"), HasSubstr(":4.6"), HasSubstr(":4.6")));
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^POC", "4.6", "W")), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::results), "Potassium");
+  pid = "99^^^H1^MR||Dahl^Per||19400102";
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^GAS", "6.8")), "AA not_member");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^CHEM", "6.8")), "AA not_member moved");
+  EXPECT_EQ(charted(clinical::Section::results), "");
+}
+
+TEST_F(MllpReceiverTest, ADocumentsNumberCountsOnlyWithItsNamespace) {
+  EXPECT_EQ(send("MDM^T02", letter("D1^WARD", "ED|||^text^XML^Base64^" + noras_cda())), "AA stored");
+  EXPECT_EQ(send("MDM^T02", letter("D1^RAD", "TX|||Normal")), "AA stored");
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1^RAD"), "AA stored");
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1^WARD"), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("[WITHDRAWN]"), HasSubstr("[WITHDRAWN]")));
+}
+
+TEST_F(MllpReceiverTest, ADocumentOfAnEarlierReleaseIsCorrectedOnlyByItsNamespace) {
+  const std::string old = message("MDM^T02", letter("D1^RAD", "TX|||Mass"));
+  store_as_released(hl7v2_source, old, replaced(old, "^RAD", ""));
+  EXPECT_EQ(send("MDM^T02", letter("D1", "TX|||Normal")), "AA stored");
+  EXPECT_EQ(current().size(), 2U);
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1^RAD"), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr(to_base64(as_bytes("Normal\n"))), HasSubstr("[WITHDRAWN]")));
+  EXPECT_EQ(send("MDM^T02", letter("D1^PATH", "TX|||Benign")), "AA stored");
+}
+
+TEST_F(MllpReceiverTest, AResultOfAnEarlierReleaseIsCorrectedOnlyByItsNamespace) {
+  // That release had corrected it once, so its record and its original differ.
+  const std::string old = message("ORU^R01", potassium_of("5^CHEM", "6.1"));
+  store_as_released(hl7v2_source, old, replaced(replaced(old, "^CHEM", ""), "6.1", "6.8"));
+  EXPECT_EQ(send("ORU^R01", potassium_of("5", "4.1", "W")), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::results), "Potassium");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5^CHEM", "6.8", "W")), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::results), "");
+  EXPECT_THAT(current(), testing::Each(HasSubstr("entered-in-error")));
+}
+
+TEST_F(MllpReceiverTest, AnImportRecognisesAFileWithoutIdsFromAnEarlierRelease) {
+  const std::string old = message("ADT^A08", "AL1|1||Latex");
+  store_as_released("archive", old, old);
+  EXPECT_EQ(import_file(old), IntakeOutcome::Status::repeat);
+  EXPECT_EQ(import_file(message("ADT^A08", "AL1|1||Kiwi")), IntakeOutcome::Status::written);
+  const auto trips_after = [&](int messages) {
+    for (int i = 0; i < messages; ++i) EXPECT_EQ(send("ORU^R01", potassium_of(std::to_string(control_id), "4")), "AA stored");
+    round_trips = 0;
+    EXPECT_EQ(import_file(old), IntakeOutcome::Status::repeat);
+    return round_trips;
+  };
+  EXPECT_EQ(trips_after(1), trips_after(10));
+}
+
+TEST_F(MllpReceiverTest, ACancellationReachesADocumentThatCameAsABinary) {
+  for (const std::string key : {"", "Binary/77"}) {
+    IntakeDocument file = file_of(message("MDM^T02", letter("D" + key, "TX|||Cancer")));
+    file.key = key;
+    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::written);
+    EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D" + key), "AA stored");
+    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::outdated);
+  }
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("[WITHDRAWN]"), HasSubstr("[WITHDRAWN]")));
+}
+
+TEST_F(MllpReceiverTest, ACancellationLeavesAnotherFileThatHasTakenTheBinarysId) {
+  for (const char* const number : {"D1", "D2"}) {
+    IntakeDocument file = file_of(message("MDM^T02", letter(number, "TX|||Cancer")));
+    file.key = "Binary/77";
+    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::written);
+  }
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1"), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("/D2"), HasSubstr("[WITHDRAWN]")));
+}
+
+TEST_F(MllpReceiverTest, ACorrectionReachesAnImportedResult) {
+  EXPECT_EQ(import_file(message("ORU^R01", potassium_of("5", "6.8"))), IntakeOutcome::Status::written);
+  EXPECT_EQ(send("ORU^R01", potassium_of("5", "4.6", "C")), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr(":4.6"), HasSubstr(":4.6")));
+}
+
+TEST_F(MllpReceiverTest, ASuccessorWithoutEntriesLeavesTheRecordThatHasThem) {
+  EXPECT_EQ(send("MDM^T02", letter("D1", "ED|||^text^XML^Base64^" + noras_cda())), "AA stored");
+  EXPECT_EQ(send("MDM^T10", letter("D2|D1", "TX|||Draft")), "AA stored");
+  EXPECT_EQ(send("MDM^T08", letter("D2", "TX|||Signed")), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("Codeine"), HasSubstr("replaces"), HasSubstr("/D2")));
+  EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D2"), "AA stored");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("[WITHDRAWN]")));
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ void EntrySubjects::add_link(std::size_t entry, const fhir::PatientLink& link) {
     named_[entry].insert(named_[*found].begin(), named_[*found].end());
   } else {
     if (link.reference.empty() && !link.is_about) return;
-    const auto [place, is_new] = by_link_.try_emplace({relative(link.reference, from, filing_.source()), link.identifier});
+    const auto [place, is_new] = by_link_.try_emplace({relative(link.reference, from.sent, filing_.source().base), link.identifier});
     if (auto stated = is_new ? stated_by(place->first.first, link.identifier) : std::nullopt) {
       place->second = stated_.size();
       stated_.push_back(*std::move(stated));

@@ -22,9 +22,9 @@ void prefetch_named(const SentEntries& entries, Filing& filing) {
     if (!entry.condition.empty()) aliases.insert(entry.condition);
     aliases.insert(entry.aliases.begin(), entry.aliases.end());
     for (const std::string& reference : entry.resource().references) {
-      std::string name = relative(reference, entry, filing.source());
+      std::string name = relative(reference, entry.sent, filing.source().base);
       if (std::string alias = alias_in(name); !alias.empty()) aliases.insert(std::move(alias));
-      if (name.starts_with("Patient/") || may_name_shared(name)) names.insert(std::move(name));
+      if (name.starts_with("Patient/") || name.starts_with("Binary/") || may_name_shared(name)) names.insert(std::move(name));
     }
   }
   filing.prefetch(std::vector(names.begin(), names.end()), std::vector(aliases.begin(), aliases.end()));
@@ -33,10 +33,16 @@ void prefetch_named(const SentEntries& entries, Filing& filing) {
 class EntryWriter {
  public:
   EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, NodeRows& rows, Filing& filing)
-      : entries_(entries), subjects_(subjects), filing_(filing), versions_(rows, filing), plans_(entries.all.size()) {}
+      : entries_(entries), subjects_(subjects), rows_(rows), filing_(filing), versions_(rows, filing), plans_(entries.all.size()) {}
 
   std::vector<IntakeOutcome> write() {
     for (std::size_t i = 0; i < plans_.size(); ++i) name_as_asked(i);
+    std::vector<Bytes32> labels;
+    for (const Plan& one : plans_) {
+      if (one.version.name.starts_with("Binary/") && one.version.subject != nullptr)
+        labels.push_back(filing_.labels_key(one.version.name, *one.version.subject));
+    }
+    rows_.prefetch(std::move(labels));
     std::vector<std::string> names;
     for (std::size_t i = 0; i < plans_.size(); ++i) {
       prepare(i, 0);
@@ -53,12 +59,12 @@ class EntryWriter {
   }
 
   // A Patient id that has come for somebody else must not lead to its earlier member, even if nothing else is written.
-  void dispute_patients(NodeRows& rows, Filing& filing) const {
+  void dispute_patients(Filing& filing) const {
     for (std::size_t i = 0; i < plans_.size(); ++i) {
       const SentEntry& entry = entries_.all[i];
       if (!entry.is_written() || entry.resource().type != "Patient" || entry.resource().id.empty()) continue;
       const std::string name = name_of(entry.resource());
-      if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) Versions(rows, filing).dispute(name, entry.stamp);
+      if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) Versions(rows_, filing).dispute(name, entry.stamp);
     }
   }
 
@@ -106,7 +112,7 @@ class EntryWriter {
       return name.empty() ? stand_in(*other) : name;
     }
     if (is_url) return std::nullopt;
-    std::string name = relative(reference, from, filing_.source());
+    std::string name = relative(reference, from.sent, filing_.source().base);
     const std::string alias = alias_in(name);
     const auto matches = alias.empty() ? std::vector<std::string>() : filing_.names_of(alias);
     return matches.size() == 1 ? matches.front() : name;
@@ -150,28 +156,34 @@ class EntryWriter {
     resource.id = version.name.substr(resource.type.size() + 1);
     resource.text = R"({"resourceType":")" + resource.type + R"(","id":")" + resource.id + "\"" +
                     fhir::members_without(resource.text, {"resourceType", "id"}) + "}";
+    if (resource.type == "Binary" && entry.has_trusted_id && version.subject != nullptr)
+      resource.text = fhir::with_labels_of(filing_.labels_for(version.name, *version.subject), resource.text);
     if (!version.resource.full_url.ends_with("/" + version.name)) version.resource.full_url.clear();
     if (resource.type == "Patient") version.whole = &patients_.emplace_back(fhir::record_of({version.resource}));
     if (version.subject == nullptr && resource.text.size() > Known::most_text)
       plans_[i].refusal = refused("invalid", Failure("a resource that is about no patient may have 900 kB: leave out its attachments"));
   }
 
-  // Passes a stored entry's labels on to the Binaries that came before it. Returns what the sender should know about the entry.
-  IntakeOutcome follow_links(const SentEntry& entry, const Subject* subject) {
+  // Passes a stored entry's labels on to the Binaries that come apart from it. Returns what the sender should know about the entry.
+  IntakeOutcome follow_links(const SentEntry& entry, const std::string& own_name, const Subject* subject) {
     const Language language = filing_.source().language;
     IntakeOutcome warning{Status::written, entry.flaw.empty() ? "" : "invalid", entry.flaw};
     if (entry.enclosed.unread > 0) warning = partly_unread(language);
     if (subject == nullptr || entry.enclosed.links.empty()) return warning;
     const std::string labels = fhir::wrapper_labels(entry.resource().text);
     for (const std::string& link : std::set(entry.enclosed.links.begin(), entry.enclosed.links.end())) {
-      if (const auto beside = entries_.find(link, entry); beside && is_stored(*beside)) continue;
-      const std::string name = relative(link, entry, filing_.source());
+      const auto beside = entries_.find(link, entry);
+      const bool is_beside = beside && is_stored(*beside);
+      if (is_beside && !entries_.all[*beside].has_trusted_id) continue;
+      const std::string name = is_beside ? name_of(entries_.all[*beside].resource()) : relative(link, entry.sent, filing_.source().base);
+      const bool is_labelled = name.starts_with("Binary/") && clinical::has_security_label(labels);
+      if (is_labelled) filing_.keep_labels(name, *subject, labels);
+      if (is_beside) continue;
       const Known row = name.starts_with("Binary/") ? filing_.known(name) : Known{};
       if (row.state != Known::State::current || !filing_.is_about(name, subject)) {
         warning = explained(Status::written, "link_only", formats::link_only_warning(), language);
-      } else if (row.is_whole && clinical::has_security_label(labels) && !filing_.label(name, *subject, labels)) {
-        const Failure why("the Binary came by itself, so it does not get this label: label it, too, or send both in one bundle");
-        warning = explained(Status::written, "label_not_inherited", why, language);
+      } else if (is_labelled && row.record != filing_.known(own_name).record && !filing_.label(name, *subject)) {
+        warning = label_not_inherited(language);
       }
     }
     return warning;
@@ -182,7 +194,7 @@ class EntryWriter {
     if (plans_[i].refusal) return *plans_[i].refusal;
     IntakeOutcome outcome = versions_.take(std::move(plans_[i].version));
     if (outcome.status > Status::repeat) return outcome;
-    const IntakeOutcome warning = follow_links(entry, subjects_.of(i));
+    const IntakeOutcome warning = follow_links(entry, outcome.location, subjects_.of(i));
     if (outcome.code.empty() || !clinical::is_among(warning.code, {"", "invalid"}))
       std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
     return outcome;
@@ -190,6 +202,7 @@ class EntryWriter {
 
   const SentEntries& entries_;
   const EntrySubjects& subjects_;
+  NodeRows& rows_;
   Filing& filing_;
   Versions versions_;
   std::vector<Plan> plans_;
@@ -217,13 +230,13 @@ Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSou
     return one.status >= (source.retries_unresolved ? Status::unresolved : Status::refused);
   };
   if (atomicity == Intake::Atomicity::each || std::ranges::none_of(outcomes, has_failed)) {
-    writer.dispute_patients(rows, filing);
+    writer.dispute_patients(filing);
     filing.finish();
     return outcomes;
   }
   rows.roll_back();
   Filing disputes(rows, source);
-  writer.dispute_patients(rows, disputes);
+  writer.dispute_patients(disputes);
   const Failure why("another entry of the transaction was refused");
   const Status status = std::ranges::count(outcomes, Status::refused, &IntakeOutcome::status) > 0 ? Status::refused : Status::try_again;
   std::ranges::replace_if(outcomes, std::not_fn(has_failed), explained(status, "transaction_failed", why, source.language));

@@ -19,6 +19,9 @@ constexpr std::size_t most_alias_holders = 64;
 using AliasHolders = List<Text<1, 512>, most_alias_holders>;
 // The note of a Patient's record, so that it is erased with that.
 using PatientHeading = Blob<0, Known::most_text>;
+// The note of any other record: the record that it keeps beside it.
+using KeptRecord = std::optional<Bytes32>;
+using FileLabels = Blob<0, Known::most_text>;
 
 }  // namespace
 
@@ -101,13 +104,27 @@ bool Filing::can_correct(const std::string& name, const Subject& subject) {
   return row.record && owner_of(name, row) == subject.member && !is_moving(row.record);
 }
 
-bool Filing::label(const std::string& name, const Subject& subject, const std::string& labels) {
+std::optional<fhir::Emr> Filing::read_whole(const std::string& name) {
+  const Known row = known(name);
+  if (!row.record || !owner_of(name, row)) return std::nullopt;
+  return row.is_whole ? drafts_.read_whole(*row.record) : fhir::Emr{};
+}
+
+void Filing::keep_labels(const std::string& name, const Subject& subject, const std::string& labels) {
+  if (labels.size() <= Known::most_text) rows_.put(labels_key(name, subject), FileLabels{Bytes(labels.begin(), labels.end())});
+}
+
+std::string Filing::labels_for(const std::string& name, const Subject& subject) {
+  return clinical::first_of({std::string(as_text(rows_.get<FileLabels>(labels_key(name, subject)).value)), "{}"});
+}
+
+bool Filing::label(const std::string& name, const Subject& subject) {
   constexpr std::size_t typed_size = 4096;
-  if (!can_correct(name, subject)) return false;
-  const auto stored = rows_.record_at(*known(name).record);
-  if (!stored || stored->size > fhir::most_bundle_size) return false;
-  fhir::Emr record = read_whole(name);
+  const std::string labels = labels_for(name, subject);
+  if (!clinical::has_security_label(labels)) return true;
+  fhir::Emr record = read_whole(name).value_or(fhir::Emr{});
   const std::string_view text = as_text(std::get<Bytes>(record.content));
+  if (text.empty() || text.size() > fhir::most_bundle_size || !can_correct(name, subject)) return false;
   const bool is_fhir = text.starts_with(R"({"resourceType":"Bundle")");
   if (is_fhir && clinical::has_security_label(text)) return true;
   if (is_fhir) record.keywords = clinical::keywords_of(clinical::record_entries(text, Language::english, 0).entries);
@@ -182,11 +199,14 @@ void Filing::store(Version& version, Known& row) {
   row.json.value.clear();
   if (is_whole) {
     if (!version.replaces.empty() && version.replaces != version.name) supersede(version, row);
+    const KeptRecord kept = version.keeps_earlier ? std::exchange(row.record, std::nullopt) : std::nullopt;
     if (!row.record) row.record = drafts_.begin(*subject.member);
     drafts_.put_whole(*row.record, version.whole);
     if (version.name.starts_with("Patient/")) {
       row.json.value.assign(subject.numbers_json.begin(), subject.numbers_json.end());
       rows_.put(*row.record, PatientHeading{Bytes(subject.patient_json.begin(), subject.patient_json.end())});
+    } else {
+      kept ? rows_.put(*row.record, kept) : withdraw_kept(*row.record);
     }
   } else if (row.record) {
     for (const std::string& name : version.resource.resource.references) referrers_.emplace(name, *row.record);
@@ -207,11 +227,22 @@ void Filing::supersede(const Version& version, Known& row) {
   keep(version.replaces, earlier);
 }
 
+bool Filing::keeps_earlier(const std::string& name) {
+  const Known row = known(name);
+  return row.record && rows_.get<KeptRecord>(*row.record);
+}
+
+void Filing::withdraw_kept(const Bytes32& record) {
+  auto kept = rows_.get<KeptRecord>(record);
+  if (kept) rows_.put(record, KeptRecord{});
+  for (; kept && drafts_.owner_of(*kept); kept = rows_.get<KeptRecord>(*kept)) drafts_.put_whole(*kept, nullptr);
+}
+
 void Filing::take_out(const std::string& name, Known& row) {
   unplaced_.erase(name);
   const auto record = std::exchange(row.record, std::nullopt);
   if (!record || !drafts_.owner_of(*record)) return;
-  if (name.starts_with("Patient/")) rows_.put(*record, PatientHeading{});
+  name.starts_with("Patient/") ? rows_.put(*record, PatientHeading{}) : withdraw_kept(*record);
   row.is_whole ? drafts_.put_whole(*record, nullptr) : drafts_.remove(*record, name);
 }
 
@@ -303,6 +334,24 @@ std::string Filing::shared_text(const std::string& name, const Bytes32& record) 
   return std::string(as_text(row.json.value));
 }
 
+// A Binary goes when the last record of its patient has stopped referring to it.
+void Filing::follow_attachments() {
+  for (const auto& [name, records] : drafts_.attachments()) {
+    Known row = known(name);
+    const auto is_owners = [&, owner = owner_of(name, row)](const Bytes32& record) { return owner && drafts_.owner_of(record) == owner; };
+    std::vector<Bytes32>& users = row.users.items;
+    bool is_released = false;
+    for (const auto& [record, refers] : records) {
+      std::erase(users, record);
+      if (refers && users.size() == Known::most_users) row.has_other_users = true;
+      if (refers && users.size() < Known::most_users) users.push_back(record);
+      is_released = is_released || (!refers && is_owners(record));
+    }
+    keep(name, row);
+    if (is_released && !row.has_other_users && std::ranges::none_of(users, is_owners)) static_cast<void>(remove(name));
+  }
+}
+
 void Filing::finish() {
   place_wrappers();
   std::map<Identity, std::vector<Unplaced>> by_patient;
@@ -320,7 +369,7 @@ void Filing::finish() {
   }
   for (auto& of_patient : by_patient) place_by_encounter(of_patient.second);
   unplaced_.clear();
-  for (const std::string& name : drafts_.detached()) static_cast<void>(remove(name));
+  follow_attachments();
   drafts_.finish([this](const std::string& name, const Bytes32& record) { return shared_text(name, record); });
 }
 

@@ -27,7 +27,7 @@ struct Known {
   List<Bytes32, most_aliases> aliases{};
   Blob<0, most_text> json{};          // of a shared resource, or of a Patient's registered numbers
   bool is_disputed = false;           // of a Patient
-  List<Bytes32, most_users> users{};  // of a medicine: records that refer to it
+  List<Bytes32, most_users> users{};  // of a medicine or a Binary: records that refer to it
   bool has_other_users = false;
 
   static auto fields(auto& self, auto visit) {
@@ -49,11 +49,12 @@ struct Version {
   IntakeAction action = IntakeAction::write;
   bool encloses = false;  // its attachments have documents that are read
   std::string replaces{};              // the name of another document
+  bool keeps_earlier = false;  // the record that it would correct stays beside it, until this one is corrected or withdrawn
 };
 
 class Filing {
  public:
-  Filing(NodeRows& rows, const IntakeSource& source) : rows_(rows), source_(source), drafts_(rows) {}
+  Filing(NodeRows& rows, const IntakeSource& source) : rows_(rows), source_(source), drafts_(rows, source.base) {}
 
   [[nodiscard]] const IntakeSource& source() const { return source_; }
   // Reads the rows of names and aliases, and those of their records, with few round trips.
@@ -81,13 +82,22 @@ class Filing {
   void set_disputed(const std::string& name, bool is_disputed);
   // Says whether a name has a record of this member that is neither erased, withdrawn nor waiting for new keys.
   [[nodiscard]] bool can_correct(const std::string& name, const Subject& subject);
-  // These REQUIRE can_correct(), and a name that is a whole record. A repeat of what was sent stays a repeat.
-  [[nodiscard]] fhir::Emr read_whole(const std::string& name) { return drafts_.read_whole(*known(name).record); }
+  // Returns a name's record, if it has one. Its bytes are empty unless it is a whole record that fits into memory.
+  [[nodiscard]] std::optional<fhir::Emr> read_whole(const std::string& name);
+  // Says whether a document has the record of an earlier version beside it.
+  [[nodiscard]] bool keeps_earlier(const std::string& name);
+  // REQUIRES: can_correct(), and a name that is a whole record. A repeat of what was sent stays a repeat.
   void correct_whole(const std::string& name, fhir::Emr record) {
     drafts_.put_whole(*known(name).record, &(corrections_[name] = std::move(record)));
   }
-  // Corrects a file's record so that it has these security labels. Returns false if it cannot. REQUIRES: the name is a whole record.
-  [[nodiscard]] bool label(const std::string& name, const Subject& subject, const std::string& labels);
+  // The security labels of what refers to a Binary are kept for all its versions.
+  [[nodiscard]] Bytes32 labels_key(const std::string& name, const Subject& subject) const {
+    return rows_.key_of("labels " + to_hex(subject.digest) + name);
+  }
+  void keep_labels(const std::string& name, const Subject& subject, const std::string& labels);
+  [[nodiscard]] std::string labels_for(const std::string& name, const Subject& subject);
+  // Corrects a file's record so that it has these labels, if there are any. Returns false if it cannot.
+  [[nodiscard]] bool label(const std::string& name, const Subject& subject);
   // Groups the new resources by patient and encounter, and passes all records to the rows.
   void finish();
 
@@ -106,10 +116,12 @@ class Filing {
   [[nodiscard]] Bytes32 medicines_of(const Version& version, IntakeOutcome& outcome);
   void keep_aliases(const Version& version, Known& row);
   void take_out(const std::string& name, Known& row);
+  void withdraw_kept(const Bytes32& record);
   void supersede(const Version& version, Known& row);
   void store_shared(const Version& version, Known& row, IntakeOutcome& outcome);
   void store(Version& version, Known& row);
   void place(Unplaced& one, const Bytes32& record);
+  void follow_attachments();
   void place_wrappers();
   void place_by_encounter(std::vector<Unplaced>& of_patient);
   [[nodiscard]] std::string shared_text(const std::string& name, const Bytes32& record);

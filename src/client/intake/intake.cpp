@@ -36,9 +36,11 @@ roles::WriteFeed news_of(const IntakeSource& source, const Outcomes& outcomes, c
   std::map<std::string, std::size_t> alike;
   // An import has a report of its own.
   for (std::size_t i = 0; i < outcomes.size() && !news.is_import; ++i) {
-    const auto kind = journal_kind(outcomes[i]);
-    if (!kind || ++alike[outcomes[i].code] > Event::most_alike) continue;
-    news.events.items.push_back({*kind, {shown_text(outcomes[i].code, Event::longest_code)}, {shown_text(items[i], Event::longest_item)}});
+    const bool has_left_chart = outcomes[i].is_update && outcomes[i].status != Status::written;
+    const std::string code = has_left_chart ? "moved" : outcomes[i].code;
+    const auto kind = journal_kind({outcomes[i].status, code});
+    if (!kind || ++alike[code] > Event::most_alike) continue;
+    news.events.items.push_back({*kind, {shown_text(code, Event::longest_code)}, {shown_text(items[i], Event::longest_item)}});
   }
   return news;
 }
@@ -93,6 +95,12 @@ Result<Outcomes> write_documents(NodeRows& rows, const IntakeSource& source, std
   }
   for (const std::size_t i : wrong) subjects[i] = enclosing_another(source.language);
   Outcomes outcomes = Versions(rows, filing).take(documents, digests, subjects);
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    if (outcomes[i].status != Status::written || !documents[i].key.starts_with("Binary/") || filing.label(documents[i].key, subjects[i]))
+      continue;
+    const IntakeOutcome warning = label_not_inherited(source.language);
+    std::tie(outcomes[i].code, outcomes[i].why) = std::tie(warning.code, warning.why);
+  }
   filing.finish();
   return outcomes;
 }

@@ -45,7 +45,7 @@ class PatientMerges {
     if (beside && entries_.all[*beside].resource().type == "Patient" && entries_.all[*beside].people.size() == 1)
       return entries_.all[*beside].people.front().person;
     const clinical::Value& number = other["identifier"];
-    const std::string reference = relative(other["reference"].raw(), entry_, filing_.source());
+    const std::string reference = relative(other["reference"].raw(), entry_.sent, filing_.source().base);
     // Another server's Patient/7 is not this source's.
     return remembered(clinical::person_behind(reference.starts_with("Patient") ? reference : "",
                                               number.is_null() ? "" : number["system"].text() + "|" + number["value"].text()));

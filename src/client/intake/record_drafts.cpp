@@ -24,16 +24,29 @@ fhir::Emr withdrawal_of(const std::string& title) {
   return notice;
 }
 
-std::set<std::string> attachments_of(const std::vector<fhir::Accepted>& resources) {
+// What was entered in error holds no file.
+std::set<std::string> attachments_of(const std::vector<fhir::Accepted>& resources, const std::string& base) {
   std::set<std::string> all;
   for (const fhir::Accepted& one : resources) {
-    std::ranges::copy_if(one.resource.references, std::inserter(all, all.end()),
-                         [](const std::string& to) { return to.starts_with("Binary/"); });
+    std::set<std::string> own;
+    for (const std::string& reference : one.resource.references) {
+      if (std::string name = relative(reference, one, base); name.starts_with("Binary/")) own.insert(std::move(name));
+    }
+    const auto is_error = [&](const char* member) { return fhir::text_member(one.resource.text, member) == "entered-in-error"; };
+    if (!own.empty() && !is_error("status") && !is_error("docStatus")) all.merge(own);
   }
   return all;
 }
 
 }  // namespace
+
+std::string relative(const std::string& reference, const fhir::Accepted& from, const std::string& own_base) {
+  std::string plain = reference.substr(0, reference.find("/_history/"));
+  for (const std::string& base : {fhir::absolute("", from.full_url), own_base + "/"}) {
+    if (plain.starts_with(base)) plain.erase(0, base.size());
+  }
+  return plain;
+}
 
 bool is_shared(const fhir::Resource& resource) {
   return fhir::is_context(resource) && resource.patients.empty() && resource.type != "Patient" && resource.type != "RelatedPerson";
@@ -81,30 +94,34 @@ RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resource
       one.resources.push_back({std::move(resource), fhir::text_member(entry, "fullUrl"), 0});
     }
   }
-  one.attached = attachments_of(one.resources);
+  one.attached = attachments_of(one.resources, base_);
   return one;
 }
 
 fhir::Emr RecordDrafts::read_whole(const Bytes32& key) {
-  if (const auto found = drafts_.find(key); found != drafts_.end()) return *found->second.whole;
-  const std::string text = rows_.read_record(key);
-  fhir::Emr record;
-  record.title = rows_.record_at(key)->title.value;
+  const auto found = drafts_.find(key);
+  fhir::Emr record = found == drafts_.end() ? fhir::Emr{} : *found->second.whole;
+  std::string text;
+  if (found == drafts_.end()) {
+    record.title = rows_.record_at(key)->title.value;
+    if (rows_.record_at(key)->size <= fhir::most_records_size) text = rows_.read_record(key);
+  } else if (const auto* const file = std::get_if<std::filesystem::path>(&record.content)) {
+    text = formats::file_part(*file, 0, fhir::most_bundle_size + 1).value_or("");
+    if (text.size() > fhir::most_bundle_size) text.clear();
+  } else {
+    return record;
+  }
   record.content = Bytes(text.begin(), text.end());
   return record;
 }
 
-std::vector<std::string> RecordDrafts::detached() const {
-  std::set<std::string> before, now;
+std::map<std::string, std::map<Bytes32, bool>> RecordDrafts::attachments() const {
+  std::map<std::string, std::map<Bytes32, bool>> all;
   for (const auto& [key, one] : drafts_) {
-    now.merge(attachments_of(one.resources));
-    for (const fhir::Accepted& held : one.resources) {
-      if (one.attached.contains(name_of(held.resource))) before.insert(name_of(held.resource));
-    }
+    for (const std::string& name : one.attached) all[name][key] = false;
+    for (const std::string& name : attachments_of(one.resources, base_)) all[name][key] = true;
   }
-  std::vector<std::string> names;
-  std::ranges::set_difference(before, now, std::back_inserter(names));
-  return names;
+  return all;
 }
 
 void RecordDrafts::put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json) {

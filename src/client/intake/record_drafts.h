@@ -19,13 +19,16 @@ inline constexpr std::string_view subject_reference = "Patient/subject";
 // Says whether a reference is to a Medication or a Substance, without which an order or an allergy has no name.
 [[nodiscard]] bool names_medicine(std::string_view reference);
 [[nodiscard]] inline std::string name_of(const fhir::Resource& resource) { return resource.type + "/" + resource.id; }
+// Returns a reference without its version, and without the address of the sender or of this server.
+[[nodiscard]] std::string relative(const std::string& reference, const fhir::Accepted& from, const std::string& own_base);
 
 class RecordDrafts {
  public:
   // Returns the JSON of a shared resource that the record with this key refers to; empty if there is none.
   using SharedText = std::function<std::string(const std::string& name, const Bytes32& record)>;
 
-  explicit RecordDrafts(NodeRows& rows) : rows_(rows) {}
+  // `base` is that of the IntakeSource.
+  RecordDrafts(NodeRows& rows, std::string base) : rows_(rows), base_(std::move(base)) {}
 
   // Returns nothing for a record that was erased or withdrawn.
   [[nodiscard]] std::optional<Identity> owner_of(const Bytes32& key);
@@ -35,13 +38,13 @@ class RecordDrafts {
   void put_whole(const Bytes32& key, const fhir::Emr* whole) { draft(key, false).whole = whole; }
   void put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json);
   void remove(const Bytes32& key, const std::string& name);
-  // Returns at least the title and content of a record that was put whole.
+  // Returns at least the title and bytes of a record that was put whole; no bytes if there are too many.
   [[nodiscard]] fhir::Emr read_whole(const Bytes32& key);
   // Corrects the record if a shared resource in it has changed.
   void refresh(const Bytes32& key) { draft(key, true); }
 
-  // Returns each Binary that a corrected record no longer refers to.
-  [[nodiscard]] std::vector<std::string> detached() const;
+  // Returns each Binary that these records refer or referred to, and for each such record whether it does now.
+  [[nodiscard]] std::map<std::string, std::map<Bytes32, bool>> attachments() const;
   // Passes the records to the rows.
   void finish(const SharedText& shared_text);
 
@@ -60,6 +63,7 @@ class RecordDrafts {
   [[nodiscard]] fhir::Emr compose(const Bytes32& key, Draft& one, const SharedText& shared_text);
 
   NodeRows& rows_;
+  std::string base_;
   std::map<Bytes32, Draft> drafts_;
   std::vector<Bytes32> order_;
   std::map<std::string, fhir::Accepted> parsed_;

@@ -5,6 +5,16 @@
 #include "host/formats/hl7v2.h"
 
 namespace caduceus {
+namespace {
+
+std::optional<clinical::Original> original_message(const fhir::Emr& record) {
+  const auto* const bytes = std::get_if<Bytes>(&record.content);
+  auto original = bytes == nullptr ? std::nullopt : clinical::original_in(as_text(*bytes));
+  if (original && original->media_type != formats::hl7v2_media_type) original.reset();
+  return original;
+}
+
+}  // namespace
 
 std::vector<IntakeDocument> documents_of(formats::Reading reading) {
   const auto key_of = [](const clinical::Identifier& one) {
@@ -22,15 +32,22 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
     one.enclosed = reading.headings[i].enclosed;
     one.key = key_of(reading.headings[i].identity);
     one.replaces = key_of(reading.headings[i].replaces);
-    const auto* const bytes = reading.format == formats::Format::cda ? nullptr : std::get_if<Bytes>(&one.record.content);
-    const auto original = bytes == nullptr ? std::nullopt : clinical::original_in(as_text(*bytes));
-    if (!original || original->media_type != formats::hl7v2_media_type) continue;
+    const auto original = reading.format == formats::Format::cda ? std::nullopt : original_message(one.record);
+    if (!original) continue;
     one.orders = intake::orders_in(as_text(original->bytes));
     one.orders.is_alone = all.size() == 1;
-    // The key of an MDM has its sender and its patient, so nobody reuses it.
-    if (!one.key.empty() || !one.replaces.empty()) one.action = IntakeAction::write;
+    // The number of an MDM has its sender and its patient, so nobody reuses it.
+    one.number = std::exchange(one.key, {});
+    one.replaced_number = std::exchange(one.replaces, {});
+    if (!one.number.empty() || !one.replaced_number.empty()) one.action = IntakeAction::write;
   }
   return all;
+}
+
+IntakeDocument message_in(const fhir::Emr& record) {
+  const auto original = original_message(record);
+  auto reading = formats::read_hl7v2_file(original ? ByteView(original->bytes) : ByteView());
+  return reading ? std::move(documents_of(*std::move(reading)).front()) : IntakeDocument{};
 }
 
 // Senders reuse control ids when a counter restarts, and some stamp a new time on a message that they send again.
@@ -48,6 +65,7 @@ Result<std::optional<IntakeDocument>> document_of(const formats::v2::Message& me
   // Every transfer and change of address repeats the allergies and diagnoses. Only a change of these is a record.
   if (message.type() == "ADT") {
     document.key = "ADT/" + message.sender();
+    document.number.clear();
     document.action = IntakeAction::add;
     document.digest = news;
   }

@@ -181,14 +181,6 @@ std::string alias_in(const std::string& reference) {
   return reference.substr(0, query + 1) + asked.front().system + "|" + asked.front().value;
 }
 
-std::string relative(const std::string& reference, const SentEntry& from, const IntakeSource& source) {
-  std::string plain = reference.substr(0, reference.find("/_history/"));
-  for (const std::string& base : {fhir::absolute("", from.sent.full_url), source.base + "/"}) {
-    if (plain.starts_with(base)) plain.erase(0, base.size());
-  }
-  return plain;
-}
-
 SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language) : all(entries.size()) {
   fhir::VersionGuess version;
   formats::Expansion expansion;

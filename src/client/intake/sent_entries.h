@@ -36,8 +36,6 @@ struct SentEntries {
 
 // Returns the alias that a conditional or an absolute reference asks for; empty for any other.
 [[nodiscard]] std::string alias_in(const std::string& reference);
-// Returns a reference without its version, and without the address of the sender or of this server.
-[[nodiscard]] std::string relative(const std::string& reference, const SentEntry& from, const IntakeSource& source);
 [[nodiscard]] bool is_resource_id(std::string_view id);
 
 }  // namespace caduceus::intake

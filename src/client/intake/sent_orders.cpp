@@ -35,13 +35,13 @@ OrderMarks marks_of(const std::string& what, const std::string& time, const std:
   return marks;
 }
 
-std::string order_number(const v2::Segment& obr, const v2::Segment& orc) {
-  return obr[3].otherwise(orc[3]).otherwise(obr[2]).otherwise(orc[2]).code();
+v2::Field order_number(const v2::Segment& obr, const v2::Segment& orc) {
+  return obr[3].otherwise(orc[3]).otherwise(obr[2]).otherwise(orc[2]);
 }
 
 void add_reported(SentOrders& orders, const v2::Message& message, v2::Segments order, const v2::Segment& orc) {
   const v2::Segment& obr = order.front();
-  const std::string number = clinical::first_of({order_number(obr, orc), obr[7].code()});
+  const std::string number = clinical::first_of({order_number(obr, orc).code(), obr[7].code()});
   if (number.empty() || obr.name() != "OBR" || message.type() == "MDM") return;
   orders.reported.emplace(clinical::joined({"results", message.sender(), number, obr[4].code()}, "\r"), sha256(as_bytes(obr[7].code())));
   orders.revises = orders.revises || std::ranges::any_of(order, [&](const v2::Segment& one) {
@@ -49,24 +49,26 @@ void add_reported(SentOrders& orders, const v2::Message& message, v2::Segments o
                    });
 }
 
-std::optional<SentOrder> sent_order(const v2::Message& message, v2::Segments order, const v2::Segment& orc) {
+std::optional<SentOrder> sent_order(const v2::Translation& message, v2::Segments order, const v2::Segment& orc) {
   const v2::Segment& head = order.front();
   const std::string values = stated_values(order);
   if (values.empty()) return std::nullopt;
   if (head.name() == "OBR") {
-    const std::string number = order_number(head, orc);
+    const std::string number = order_number(head, orc).code();
     const std::string test = clinical::first_of({head[4].code(), head[4].code(2)});
     if (number.empty() || is_among(head[25].code(), {"X", "D", "W"})) return std::nullopt;
     const std::string time = head[7].otherwise(v2::first_named(order, "OBX")[14]).otherwise(v2::first_named(order, "SPM")[17][1]).code();
-    return SentOrder{{clinical::joined({"order", message.sender(), number, test, head[26].code(2)}, "\r")},
-                     marks_of(test, time, values, false)};
+    return SentOrder{{clinical::joined({"order", message.sender, number, test, head[26].code(2)}, "\r")},
+                     marks_of(test, time, values, false),
+                     message.other_issuer(order_number(head, orc))};
   }
-  if (head[12].empty() || message.event() == "T11" || is_among(head[19].code(), {"CA", "OB"})) return std::nullopt;
+  if (head[12].empty() || message.event == "T11" || is_among(head[19].code(), {"CA", "OB"})) return std::nullopt;
   const auto number_in = [&](const v2::Field& field) {
-    return clinical::joined({"document", message.sender(), clinical::first_of({field.code(), field.code(3)})}, "\r");
+    return clinical::joined({"document", message.sender, clinical::first_of({field.code(), field.code(3)})}, "\r");
   };
-  SentOrder document{{number_in(head[12])}, marks_of(head[2].text(), head[4].otherwise(head[6]).code(), values, true)};
-  if (is_among(message.event(), {"T09", "T10"}) && !head[13].empty()) document.numbers.push_back(number_in(head[13]));
+  SentOrder document{
+      {number_in(head[12])}, marks_of(head[2].text(), head[4].otherwise(head[6]).code(), values, true), message.other_issuer(head[12])};
+  if (is_among(message.event, {"T09", "T10"}) && !head[13].empty()) document.numbers.push_back(number_in(head[13]));
   return document;
 }
 
@@ -75,8 +77,9 @@ std::optional<SentOrder> sent_order(const v2::Message& message, v2::Segments ord
 SentOrders orders_in(std::string_view message) {
   const auto parsed = v2::parse_message(message);
   if (!parsed || !is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return {};
+  const v2::Translation header(*parsed);
   SentOrders orders;
-  orders.sent = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, clinical::seconds_of(v2::Translation(*parsed).sent).value_or(0)));
+  orders.sent = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, clinical::seconds_of(header.sent).value_or(0)));
   const v2::Segments all = parsed->segments;
   const v2::Segment none;
   bool is_in_order = false;
@@ -89,7 +92,7 @@ SentOrders orders_in(std::string_view message) {
     const v2::Segments segments(one, std::find_if(one + 1, all.end(), begins_order));
     const v2::Segment& orc = std::prev(one)->name() == "ORC" ? *std::prev(one) : none;
     add_reported(orders, *parsed, segments, orc);
-    if (auto order = sent_order(*parsed, segments, orc)) {
+    if (auto order = sent_order(header, segments, orc)) {
       orders.all.push_back(*std::move(order));
     } else if (parsed->type() != "MDM" || !v2::first_named(segments, "OBX").text.empty()) {
       orders.has_more = true;

@@ -21,6 +21,7 @@ struct OrderMarks {
 struct SentOrder {
   std::vector<std::string> numbers{};  // its own, then that of a document that it replaces; with the sender and the test
   OrderMarks marks{};
+  std::string issuer{};  // the namespace of its number, unless that is the sender
 };
 
 struct SentOrders {

@@ -191,6 +191,11 @@ IntakeOutcome partly_unread(Language language) {
   return explained(Status::written, "partly_unread", why, language);
 }
 
+IntakeOutcome label_not_inherited(Language language) {
+  const Failure why("the Binary came by itself, so it does not get this label: label it, too, or send both in one bundle");
+  return explained(Status::written, "label_not_inherited", why, language);
+}
+
 Subject enclosing_another(Language language) {
   const Failure why("the number, name or birth date in an attached document is not this patient's");
   return {{}, explained(Status::refused, "patient_other", why, language)};

@@ -12,6 +12,7 @@ using Status = IntakeOutcome::Status;
 [[nodiscard]] IntakeOutcome explained(Status status, std::string code, const Failure& why, Language language);
 
 [[nodiscard]] IntakeOutcome partly_unread(Language language);
+[[nodiscard]] IntakeOutcome label_not_inherited(Language language);
 
 struct StatedSubject {
   clinical::Person person{};

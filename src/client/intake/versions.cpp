@@ -1,12 +1,15 @@
 #include "client/intake/versions.h"
 
-#include "client/intake/changed_results.h"
-#include "client/intake/moves.h"
+#include "client/intake/released_records.h"
+#include "client/intake/result_records.h"
+#include "client/intake/sent_documents.h"
+#include "core/clinical/chart.h"
 #include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus::intake {
 namespace {
@@ -29,12 +32,6 @@ Bytes32 essence_of(const SentEntry& entry, const Version& version) {
 
 std::string binary_name(const Bytes32& digest) { return "Binary/" + to_hex(digest).substr(0, 32); }
 
-std::string document_name(const std::string& key) {
-  constexpr std::string_view binary = "Binary/";
-  if (key.empty() || (key.starts_with(binary) && is_resource_id(key.substr(binary.size())))) return key;
-  return binary_name(sha256(as_bytes(key)));
-}
-
 Version version_of(const IntakeDocument& document, const Bytes32& digest, const Subject& subject) {
   Version version{document_name(document.key), &subject, digest, digest};
   version.whole = &document.record;
@@ -51,7 +48,68 @@ std::string_view derived_text(const fhir::Emr& record) {
   return bytes != nullptr && as_text(*bytes).starts_with(clinical::derived_beginning) ? as_text(*bytes) : std::string_view();
 }
 
+bool has_clinical_entries(const fhir::Emr& record) {
+  const std::string text = formats::current_reading(std::string(derived_text(record)));
+  return std::ranges::any_of(clinical::record_entries(text, Language::english, 0).entries,
+                             [](const clinical::Entry& one) { return one.kind < clinical::Kind::document; });
+}
+
+bool is_same_order(const OrderMarks& a, const OrderMarks& b) {
+  return (a.occasion != Bytes32{} && a.occasion == b.occasion) || (a.content != Bytes32{} && a.content == b.content);
+}
+
+bool is_other_order(const OrderMarks& a, const OrderMarks& b) {
+  return a.day != Bytes32{} && b.day != Bytes32{} && a.day != b.day && a.values != b.values;
+}
+
+// Confirming a value changes nothing, and nor does supplying one that was pending.
+bool changes_result(std::string_view before, std::string_view after) {
+  if (is_void_result(before) || is_void_result(after)) return is_void_result(before) != is_void_result(after);
+  const auto stated = [](std::string_view json) {
+    std::string all;
+    for (const char* name : {"valueQuantity", "valueString", "valueCodeableConcept", "interpretation", "content", "conclusion"})
+      all += fhir::member_json(json, name);
+    return all;
+  };
+  return !stated(before).empty() && stated(before) != stated(after);
+}
+
+// The shared row of an MDM's number has the key of its Known, and the name of that within its source.
+using NumberedDocument = std::pair<Bytes32, Text<0, 512>>;
+std::string number_key(const std::string& number) { return "number " + number; }
+
+IntakeOutcome with_move(IntakeOutcome outcome, Move move, Language language) {
+  if (move == Move::none) return outcome;
+  const Failure own = outcome.why.empty() ? Failure("it is in this patient's chart") : Failure("{0}", {outcome.why});
+  Failure why("{0}; the earlier version was withdrawn from the chart that had it", {own});
+  outcome.code = "moved";
+  if (move == Move::reused) {
+    why = Failure("{0}; another patient's chart has a result or document with this number, and keeps it: check whose it is", {own});
+    outcome.code = "number_reused";
+  } else if (move == Move::stays) {
+    why = Failure(
+        "{0}; it also stays in another patient's chart, from which it cannot be withdrawn safely: cancel it for the wrong patient", {own});
+    outcome.code = "move_not_followed";
+  }
+  outcome.why = explained(outcome.status, {}, why, language).why;
+  return outcome;
+}
+
+// Says whether it is not stored for want of a member, and will not come again.
+bool is_dropped(const IntakeOutcome& outcome, const IntakeSource& source) {
+  return outcome.status == Status::not_member || (outcome.status == Status::unresolved && !source.retries_unresolved);
+}
+
+// An id that nobody has sent may be that of any member.
+bool is_unknown_person(const Subject& subject) { return subject.verdict.status == Status::unresolved && !subject.likely_member; }
+
 }  // namespace
+
+std::string document_name(const std::string& key) {
+  constexpr std::string_view binary = "Binary/";
+  if (key.empty() || (key.starts_with(binary) && is_resource_id(key.substr(binary.size())))) return key;
+  return binary_name(sha256(as_bytes(key)));
+}
 
 Bytes32 resource_digest(std::string_view json) {
   return hash({as_bytes(fhir::members_without(json, {"id", "meta"})),
@@ -99,18 +157,20 @@ void Versions::identify(const SentEntry& entry, Version& version) {
   if (version.name.empty()) version.name = chosen_name(entry, version);
 }
 
-// A version about somebody who is no member withdraws what a member had under its name.
+// A version about somebody else, who is no member, withdraws what a member had under its name.
 IntakeOutcome Versions::disown(const Version& version) {
   const IntakeOutcome& verdict = version.subject->verdict;
-  const bool is_final =
-      verdict.status == Status::not_member || (verdict.status == Status::unresolved && !filing_.source().retries_unresolved);
-  if (!is_final || version.action != IntakeAction::write || version.name.empty()) return verdict;
+  if (!is_dropped(verdict, filing_.source()) || version.action != IntakeAction::write || version.name.empty()) return verdict;
   const Known row = filing_.known(version.name);
   if (row.state != Known::State::current || is_outdated(row, version.stamp) || filing_.is_likely_about(version.name, *version.subject))
     return verdict;
+  if (is_unknown_person(*version.subject)) {
+    const Failure why("{0}; until then the earlier version stays in the chart that has it", {verdict.why});
+    return explained(verdict.status, "unresolved_update", why, filing_.source().language);
+  }
   if (IntakeOutcome removed = filing_.remove(version.name); removed.status == Status::try_again) return removed;
-  const Failure why("{0}; the earlier version was withdrawn from the chart that had it", {verdict.why});
-  IntakeOutcome outcome = explained(verdict.status, verdict.code, why, filing_.source().language);
+  IntakeOutcome outcome = with_move(verdict, Move::moved, filing_.source().language);
+  outcome.code = verdict.code;
   outcome.is_update = true;
   return outcome;
 }
@@ -142,14 +202,56 @@ IntakeOutcome Versions::take(Version version) {
     outdated.location = name;
     return outdated;
   }
+  const bool moves = is_there && row.record && version.action == IntakeAction::write && !filing_.is_about(name, version.subject);
   IntakeOutcome outcome = filing_.write(std::move(version), is_repeat);
   if (row.is_disputed && !is_old && outcome.status != Status::try_again) filing_.set_disputed(name, false);
-  return outcome;
+  return with_move(outcome, moves && outcome.status == Status::written ? Move::moved : Move::none, language);
+}
+
+// An MDM stays in the source that first brought it, where all ways in find it.
+std::string Versions::numbered_name(const std::string& number) {
+  const Bytes32 key = rows_.shared_key_of(number_key(number));
+  const auto [row, own] = rows_.get<NumberedDocument>(key);
+  std::string fresh = document_name(number_key(number));
+  if (!own.value.empty()) {
+    std::string name = rows_.key_of(own.value) == row ? own.value : row_address(row);
+    // A PUT may have given its name to another file since.
+    const auto stored = own.value == fresh ? std::nullopt : filing_.read_whole(name);
+    if (!stored || message_in(*stored).number == number) return name;
+  }
+  std::string name = clinical::first_of({claim_released(rows_, filing_, number), fresh});
+  rows_.put(key, NumberedDocument{rows_.key_of(name), {name}});
+  return name;
+}
+
+Version Versions::under_number(const IntakeDocument& document, Version version) {
+  if (!version.subject->member) return version;
+  if (!document.replaced_number.empty()) version.replaces = numbered_name(document.replaced_number);
+  if (document.number.empty()) return version;
+  const std::string earlier = numbered_name(document.number);
+  if (document.key.empty()) {
+    version.name = earlier;
+  } else if (rows_.key_of(earlier) != rows_.key_of(version.name)) {
+    if (version.replaces.empty() && filing_.can_correct(earlier, *version.subject)) version.replaces = earlier;
+    rows_.put(rows_.shared_key_of(number_key(document.number)), NumberedDocument{rows_.key_of(version.name), {version.name}});
+  }
+  return version;
+}
+
+// A successor that is only a PDF or a text says nothing about the allergies and medicines that were read before. The chart
+// keeps and labels these, for which it needs both records.
+bool Versions::would_hide_entries(const IntakeDocument& document, const Version& version) {
+  if (document.number.empty() && document.replaces.empty()) return false;
+  const std::string& earlier =
+      filing_.can_correct(version.name, *version.subject) || version.replaces.empty() ? version.name : version.replaces;
+  if (!filing_.can_correct(earlier, *version.subject) || has_clinical_entries(document.record)) return false;
+  return filing_.keeps_earlier(earlier) || has_clinical_entries(filing_.read_whole(earlier).value_or(fhir::Emr{}));
 }
 
 Version Versions::against_earlier(const IntakeDocument& document, Version version) {
   if (!version.subject->member) return version;
   const Known row = filing_.known(version.name);
+  version.keeps_earlier = would_hide_entries(document, version);
   // Live messages count in the order in which they come, since their clocks go back in autumn. Only imported ones have a time,
   // so an import replaces no live one.
   if (filing_.source().is_back_catalogue && document.orders.sent != 0 && (row.state == Known::State::absent || row.stamp.updated != 0))
@@ -157,12 +259,117 @@ Version Versions::against_earlier(const IntakeDocument& document, Version versio
   if (version.action == IntakeAction::add || may_have(version.name, version)) return version;
   // The row of a stored original may have the digest of its whole record.
   const bool may_be_same = !derived_text(document.record).empty() && row.is_whole && filing_.can_correct(version.name, *version.subject);
-  if (may_be_same && document_digest(filing_.read_whole(version.name)).value_or(Bytes32{}) == version.digest) {
+  if (may_be_same && document_digest(filing_.read_whole(version.name).value_or(fhir::Emr{})).value_or(Bytes32{}) == version.digest) {
     version.digest = version.essence = row.digest;
   } else if (version.action == IntakeAction::create) {
     version.name = binary_name(hash({version.subject->digest, version.digest}));
   }
   return version;
+}
+
+bool Versions::is_anothers(const std::string& name, const Subject& subject) {
+  const Known::State state = filing_.known(name).state;
+  return (state == Known::State::current || state == Known::State::superseded) && !filing_.is_about(name, &subject) &&
+         !filing_.is_likely_about(name, subject);
+}
+
+Move Versions::move_away(const std::string& name, Known::State state) {
+  return filing_.remove(name, state).status == Status::try_again ? Move::stays : Move::moved;
+}
+
+// An id under an OID or a UUID is unique, until it has come for two patients.
+Move Versions::move_by_ids(const IntakeDocument& document, const Version& version) {
+  const auto reuse_key = [&](const std::string& name) { return rows_.key_of("reused " + name); };
+  const Move own = document.key.starts_with("urn:") && is_anothers(version.name, *version.subject) ? Move::reused : Move::none;
+  if (own == Move::reused) rows_.put(reuse_key(version.name), true);
+  if (!document.replaces.starts_with("urn:") || !is_anothers(version.replaces, *version.subject)) return own;
+  if (rows_.get<bool>(reuse_key(version.replaces)) || filing_.known(version.replaces).state != Known::State::current) return Move::reused;
+  return std::max(own, move_away(version.replaces, Known::State::superseded));
+}
+
+// Returns the messages of other patients that may have this order. Only their originals have the namespaces.
+std::vector<OrderHolder> Versions::in_other_charts(const SentOrder& order, const Subject& subject) {
+  std::vector<OrderHolder> all;
+  for (const std::string& number : order.numbers) std::ranges::move(order_holders(rows_, number), std::back_inserter(all));
+  std::erase_if(all, [&](const OrderHolder& one) { return is_other_order(order.marks, one.marks); });
+  std::vector<std::string> names;
+  std::ranges::transform(all, std::back_inserter(names), [](const OrderHolder& one) { return one.name.value; });
+  filing_.prefetch(names);
+  std::erase_if(all, [&](const OrderHolder& one) {
+    if (filing_.known(one.name.value).state != Known::State::current || !is_anothers(one.name.value, subject)) return true;
+    if (!is_same_order(order.marks, one.marks)) return false;
+    const auto [stored, is_new] = stored_orders_.try_emplace(one.name.value);
+    if (const auto record = is_new ? filing_.read_whole(one.name.value) : std::nullopt) stored->second = message_in(*record).orders;
+    if (!stored->second) return false;
+    const std::vector<SentOrder>& theirs = stored->second->all;
+    return one.part >= theirs.size() || theirs[one.part].issuer != order.issuer ||
+           std::ranges::count(order.numbers, theirs[one.part].numbers.front()) == 0;
+  });
+  return all;
+}
+
+// Senders reuse numbers, so a number alone moves nothing (docs/hl7v2.md, "The wrong patient").
+Move Versions::move_by_orders(const SentOrders& orders, const Subject& subject, const Bytes32& person) {
+  Move move = Move::none;
+  std::map<std::pair<std::string, std::uint64_t>, std::set<std::uint64_t>> moved_parts;  // by a message's name and number of parts
+  stored_orders_.clear();
+  for (const SentOrder& order : orders.all) {
+    for (const OrderHolder& one : in_other_charts(order, subject)) {
+      // A member may have a second number, whose merge has not come yet.
+      const bool may_be_same_person = !subject.member && one.person == person;
+      if (!is_same_order(order.marks, one.marks) || may_be_same_person) {
+        move = std::max(move, Move::reused);
+      } else if (orders.sent < one.sent || !orders.is_alone || filing_.source().is_back_catalogue) {
+        move = Move::stays;
+      } else {
+        moved_parts[{one.name.value, one.parts}].insert(one.part);
+      }
+    }
+  }
+  for (const auto& [message, parts] : moved_parts)
+    move = std::max(move, parts.size() == message.second ? move_away(message.first) : Move::stays);
+  return move;
+}
+
+// Corrects each record whose result this message changes, so that its readers are told. A late message gets the newer results.
+void Versions::correct_results(const SentOrders& orders, const std::string& address, const Subject& subject) {
+  std::map<std::string, std::uint64_t> arrivals;
+  for (const auto& [number, collected] : orders.reported) {
+    const std::vector<ResultHolder> holders = result_holders(rows_, number);
+    // A further measurement under a standing order reads no records.
+    if (!orders.revises && std::ranges::count(holders, collected, &ResultHolder::collected) == 0) continue;
+    for (const ResultHolder& one : holders) arrivals[one.name.value] = one.arrival;
+  }
+  arrivals[address] = UINT64_MAX;
+  std::vector<std::string> names;
+  std::ranges::transform(arrivals, std::back_inserter(names), [](const auto& one) { return one.first; });
+  std::ranges::stable_sort(names, {}, [&](const std::string& one) { return arrivals.at(one); });
+  filing_.prefetch(names);
+  std::erase_if(names, [&](const std::string& one) { return !filing_.can_correct(one, subject); });
+  if (names.size() < 2) return;
+  std::vector<fhir::Emr> records;
+  std::ranges::transform(names, std::back_inserter(records),
+                         [&](const std::string& one) { return with_namespaces(filing_.read_whole(one).value_or(fhir::Emr{})); });
+  auto corrections = with_newest_results(records, changes_result);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (auto& record = corrections[i]) filing_.correct_whole(names[i], *std::move(record));
+  }
+}
+
+IntakeOutcome Versions::take_document(const IntakeDocument& document, const Version& version) {
+  const Subject& subject = *version.subject;
+  const bool is_imported = filing_.source().is_back_catalogue && subject.member && !derived_text(document.record).empty();
+  if (is_imported && has_released_original(rows_, *subject.member, version.digest)) return {Status::repeat};
+  IntakeOutcome outcome = take(against_earlier(document, version));
+  if (outcome.status != Status::written && (!is_dropped(outcome, filing_.source()) || is_unknown_person(subject))) return outcome;
+  const Bytes32 person = rows_.shared_key_of(document.patient.name() + document.patient.birth_date);
+  const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
+  if (outcome.status == Status::written) {
+    const std::string address = row_address(rows_.key_of(outcome.location));
+    correct_results(document.orders, address, subject);
+    index_orders(rows_, document.orders, address, person);
+  }
+  return with_move(std::move(outcome), std::max(by_ids, by_orders), filing_.source().language);
 }
 
 std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> documents, std::span<const Bytes32> digests,
@@ -173,23 +380,24 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
   for (std::size_t i = 0; i < documents.size(); ++i) {
     const IntakeDocument& document = documents[i];
     names.push_back(versions.emplace_back(version_of(document, digests[i], subjects[i])).name);
-    keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(document.key)})));
-    for (const SentOrder& one : document.orders.all) keys.push_back(rows_.key_of(one.numbers.front()));
-    for (const auto& one : document.orders.reported) keys.push_back(rows_.key_of(one.first));
+    const std::string key = document.key + released_key(document.number);
+    keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(key)})));
+    std::ranges::copy(order_keys(rows_, document.orders), std::back_inserter(keys));
+    if (document.number.empty()) continue;
+    names.push_back(document_name(number_key(document.number)));
+    keys.push_back(rows_.shared_key_of(number_key(document.number)));
+    std::ranges::copy(released_rows(rows_, document.number), std::back_inserter(keys));
   }
   rows_.prefetch(std::move(keys));
   filing_.prefetch(names);
   std::vector<IntakeOutcome> outcomes;
+  outcomes.reserve(documents.size());
   for (std::size_t i = 0; i < documents.size(); ++i) {
-    const IntakeDocument& document = documents[i];
-    IntakeOutcome& outcome = outcomes.emplace_back(IntakeOutcome{Status::repeat, {}, {}, names[i]});
-    if (rows_.get<bool>(messages[i]) && !filing_.is_misfiled(names[i], subjects[i])) continue;
-    outcome = take(against_earlier(document, versions[i]));
-    if (outcome.status == Status::written || outcome.status == Status::not_member || outcome.status == Status::unresolved)
-      outcome = follow_moves(rows_, filing_, document, versions[i], outcome);
-    if (outcome.status == Status::written && !document.orders.reported.empty())
-      correct_changed_results(rows_, filing_, document.orders, outcome.location, subjects[i]);
-    if (!document.message.empty() && outcome.status <= Status::repeat) rows_.put(messages[i], true);
+    const Version version = under_number(documents[i], versions[i]);
+    const bool has_come = rows_.get<bool>(messages[i]) && !filing_.is_misfiled(version.name, subjects[i]);
+    IntakeOutcome& outcome = outcomes.emplace_back(has_come ? IntakeOutcome{Status::repeat} : take_document(documents[i], version));
+    if (!documents[i].message.empty() && outcome.status <= Status::repeat) rows_.put(messages[i], true);
+    if (outcome.location.starts_with('@')) outcome.location = versions[i].name;
   }
   return outcomes;
 }

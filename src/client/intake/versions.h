@@ -2,6 +2,7 @@
 // (docs/hospital-fhir.md, "Versions"). Every resource, document and message of every way in passes Versions::take().
 #pragma once
 
+#include "client/intake/order_index.h"
 #include "client/intake/sent_entries.h"
 
 namespace caduceus::intake {
@@ -12,6 +13,12 @@ namespace caduceus::intake {
 [[nodiscard]] Result<Bytes32> document_digest(const fhir::Emr& record);
 // Names a resource that cannot have its own id.
 [[nodiscard]] std::string derived_name(const fhir::Resource& sent, const Subject* subject, const Bytes32& from);
+
+// Returns the name under which a document's key is filed; empty for an empty key.
+[[nodiscard]] std::string document_name(const std::string& key);
+
+// What a version means for another patient's chart. The sender hears of the last that applies.
+enum class Move : std::uint8_t { none, moved, reused, stays };
 
 // Serves one call.
 class Versions {
@@ -32,11 +39,22 @@ class Versions {
   [[nodiscard]] bool may_have(const std::string& name, const Version& version);
   [[nodiscard]] std::string chosen_name(const SentEntry& entry, const Version& version);
   [[nodiscard]] IntakeOutcome disown(const Version& version);
+  [[nodiscard]] std::string numbered_name(const std::string& number);
+  [[nodiscard]] Version under_number(const IntakeDocument& document, Version version);
+  [[nodiscard]] bool would_hide_entries(const IntakeDocument& document, const Version& version);
   [[nodiscard]] Version against_earlier(const IntakeDocument& document, Version version);
+  [[nodiscard]] IntakeOutcome take_document(const IntakeDocument& document, const Version& version);
+  [[nodiscard]] bool is_anothers(const std::string& name, const Subject& subject);
+  [[nodiscard]] Move move_away(const std::string& name, Known::State state = Known::State::deleted);
+  [[nodiscard]] Move move_by_ids(const IntakeDocument& document, const Version& version);
+  [[nodiscard]] std::vector<OrderHolder> in_other_charts(const SentOrder& order, const Subject& subject);
+  [[nodiscard]] Move move_by_orders(const SentOrders& orders, const Subject& subject, const Bytes32& person);
+  void correct_results(const SentOrders& orders, const std::string& address, const Subject& subject);
 
   NodeRows& rows_;
   Filing& filing_;
   std::map<std::string, Bytes32> claimed_;
+  std::map<std::string, std::optional<SentOrders>> stored_orders_;  // by the address of a message, if it has a record
 };
 
 }  // namespace caduceus::intake

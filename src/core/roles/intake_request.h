@@ -192,7 +192,27 @@ struct CheckUnmatched {
   static auto fields(auto& self, auto visit) { return visit(self.people); }
 };
 
-using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched>;
-using IntakeRequest = std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources, WriteFeed, FeedQuestion>;
+// Lists a member's FHIR records from the hospital's systems with their sizes, but for those that are known to be imported.
+// An import finds what release 3e897c2 stored in this way. The cursor is empty at the beginning and at the end.
+struct ListSystemRecords {
+  using Cursor = Blob<0, 256>;
+  using Answer = std::pair<List<std::pair<TransactionHash, std::uint64_t>, 1024>, Cursor>;
+
+  Identity patient{};
+  Cursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.cursor); }
+};
+// Is answered like ReadIntakeRecord, for such a record.
+struct ReadSystemRecord {
+  TransactionHash record{};
+  std::uint64_t offset = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.record, self.offset); }
+};
+
+using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords>;
+using IntakeRequest =
+    std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources, WriteFeed, FeedQuestion, ReadSystemRecord>;
 
 }  // namespace caduceus::roles

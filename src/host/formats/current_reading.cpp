@@ -89,7 +89,7 @@ std::optional<RecordBundle> derived_again(std::string_view record, const RecordB
   RecordBundle fresh = RecordBundle::of(text);
   if (fresh.original.empty()) return std::nullopt;
   // A hospital puts corrected results into the record of an earlier message, whose original still has the wrong ones.
-  if (is_message && stated_results(stored) != stated_results(fresh)) fresh.entries = stored.entries;
+  if (is_message && stated_results(stored) != stated_results(fresh)) fresh.entries = with_issuers(stored, fresh);
   return fresh;
 }
 

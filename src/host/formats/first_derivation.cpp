@@ -5,6 +5,8 @@
 #include <map>
 
 #include "core/clinical/terminology.h"
+#include "host/fhir/json_edit.h"
+#include "host/formats/hl7v2_translation.h"
 
 namespace caduceus::formats {
 namespace {
@@ -51,6 +53,25 @@ void pair_by_content(const RecordBundle& stored, const RecordBundle& fresh, Coun
       found->second.pop_front();
     }
   }
+}
+
+std::vector<RecordEntry> with_issuers(const RecordBundle& stored, const RecordBundle& fresh) {
+  const auto identifier_in = [](const RecordEntry& entry) { return fhir::member_json(entry.resource(), "identifier"); };
+  const auto number_in = [&](const RecordEntry& entry) { return clinical::Value::parse(identifier_in(entry))["value"].text(); };
+  std::map<std::string, std::string_view> identifiers;
+  for (const RecordEntry& entry : fresh.entries) identifiers.emplace(number_in(entry), identifier_in(entry));
+  std::vector<RecordEntry> all = stored.entries;
+  for (RecordEntry& entry : all) {
+    const std::string_view identifier = identifiers[number_in(entry)];
+    const std::string issuer = clinical::Value::parse(identifier)["assigner"]["display"].raw();
+    const std::string_view before = identifier_in(entry);
+    if (issuer.empty() || before.empty()) continue;
+    entry.text.replace(static_cast<std::size_t>(before.data() - entry.text.data()), before.size(), identifier);
+    constexpr std::string_view source = R"("source":"caduceus:hl7v2")";
+    if (const std::size_t at = entry.text.find(source); at != std::string::npos)
+      entry.text.replace(at, source.size(), R"("source":")" + v2::issuer_uri(issuer) + '"');
+  }
+  return all;
 }
 
 }  // namespace caduceus::formats

@@ -12,4 +12,7 @@ using Counterparts = std::vector<std::optional<std::size_t>>;
 // Pairs the entries that have no counterpart yet by what they state.
 void pair_by_content(const RecordBundle& stored, const RecordBundle& fresh, Counterparts& counterparts);
 
+// Returns a message's stored entries, whose results have the namespaces that the new derivation gives their numbers.
+[[nodiscard]] std::vector<RecordEntry> with_issuers(const RecordBundle& stored, const RecordBundle& fresh);
+
 }  // namespace caduceus::formats

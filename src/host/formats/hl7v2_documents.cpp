@@ -88,15 +88,17 @@ void translate_document(Translation& to, Segments document) {
       to.event == "T11" ? "entered-in-error" : translated(txa[19].code(), {{"CA", "entered-in-error"}, {"OB", "superseded"}}, "current");
   to.head(status == "current" ? title : "[WITHDRAWN] " + title, time);
   std::string number = document_number(txa[12]);
+  const std::string issuer = to.other_issuer(txa[12]), parents_issuer = issuer_of(txa[13]).empty() ? issuer : to.other_issuer(txa[13]);
+  const bool has_parent = !parent.empty() && (parent != number || parents_issuer != issuer);
   // An addendum that comes under its parent's number must not replace the parent.
-  if (clinical::is_among(to.event, {"T05", "T06"}) && (parent.empty() || parent == number)) number.clear();
-  const bool replaces = clinical::is_among(to.event, {"T09", "T10"}) && !parent.empty() && parent != number;
+  if (clinical::is_among(to.event, {"T05", "T06"}) && !has_parent) number.clear();
+  const bool replaces = clinical::is_among(to.event, {"T09", "T10"}) && has_parent;
   Json content = body_of(to, document, title);
   // A notification without content must not replace the version that has it.
   if (content.empty() && status == "current" && !replaces) return;
   const std::string completion = translated(txa[17].code(), {{"AU LA", "final"}, {"DI DO IN IP PA", "preliminary"}});
   Json reference{{"resourceType", "DocumentReference"},
-                 {"identifier", to.identifiers(number)},
+                 {"identifier", to.identifiers(number, issuer)},
                  {"status", status},
                  {"docStatus", txa[19].code() == "UN" ? "preliminary" : completion},
                  {"type", concept_of(txa[2])},
@@ -104,13 +106,14 @@ void translate_document(Translation& to, Segments document) {
                  {"author", list_of("display", heading.author)},
                  {"description", title},
                  {"content", content.empty() ? list_of("attachment", {{"title", title}}) : std::move(content)}};
-  if (!number.empty()) to.give_address(reference, number);
-  if (replaces) reference["relatesTo"] = list_of({{"code", "replaces"}, {"target", {{"identifier", to.identifiers(parent).front()}}}});
+  if (!number.empty()) to.give_address(reference, number, issuer);
+  if (replaces)
+    reference["relatesTo"] = list_of({{"code", "replaces"}, {"target", {{"identifier", to.identifiers(parent, parents_issuer).front()}}}});
   to.add(txa, std::move(reference));
   // Some senders count each patient's documents from 1, and one patient's must not replace another's.
   const std::string scope = to.sender + "/" + (heading.patient.identifiers.empty() ? "" : heading.patient.identifiers.front().value) + "/";
-  if (!number.empty()) (status == "current" ? heading.identity : heading.replaces).value = scope + number;
-  if (replaces) heading.replaces.value = scope + parent;
+  if (!number.empty()) (status == "current" ? heading.identity : heading.replaces) = {issuer_uri(issuer), scope + number, {}};
+  if (replaces) heading.replaces = {issuer_uri(parents_issuer), scope + parent, {}};
 }
 
 }  // namespace caduceus::formats::v2

@@ -218,10 +218,10 @@ class OrderTranslator {
     if (result.text.empty() && clinical::is_among(result.status, {"final", "unknown"})) return;
     if (number_.empty() && result.time.size() <= 10) return;
     std::string key = (number_.empty() ? result.time + clinical::joined({specimen_, obr_[26].code(3)}, ", ") : number_) + "/" + result.key;
-    if (const std::size_t earlier = to_.results_by_key[key + result.time]++; earlier > 0) key += "/" + std::to_string(earlier);
-    resource["identifier"] = to_.identifiers(key);
-    const bool is_first = to_.results_by_key["@" + key + collected_]++ == 0;
-    if (is_unique && is_first && !collected_.empty()) to_.give_address(resource, key + "/" + collected_);
+    if (const std::size_t earlier = to_.results_by_key[key + result.time + issuer_]++; earlier > 0) key += "/" + std::to_string(earlier);
+    resource["identifier"] = to_.identifiers(key, issuer_);
+    const bool is_first = to_.results_by_key["@" + key + collected_ + issuer_]++ == 0;
+    if (is_unique && is_first && !collected_.empty()) to_.give_address(resource, key + "/" + collected_, issuer_);
   }
 
   [[nodiscard]] Json observation_of(const Measured& result) const {
@@ -271,7 +271,7 @@ class OrderTranslator {
     if (!clinical::is_among(to_.type, {"ORU", "OUL"}) && status_ == "unknown") {
       const std::string status = translated(orc_[1].code(), {{"CA OC CR DC OD DR", "revoked"}, {"HD OH HR", "on-hold"}}, "active");
       to_.add(obr_, {{"resourceType", "ServiceRequest"},
-                     {"identifier", to_.identifiers(number_)},
+                     {"identifier", to_.identifiers(number_, issuer_)},
                      {"status", translated(orc_[5].code(), {{"CM", "completed"}, {"CA DC", "revoked"}}, status)},
                      {"intent", "order"},
                      {"code", code},
@@ -283,7 +283,7 @@ class OrderTranslator {
     const bool is_partial = is_correction && notes.empty() && status_ != "entered-in-error";
     if (is_partial && members.empty()) return;
     to_.add(obr_, {{"resourceType", "DiagnosticReport"},
-                   {"identifier", to_.identifiers(is_partial ? "" : number_)},
+                   {"identifier", to_.identifiers(is_partial ? "" : number_, issuer_)},
                    {"status", status_},
                    {"code", code},
                    {"effectiveDateTime", time_},
@@ -300,6 +300,7 @@ class OrderTranslator {
   std::string time_, issued_, status_, specimen_, name_;
   bool is_questionnaire_;  // the OBX segments answer questions about an order or a vaccination
   std::string number_;
+  std::string issuer_ = to_.other_issuer(obr_[3].otherwise(orc_[3]).otherwise(obr_[2]).otherwise(orc_[2]));
   std::string department_ =
       translated(obr_[24].code(), {{"LAB BG BLB CH HM IMM MB MCB MYC SR TX VR", "laboratory"}, {"RAD CT NMR NMS RUS RX", "imaging"}},
                  specimen_.empty() ? "" : "laboratory");

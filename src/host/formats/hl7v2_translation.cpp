@@ -47,9 +47,13 @@ Translation::Translation(const Message& message)
       zones(&message.zones),
       sent(time(message.header()[7])) {}
 
-std::string Translation::local_system() const { return sender.ends_with('@') ? "" : "caduceus:hl7v2:" + short_hash(sender); }
+std::string Translation::local_system() const { return sender.ends_with('@') ? "" : issuer_uri(sender); }
 
-Json Translation::identifiers(const std::string& key) const { return key.empty() ? Json() : list_of("value", sender + "/" + key); }
+Json Translation::identifiers(const std::string& key, const std::string& issuer) const {
+  return key.empty() ? Json() : list_of(issued_identifier(sender + "/" + key, issuer));
+}
+
+std::string issuer_uri(const std::string& issuer) { return issuer.empty() ? "" : "caduceus:hl7v2:" + short_hash(issuer); }
 
 std::string issuer_of(const Field& number) { return clinical::first_of({number.code(2), number.code(3)}); }
 
@@ -60,13 +64,16 @@ Json issued_identifier(const std::string& value, const std::string& issuer) {
 bool Translation::is_own(const Field& number) const { return issuer_of(number).empty() || sender.starts_with(issuer_of(number) + "@"); }
 
 Json Translation::identifiers(const Field& number, const std::string& otherwise) const {
-  if (number.code().empty()) return identifiers(otherwise);
-  return list_of(issued_identifier(sender + "/" + number.code(), is_own(number) ? "" : issuer_of(number)));
+  return identifiers(clinical::first_of({number.code(), otherwise}), other_issuer(number));
 }
 
-void Translation::give_address(Json& resource, const std::string& key) const {
+std::string Translation::other_issuer(const Field& number) const {
+  return number.code().empty() || is_own(number) ? "" : issuer_of(number);
+}
+
+void Translation::give_address(Json& resource, const std::string& key, const std::string& issuer) const {
   resource["id"] = short_hash(sender + "/" + key);
-  resource["meta"]["source"] = "caduceus:hl7v2";
+  resource["meta"]["source"] = clinical::first_of({issuer_uri(issuer), "caduceus:hl7v2"});
 }
 
 void Translation::head(const std::string& title, const std::string& date) {

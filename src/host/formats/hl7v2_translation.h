@@ -45,13 +45,15 @@ struct Translation {
   // Returns the system of the sender's own codes. Codes without a system count within one hospital.
   [[nodiscard]] std::string local_system() const;
   // Returns the identifiers of a resource that the sender knows by this key. An empty key gives none.
-  [[nodiscard]] Json identifiers(const std::string& key) const;
+  [[nodiscard]] Json identifiers(const std::string& key, const std::string& issuer = {}) const;
   // Does the same for an EI, whose number counts only with its namespace. `otherwise` is the key if it has no number.
   [[nodiscard]] Json identifiers(const Field& number, const std::string& otherwise) const;
   // Says whether an EI names no issuer, or the sending application.
   [[nodiscard]] bool is_own(const Field& number) const;
+  // Returns the namespace of an EI; empty if it is the sender's own.
+  [[nodiscard]] std::string other_issuer(const Field& number) const;
   // Makes a resource a version of all others with this key, whatever their times and wordings.
-  void give_address(Json& resource, const std::string& key) const;
+  void give_address(Json& resource, const std::string& key, const std::string& issuer) const;
   // Returns the text of the NTE segments that follow the first segment, once. Notes that nobody takes become narrative.
   [[nodiscard]] std::string take_notes(Segments from);
   // Adds to the title. The first date that is given stays.
@@ -61,6 +63,8 @@ struct Translation {
 
 // Returns the namespace of an EI.
 [[nodiscard]] std::string issuer_of(const Field& number);
+// Returns a URI for a namespace; empty for an empty one.
+[[nodiscard]] std::string issuer_uri(const std::string& issuer);
 // Returns an Identifier that counts within one hospital, and only with this issuer.
 [[nodiscard]] Json issued_identifier(const std::string& value, const std::string& issuer);
 

@@ -77,6 +77,10 @@ void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool 
     const auto body = roles::intake_body(context_.step(), *part);
     return body ? read(call, *body, part->offset) : context_.refuse(call, body.error());
   }
+  if (const auto* const part = std::get_if<roles::ReadSystemRecord>(&*request)) {
+    const auto held = roles::system_record(context_.step(), part->record);
+    return held ? read(call, held->body, part->offset) : context_.refuse(call, Reject::intake_conflict);
+  }
   if (const auto* const question = std::get_if<roles::FeedQuestion>(&*request)) {
     roles::WriteSet step = context_.step();
     const auto reply = [this, call, bytes = roles::answer_feeds(step, *question, context_.now())] { answer(call, bytes); };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/console_page.h"
+#include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
@@ -95,6 +96,14 @@ class FeedService {
       all.items.push_back(std::move(one));
     }
     return all;
+  }
+
+  [[nodiscard]] ListSystemRecords::Answer on(const ListSystemRecords& ask) const {
+    ListSystemRecords::Answer page;
+    for (const auto& [place, id] : read_page(step_, records_by_place, encode(ask.patient), ask.cursor, page.second)) {
+      if (const auto held = system_record(step_, id)) page.first.items.emplace_back(id, held->size);
+    }
+    return page;
   }
 
  private:

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
@@ -42,6 +43,14 @@ Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask) 
   const auto held = record_of_row(step, row);
   if (!held || row.revision != ask.revision) return reject(Reject::intake_conflict);
   return held->body;
+}
+
+std::optional<HeldRecord> system_record(const WriteSet& step, const TransactionHash& id) {
+  auto held = step.get(imported_records, id) ? std::nullopt : step.get(held_records, id);
+  if (held &&
+      (held->is_erased || origin_of(held->terms.doctor) != RecordOrigin::system || held->media_type.value != "application/fhir+json"))
+    held.reset();
+  return held;
 }
 
 Checked<void> check_intake(const WriteSet& step, const WriteIntake& order) {

@@ -22,6 +22,8 @@ inline constexpr Table<TransactionHash, Byte> imported_records{hospital_table::i
 [[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);
 // Returns where the record's bytes are. Errors: Reject::intake_conflict if the row has changed, or has no record.
 [[nodiscard]] Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask);
+// Returns a record if ListSystemRecords lists it.
+[[nodiscard]] std::optional<HeldRecord> system_record(const WriteSet& step, const TransactionHash& id);
 
 // Errors: Reject::intake_conflict if a row has changed since it was found; delivery_records if a key or upload comes twice.
 [[nodiscard]] Checked<void> check_intake(const WriteSet& step, const WriteIntake& order);

@@ -1,4 +1,4 @@
-#include "client/intake/changed_results.h"
+#include "client/intake/result_records.h"
 
 #include <algorithm>
 #include <map>
@@ -13,63 +13,11 @@ namespace {
 using fhir::member_json;
 using fhir::text_member;
 
-// A stored message about an order. Unlike an OrderHolder, it may be a cancellation.
-struct ResultHolder {
-  static constexpr std::size_t most = 128;
-
-  Text<1, 512> name{};
-  Bytes32 collected{};
-  std::uint64_t arrival = 0;
-
-  static auto fields(auto& self, auto visit) { return visit(self.name, self.collected, self.arrival); }
-};
-
-// Adds a message to the rows of its orders. Returns the messages to compare, as they came, with this one last.
-std::vector<std::string> join_result_holders(NodeRows& rows, const SentOrders& orders, const std::string& name) {
-  using Holders = List<ResultHolder, ResultHolder::most>;
-  std::map<std::string, std::uint64_t> arrivals;
-  std::uint64_t last = 0;
-  for (const auto& [number, collected] : orders.reported) {
-    const auto holders = rows.get<Holders>(rows.key_of(number)).items;
-    // A further measurement under a standing order reads no records.
-    const bool may_change = orders.revises || std::ranges::count(holders, collected, &ResultHolder::collected) > 0;
-    for (const ResultHolder& one : holders) {
-      last = std::max(last, one.arrival);
-      if (may_change) arrivals[one.name.value] = one.arrival;
-    }
-  }
-  arrivals[name] = last + 1;
-  for (const auto& [number, collected] : orders.reported) {
-    auto holders = rows.get<Holders>(rows.key_of(number));
-    if (holders.items.size() == ResultHolder::most) holders.items.erase(holders.items.begin());
-    holders.items.push_back({{name}, collected, last + 1});
-    rows.put(rows.key_of(number), holders);
-  }
-  std::vector<std::string> names;
-  std::ranges::transform(arrivals, std::back_inserter(names), [](const auto& one) { return one.first; });
-  std::ranges::stable_sort(names, {}, [&](const std::string& one) { return arrivals.at(one); });
-  return names;
-}
-
 // An empty value removes the member.
 std::string with_json_member(std::string_view object, const std::string& name, std::string_view value) {
   std::string text = "{" + fhir::members_without(object, {name}).substr(1);
   if (!value.empty()) text.append(",\"").append(name).append("\":").append(value);
   return text + "}";
-}
-
-bool is_void_result(std::string_view json) { return clinical::is_among(text_member(json, "status"), {"cancelled", "entered-in-error"}); }
-
-// Confirming a value changes nothing, and nor does supplying one that was pending.
-bool changes_result(std::string_view before, std::string_view after) {
-  if (is_void_result(before) || is_void_result(after)) return is_void_result(before) != is_void_result(after);
-  const auto stated = [](std::string_view json) {
-    std::string all;
-    for (const char* name : {"valueQuantity", "valueString", "valueCodeableConcept", "interpretation", "content", "conclusion"})
-      all += member_json(json, name);
-    return all;
-  };
-  return !stated(before).empty() && stated(before) != stated(after);
 }
 
 // The derived records of one patient's messages about the same orders.
@@ -95,10 +43,10 @@ class ResultRecords {
   }
 
   // Returns a record with the newest version of each of its results; nothing if none has changed.
-  [[nodiscard]] std::optional<fhir::Emr> corrected(std::size_t record) const {
+  [[nodiscard]] std::optional<fhir::Emr> corrected(std::size_t record, ResultChange changes) const {
     clinical::Texts entries(entries_[record].begin(), entries_[record].end());
     bool is_changed = false;
-    for (const auto& [newest, own] : results_[record]) is_changed = update(entries, own, newest) || is_changed;
+    for (const auto& [newest, own] : results_[record]) is_changed = update(entries, own, newest, changes) || is_changed;
     if (!is_changed) return std::nullopt;
     std::erase(entries, "");
     std::string list = "[";
@@ -133,7 +81,7 @@ class ResultRecords {
   }
 
   // `own` are the record's versions of one result. Returns whether the result has changed.
-  bool update(clinical::Texts& entries, const std::vector<std::size_t>& own, std::size_t newest) const {
+  bool update(clinical::Texts& entries, const std::vector<std::size_t>& own, std::size_t newest, ResultChange changes) const {
     const clinical::Entry &first = chart_.entries[own.front()], &last = chart_.entries[newest];
     std::string json = as_charted(newest);
     if (first.source == last.source && json == resource_of(newest)) return false;
@@ -150,7 +98,7 @@ class ResultRecords {
       const std::string composition = with_json_member(member_json(entries.front(), "resource"), "confidentiality", label);
       entries.front() = with_json_member(entries.front(), "resource", composition);
     }
-    return changes_result(resource_of(own.back()), json);
+    return changes(resource_of(own.back()), json);
   }
 
   const std::vector<fhir::Emr>& records_;
@@ -161,17 +109,13 @@ class ResultRecords {
 
 }  // namespace
 
-void correct_changed_results(NodeRows& rows, Filing& filing, const SentOrders& orders, const std::string& name, const Subject& subject) {
-  std::vector<std::string> names = join_result_holders(rows, orders, name);
-  filing.prefetch(names);
-  std::erase_if(names, [&](const std::string& one) { return !filing.can_correct(one, subject); });
-  if (names.size() < 2) return;
-  std::vector<fhir::Emr> records;
-  std::ranges::transform(names, std::back_inserter(records), [&](const std::string& one) { return filing.read_whole(one); });
+bool is_void_result(std::string_view json) { return clinical::is_among(text_member(json, "status"), {"cancelled", "entered-in-error"}); }
+
+std::vector<std::optional<fhir::Emr>> with_newest_results(const std::vector<fhir::Emr>& records, ResultChange changes) {
   const ResultRecords all(records);
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    if (auto record = all.corrected(i)) filing.correct_whole(names[i], *std::move(record));
-  }
+  std::vector<std::optional<fhir::Emr>> corrected(records.size());
+  for (std::size_t i = 0; i < records.size(); ++i) corrected[i] = all.corrected(i, changes);
+  return corrected;
 }
 
 }  // namespace caduceus::intake
