@@ -36,6 +36,10 @@ class FileCharter {
       input_.coverage.push_back(
           {one_line(path + ": " + session_.say(Phrase::refused_entry, {std::to_string(one.entry), one.resource, why})), true});
     }
+    for (const auto& one : reading->imported.warnings) {
+      const fhir::Issue& issue = one.outcome.issues.front();
+      if (issue.code == "incomplete") warn(path, issue.diagnostics);
+    }
     for (const std::string& text : unread_warnings(*reading)) warn(path, text);
     for (const fhir::Emr& record : reading->imported.records) {
       if (!record.advice.empty()) warn(path, record.advice);

@@ -11,6 +11,7 @@
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/labels.h"
+#include "host/fhir/preconditions.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
 
@@ -194,7 +195,7 @@ void BundleReader::look_for_more_pages(std::string_view link, std::string_view t
 }
 
 Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry, std::size_t part) {
-  constexpr std::array<std::string_view, 4> wanted{"fullUrl", "resource", "search", "response"};
+  constexpr std::array<std::string_view, 5> wanted{"fullUrl", "resource", "search", "request", "response"};
   const auto members = members_named(text, wanted);
   const std::string place = "Bundle.entry[" + std::to_string(entry) + "]";
   if (!members) {
@@ -207,6 +208,11 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
   if (status.starts_with('4') || status.starts_with('5')) {
     warn(entry, "", "the server did not give what was asked for here: " + shown_text(status, 64));
   }
+  // A request with a response has been carried out already.
+  const std::string_view request = status.empty() ? find_member(*members, "request").value_or("{}") : "{}";
+  if (string_of(request, "method") == "DELETE")
+    warn(entry, shown_text(text_member(request, "url"), 130),
+         "an import deletes nothing: send this DELETE to the hospital's FHIR interface");
   if (!resource) return {};  // it asks for something, or answers
   if (string_of(find_member(*members, "search").value_or("{}"), "mode") == "outcome") {
     warn(entry, "OperationOutcome", "the server's remarks on the search were not imported");
@@ -216,6 +222,11 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
   if (!full_url || !is_uri(*full_url)) {
     ++imported_.resources;
     refuse(*resource, entry, "", part, {{"value", "its fullUrl is not a URI", place + ".fullUrl"}});
+    return {};
+  }
+  if (has_version_precondition(request)) {
+    ++imported_.resources;
+    refuse(*resource, entry, *full_url, part, {{"not-supported", unsupported_precondition().message, place + ".request"}});
     return {};
   }
   return take(*resource, entry, *full_url, part);

@@ -219,6 +219,14 @@ TEST(bundle, one_bad_resource_takes_nothing_with_it) {
   EXPECT_EQ(imported(R"({"resourceType":"Bundle"})").resources, 0U);
 }
 
+TEST(bundle, a_precondition_is_refused_and_a_deletion_is_named) {
+  const auto read = imported(R"({"resourceType":"Bundle","type":"batch","entry":[{"request":{"method":"DELETE","url":"Flag/1"}},
+    {"resource":{"resourceType":"Patient"},"request":{"method":"PUT","url":"Patient/1","ifMatch":"1"}}]})");
+  EXPECT_EQ(refusals(read), std::vector<std::string>{"1 not-supported Bundle.entry[1].request"});
+  EXPECT_TRUE(read.records.empty());
+  EXPECT_EQ(read.warnings.at(0).resource, "Flag/1");
+}
+
 TEST(bundle, what_is_no_fhir_at_all) {
   const auto why = [](const std::string& text) { return import_bundle(as_bytes(text)).error(); };
   EXPECT_EQ(why(""), Reject::json_structure);
