@@ -11,6 +11,7 @@
 #include "host/formats/first_derivation.h"
 #include "host/formats/hl7v2.h"
 #include "host/formats/payloads.h"
+#include "host/formats/plain_files.h"
 
 namespace caduceus::formats {
 namespace {
@@ -64,7 +65,7 @@ std::optional<RecordBundle> derived_again(std::string_view record, const RecordB
   RecordBundle fresh = RecordBundle::of(text);
   if (fresh.original.empty()) return std::nullopt;
   // A hospital puts corrected results into the record of an earlier message, whose original still has the wrong ones.
-  if (is_message && stated_results(stored) != stated_results(fresh)) fresh.entries = stored.entries;
+  if (is_message && stated_results(stored) != stated_results(fresh)) fresh.entries = with_issuers(stored, fresh);
   return fresh;
 }
 
@@ -119,6 +120,7 @@ std::string entry_origin(std::string_view full_url, std::string_view resource) {
 }
 
 std::string current_reading(std::string record) {
+  if (auto wrapped = wrapped_plain_file(record)) record = *std::move(wrapped);
   if (!clinical::needs_new_reading(record)) return record;
   const bool is_older = clinical::has_older_derivation(record);
   const RecordBundle stored = RecordBundle::of(record);
