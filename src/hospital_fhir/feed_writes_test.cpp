@@ -170,6 +170,19 @@ TEST_F(FeedWritesTest, ABinaryGoesWithAReferenceThatWasEnteredInError) {
   EXPECT_EQ(charted(), "");
 }
 
+TEST_F(FeedWritesTest, APdfInThePlaceOfADocumentLeavesItsEntries) {
+  for (const std::string path : {"Binary/b", "DocumentReference/d"}) {
+    const auto put = [&](const std::string& data) {
+      return path == "Binary/b" ? send("PUT", path, binary(data, ",'securityContext':" + to_nora)) : put_inline(data);
+    };
+    EXPECT_THAT(put(noras_cda()), testing::StartsWith("201"));
+    for (const char* const pdf : {"JVBERi0x", "JVBERi0y"}) EXPECT_EQ(put(pdf), "200 written entries_kept");
+    EXPECT_EQ(charted(), "Codeine");
+    EXPECT_EQ(send("DELETE", path), "200 written");
+    EXPECT_THAT(current(), ElementsAre());
+  }
+}
+
 TEST_F(FeedWritesTest, EveryLaterVersionOfABinaryInheritsTheLabel) {
   const std::string whose = ",'securityContext':" + to_nora;
   const auto labelled = testing::Truly(clinical::has_security_label);

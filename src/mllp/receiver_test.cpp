@@ -32,7 +32,7 @@ struct MllpReceiverTest : testing::Test, roles::FedHospital {
   IntakeOutcome::Status take(const IntakeSource& source, const IntakeDocument& one) {
     return Intake(node).take(source, {&one, 1}).at(0).status;
   }
-  IntakeOutcome::Status import_file(const std::string& text) { return take({"archive", true}, file_of(text)); }
+  IntakeOutcome::Status import_file(const std::string& text) { return take({hl7v2_source, true}, file_of(text)); }
   static std::string replaced(std::string text, const std::string& part, const std::string& by) {
     const std::size_t at = text.find(part);
     return at == std::string::npos ? text : text.replace(at, part.size(), by);
@@ -178,31 +178,13 @@ TEST_F(MllpReceiverTest, AnImportRecognisesAFileWithoutIdsFromAnEarlierRelease) 
   EXPECT_EQ(trips_after(1), trips_after(10));
 }
 
-TEST_F(MllpReceiverTest, ACancellationReachesADocumentThatCameAsABinary) {
-  for (const std::string key : {"", "Binary/77"}) {
-    IntakeDocument file = file_of(message("MDM^T02", letter("D" + key, "TX|||Cancer")));
-    file.key = key;
-    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::written);
-    EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D" + key), "AA stored");
-    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::outdated);
-  }
-  EXPECT_THAT(current(), ElementsAre(HasSubstr("[WITHDRAWN]"), HasSubstr("[WITHDRAWN]")));
-}
-
-TEST_F(MllpReceiverTest, ACancellationLeavesAnotherFileThatHasTakenTheBinarysId) {
-  for (const char* const number : {"D1", "D2"}) {
-    IntakeDocument file = file_of(message("MDM^T02", letter(number, "TX|||Cancer")));
-    file.key = "Binary/77";
-    EXPECT_EQ(take({"ehr"}, file), IntakeOutcome::Status::written);
-  }
+TEST_F(MllpReceiverTest, ACancellationEndsAnotherSourcesDocumentInTheChartAndLeavesItsRecord) {
+  EXPECT_EQ(take({"ehr"}, file_of(message("MDM^T02", letter("D1", "ED|||^text^XML^Base64^" + noras_cda())))),
+            IntakeOutcome::Status::written);
+  EXPECT_EQ(charted(), "Codeine");
   EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1"), "AA stored");
-  EXPECT_THAT(current(), ElementsAre(HasSubstr("/D2"), HasSubstr("[WITHDRAWN]")));
-}
-
-TEST_F(MllpReceiverTest, ACorrectionReachesAnImportedResult) {
-  EXPECT_EQ(import_file(message("ORU^R01", potassium_of("5", "6.8"))), IntakeOutcome::Status::written);
-  EXPECT_EQ(send("ORU^R01", potassium_of("5", "4.6", "C")), "AA stored");
-  EXPECT_THAT(current(), ElementsAre(HasSubstr(":4.6"), HasSubstr(":4.6")));
+  EXPECT_EQ(charted(), "");
+  EXPECT_THAT(current(), ElementsAre(HasSubstr("Codeine"), HasSubstr("[WITHDRAWN]")));
 }
 
 TEST_F(MllpReceiverTest, ASuccessorWithoutEntriesLeavesTheRecordThatHasThem) {

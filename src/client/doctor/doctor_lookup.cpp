@@ -54,7 +54,7 @@ class Lookup {
     all.resize(std::min(all.size(), roles::Candidates::most));
     return all;
   }
-  [[nodiscard]] bool are_all() const { return are_all_ && std::set(named_.begin(), named_.end()).size() <= roles::Candidates::most; }
+  [[nodiscard]] bool are_all() const { return are_all_; }
   [[nodiscard]] const std::vector<std::string>& troubles() const { return troubles_; }
 
  private:
@@ -129,18 +129,12 @@ Result<Reported<FoundPatients>> find_patient(DoctorSession& session, const FindI
   TRY(const bool is_possible, has_level(session.chains().sup(), sup::locks_level));
   if (!is_possible) return session.fail(Phrase::needs_locks_level);
   Lookup lookup(session, watch);
-  Reported<FoundPatients> report;
-  if (handles.by_number) TRY_VOID(lookup.ask(*handles.by_number, reason, pin));
-  if (handles.by_name && lookup.candidates().empty()) {
-    TRY_VOID(lookup.ask(*handles.by_name, reason, pin));
-    // A namesake under one handle must not hide the patient under the other.
-    const auto frozen = roles::frozen_handle_of_name(session.self().net, input.by.name, roles::birth_date_in(input.by.born).value_or(""));
-    if (const auto asked = frozen ? lookup.ask(*frozen, reason, pin) : Result<void>(); !asked) {
-      if (lookup.candidates().empty()) return tl::unexpected(asked.error());
-      report.troubles.push_back(session.say(asked.error()));
-    }
+  for (const auto& handle : {handles.by_number, handles.by_name}) {
+    if (handle && lookup.candidates().empty()) TRY_VOID(lookup.ask(*handle, reason, pin));
   }
-  std::ranges::copy(lookup.troubles(), std::back_inserter(report.troubles));
+
+  Reported<FoundPatients> report;
+  report.troubles = lookup.troubles();
   std::vector<PatientLocks>& found = report.output.candidates;
   for (const Identity& patient : lookup.candidates()) {
     const auto locks = locks_of_patient(session, watch, patient);

@@ -2,6 +2,8 @@
 
 #include <thread>
 
+#include "client/intake/sent_documents.h"
+
 namespace caduceus::importing {
 namespace {
 
@@ -28,11 +30,11 @@ Result<std::vector<roles::NumberMatch>> NodeTarget::match(std::span<const clinic
 
 // Repeats the whole call, because its entries refer to each other. The first answer about each input counts.
 template <class Input>
-Result<std::vector<IntakeOutcome>> NodeTarget::take_all(std::span<const Input> inputs) {
+Result<std::vector<IntakeOutcome>> NodeTarget::take_all(const IntakeSource& source, std::span<const Input> inputs) {
   constexpr auto unanswered = IntakeOutcome::Status::try_again;
   std::vector<IntakeOutcome> outcomes(inputs.size());
   TRY_VOID(with_retries(tally_, [&]() -> Result<void> {
-    std::vector<IntakeOutcome> latest = intake_.take(source_, inputs);
+    std::vector<IntakeOutcome> latest = intake_.take(source, inputs);
     tally_.totals.records = intake_.records_written();
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
       if (outcomes[i].status == unanswered) outcomes[i] = std::move(latest[i]);
@@ -45,8 +47,20 @@ Result<std::vector<IntakeOutcome>> NodeTarget::take_all(std::span<const Input> i
   return outcomes;
 }
 
-Result<std::vector<IntakeOutcome>> NodeTarget::take(std::span<const IntakeEntry> entries) { return take_all(entries); }
+Result<std::vector<IntakeOutcome>> NodeTarget::take(std::span<const IntakeEntry> entries) { return take_all(source_, entries); }
 
-Result<std::vector<IntakeOutcome>> NodeTarget::take(std::span<const IntakeDocument> documents) { return take_all(documents); }
+// MDM messages go among those of the MLLP listener, which knows the documents that were cancelled or replaced since.
+Result<std::vector<IntakeOutcome>> NodeTarget::take(std::span<const IntakeDocument> documents) {
+  const IntakeSource listener{hl7v2_source, true, source_.language, {}, source_.name};
+  const auto is_mdm = [](const IntakeDocument& one) { return one.action == IntakeAction::write; };
+  std::vector<IntakeOutcome> all;
+  for (auto first = documents.begin(); first != documents.end();) {
+    const auto end = std::ranges::find(first, documents.end(), !is_mdm(*first), is_mdm);
+    TRY(auto some, take_all(is_mdm(*first) ? listener : source_, std::span(first, end)));
+    std::ranges::move(some, std::back_inserter(all));
+    first = end;
+  }
+  return all;
+}
 
 }  // namespace caduceus::importing

@@ -29,7 +29,7 @@ class NodeTarget final : public Target {
 
  private:
   template <class Input>
-  Result<std::vector<IntakeOutcome>> take_all(std::span<const Input> inputs);
+  Result<std::vector<IntakeOutcome>> take_all(const IntakeSource& source, std::span<const Input> inputs);
 
   NumbersClient numbers_;
   Intake intake_;

@@ -136,7 +136,11 @@ class EntryWriter {
     if (std::exchange(plans_[i].is_begun, true) || !is_stored(i)) return;
     const SentEntry& entry = entries_.all[i];
     Version& version = plans_[i].version;
-    version.encloses = !entry.enclosed.people.empty();
+    version.withdraws = is_in_error(entry.resource());
+    version.encloses = !entry.enclosed.people.empty() || std::ranges::any_of(entry.enclosed.links, [&](const std::string& link) {
+      const auto file = entries_.find(link, entry);
+      return file && !entries_.all[*file].enclosed.people.empty();
+    });
     version.aliases = entry.aliases;
     version.resource = entry.sent;
     fhir::Resource& resource = version.resource.resource;

@@ -19,8 +19,10 @@ constexpr std::size_t most_alias_holders = 64;
 using AliasHolders = List<Text<1, 512>, most_alias_holders>;
 // The note of a Patient's record, so that it is erased with that.
 using PatientHeading = Blob<0, Known::most_text>;
-// The note of any other record: the record that it keeps beside it.
-using KeptRecord = std::optional<Bytes32>;
+// The earlier versions that a document keeps beside it: each one's record, and its name unless it is the whole record.
+constexpr std::size_t most_kept = 1024;
+using KeptVersions = List<std::pair<Bytes32, Text<0, 512>>, most_kept>;
+Bytes32 kept_key(const NodeRows& rows, const std::string& name) { return rows.key_of("kept " + name); }
 using FileLabels = Blob<0, Known::most_text>;
 
 }  // namespace
@@ -194,21 +196,25 @@ void Filing::store(Version& version, Known& row) {
   const Subject& subject = *version.subject;
   const bool is_whole = version.whole != nullptr;
   if (version.action == IntakeAction::add) row.record.reset();
-  if (owner_of(version.name, row) != subject.member || row.is_whole != is_whole) take_out(version.name, row);
+  if (version.keeps_earlier && can_correct(version.name, subject)) {
+    keep_beside(version.name, row);
+  } else if (owner_of(version.name, row) != subject.member || row.is_whole != is_whole) {
+    take_out(version.name, row);
+  } else {
+    withdraw_kept(version.name);
+  }
   row.is_whole = is_whole;
   row.json.value.clear();
   if (is_whole) {
     if (!version.replaces.empty() && version.replaces != version.name) supersede(version, row);
-    const KeptRecord kept = version.keeps_earlier ? std::exchange(row.record, std::nullopt) : std::nullopt;
     if (!row.record) row.record = drafts_.begin(*subject.member);
     drafts_.put_whole(*row.record, version.whole);
     if (version.name.starts_with("Patient/")) {
       row.json.value.assign(subject.numbers_json.begin(), subject.numbers_json.end());
       rows_.put(*row.record, PatientHeading{Bytes(subject.patient_json.begin(), subject.patient_json.end())});
-    } else {
-      kept ? rows_.put(*row.record, kept) : withdraw_kept(*row.record);
     }
   } else if (row.record) {
+    if (!version.withdraws) revised_.insert(*row.record);
     for (const std::string& name : version.resource.resource.references) referrers_.emplace(name, *row.record);
     drafts_.put(*row.record, std::move(version.resource), subject.patient_json);
   } else {
@@ -220,6 +226,12 @@ void Filing::store(Version& version, Known& row) {
 void Filing::supersede(const Version& version, Known& row) {
   Known earlier = known(version.replaces);
   if (earlier.state != State::absent && (!is_about(version.replaces, version.subject) || is_moving(earlier.record))) return;
+  if (version.keeps_earlier && earlier.record && earlier.is_whole && !keeps_earlier(version.name)) {
+    rows_.put(kept_key(rows_, version.name), rows_.get<KeptVersions>(kept_key(rows_, version.replaces)));
+    keep_beside(version.name, earlier);
+  } else if (earlier.record) {
+    withdraw_kept(version.replaces);
+  }
   if (!row.record && earlier.is_whole && owner_of(version.replaces, earlier)) std::swap(row.record, earlier.record);
   take_out(version.replaces, earlier);
   earlier.state = State::superseded;
@@ -228,21 +240,31 @@ void Filing::supersede(const Version& version, Known& row) {
 }
 
 bool Filing::keeps_earlier(const std::string& name) {
-  const Known row = known(name);
-  return row.record && rows_.get<KeptRecord>(*row.record);
+  const bool is_document = name.starts_with("Binary/") || name.starts_with("DocumentReference/");
+  return is_document && !rows_.get<KeptVersions>(kept_key(rows_, name)).items.empty();
 }
 
-void Filing::withdraw_kept(const Bytes32& record) {
-  auto kept = rows_.get<KeptRecord>(record);
-  if (kept) rows_.put(record, KeptRecord{});
-  for (; kept && drafts_.owner_of(*kept); kept = rows_.get<KeptRecord>(*kept)) drafts_.put_whole(*kept, nullptr);
+void Filing::keep_beside(const std::string& name, Known& row) {
+  auto kept = rows_.get<KeptVersions>(kept_key(rows_, name));
+  if (kept.items.size() == most_kept) kept.items.pop_back();
+  kept.items.emplace_back(*std::exchange(row.record, std::nullopt), Text<0, 512>{row.is_whole ? "" : name});
+  rows_.put(kept_key(rows_, name), kept);
+}
+
+void Filing::withdraw_kept(const std::string& name) {
+  if (!keeps_earlier(name)) return;
+  for (const auto& [record, part] : rows_.get<KeptVersions>(kept_key(rows_, name)).items) {
+    if (drafts_.owner_of(record)) part.value.empty() ? drafts_.put_whole(record, nullptr) : drafts_.remove(record, part.value);
+  }
+  rows_.put(kept_key(rows_, name), KeptVersions{});
 }
 
 void Filing::take_out(const std::string& name, Known& row) {
   unplaced_.erase(name);
   const auto record = std::exchange(row.record, std::nullopt);
+  if (record) withdraw_kept(name);
   if (!record || !drafts_.owner_of(*record)) return;
-  name.starts_with("Patient/") ? rows_.put(*record, PatientHeading{}) : withdraw_kept(*record);
+  if (name.starts_with("Patient/")) rows_.put(*record, PatientHeading{});
   row.is_whole ? drafts_.put_whole(*record, nullptr) : drafts_.remove(*record, name);
 }
 
@@ -334,7 +356,8 @@ std::string Filing::shared_text(const std::string& name, const Bytes32& record) 
   return std::string(as_text(row.json.value));
 }
 
-// A Binary goes when the last record of its patient has stopped referring to it.
+// A Binary goes when the last record of its patient has stopped referring to it. One that came apart outlasts a revision,
+// whose file may lack its entries.
 void Filing::follow_attachments() {
   for (const auto& [name, records] : drafts_.attachments()) {
     Known row = known(name);
@@ -345,7 +368,7 @@ void Filing::follow_attachments() {
       std::erase(users, record);
       if (refers && users.size() == Known::most_users) row.has_other_users = true;
       if (refers && users.size() < Known::most_users) users.push_back(record);
-      is_released = is_released || (!refers && is_owners(record));
+      is_released = is_released || (!refers && is_owners(record) && (row.record == record || !revised_.contains(record)));
     }
     keep(name, row);
     if (is_released && !row.has_other_users && std::ranges::none_of(users, is_owners)) static_cast<void>(remove(name));

@@ -49,6 +49,7 @@ struct Version {
   IntakeAction action = IntakeAction::write;
   bool encloses = false;  // its attachments have documents that are read
   std::string replaces{};              // the name of another document
+  bool withdraws = false;  // it says that the document is cancelled or in error
   bool keeps_earlier = false;  // the record that it would correct stays beside it, until this one is corrected or withdrawn
 };
 
@@ -84,6 +85,8 @@ class Filing {
   [[nodiscard]] bool can_correct(const std::string& name, const Subject& subject);
   // Returns a name's record, if it has one. Its bytes are empty unless it is a whole record that fits into memory.
   [[nodiscard]] std::optional<fhir::Emr> read_whole(const std::string& name);
+  // Returns the record that has a name, without this call's changes to its resources. REQUIRES: can_correct().
+  [[nodiscard]] fhir::Emr read_record(const std::string& name) { return drafts_.read_whole(*known(name).record); }
   // Says whether a document has the record of an earlier version beside it.
   [[nodiscard]] bool keeps_earlier(const std::string& name);
   // REQUIRES: can_correct(), and a name that is a whole record. A repeat of what was sent stays a repeat.
@@ -116,7 +119,8 @@ class Filing {
   [[nodiscard]] Bytes32 medicines_of(const Version& version, IntakeOutcome& outcome);
   void keep_aliases(const Version& version, Known& row);
   void take_out(const std::string& name, Known& row);
-  void withdraw_kept(const Bytes32& record);
+  void keep_beside(const std::string& name, Known& row);
+  void withdraw_kept(const std::string& name);
   void supersede(const Version& version, Known& row);
   void store_shared(const Version& version, Known& row, IntakeOutcome& outcome);
   void store(Version& version, Known& row);
@@ -131,6 +135,7 @@ class Filing {
   RecordDrafts drafts_;
   std::map<std::string, Unplaced> unplaced_;
   std::map<std::string, fhir::Emr> corrections_;
+  std::set<Bytes32> revised_;  // records in which a resource has a new version that is no withdrawal
   std::size_t arrivals_ = 0;
   std::map<std::string, Bytes32> referrers_;  // for each name, the record of a corrected resource that refers to it
 };

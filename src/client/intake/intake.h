@@ -10,9 +10,6 @@
 
 namespace caduceus {
 
-// The source that all senders of HL7 v2 share. Their names are part of each key.
-inline constexpr const char* hl7v2_source = "hl7v2";
-
 struct IntakeSource {
   static constexpr std::size_t longest_name = 64;  // bytes
 
@@ -61,7 +58,7 @@ struct IntakeDocument {
   bool has_links = false;  // in place of attachments
   bool is_partly_unread = false;  // of the file that it came in
   std::string item = "Binary";  // names it in the sender's journal
-  std::string number{}, replaced_number{};  // of an MDM, with sender, namespace and patient; they count in every source
+  std::string number{}, replaced_number{};  // of an MDM, with sender, namespace and patient
 };
 
 struct IntakeOutcome {

@@ -3,7 +3,6 @@
 #include <fstream>
 
 #include "client/hospital/intake_port.h"
-#include "client/intake/intake.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/runtime/system.h"
@@ -45,11 +44,6 @@ std::uint64_t content_size(const fhir::Emr& record) {
   return std::filesystem::file_size(std::get<std::filesystem::path>(record.content), found_when_read);
 }
 
-Bytes32 row_key(const OwnNode& node, std::string_view source, std::string_view name) {
-  const auto addressed = name.starts_with('@') ? from_hex(name.substr(1)) : std::nullopt;
-  return decode<Bytes32>(addressed.value_or(Bytes())).value_or(hash({encode(node.hospital), as_bytes(source), as_bytes(name)}));
-}
-
 }  // namespace
 
 Result<Bytes32> content_digest(const fhir::Emr& record) {
@@ -61,8 +55,7 @@ Result<Bytes32> content_digest(const fhir::Emr& record) {
   return digest;
 }
 
-Bytes32 NodeRows::key_of(std::string_view name) const { return row_key(node_, source_, name); }
-Bytes32 NodeRows::shared_key_of(std::string_view name) const { return row_key(node_, hl7v2_source, name); }
+Bytes32 NodeRows::key_of(std::string_view name) const { return hash({encode(node_.hospital), as_bytes(source_), as_bytes(name)}); }
 
 void NodeRows::fail(const Failure& why) {
   if (!failure_) failure_ = why;

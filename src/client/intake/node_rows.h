@@ -11,19 +11,13 @@ namespace caduceus::intake {
 // Failure: the file cannot be read, or has 4 GiB or more.
 [[nodiscard]] Result<Bytes32> content_digest(const fhir::Emr& record);
 
-// Returns a name by which every source finds a row.
-[[nodiscard]] inline std::string row_address(const Bytes32& key) { return "@" + to_hex(key); }
-
 // After a failure every row that was not read yet seems absent, and commit() returns that failure.
 class NodeRows {
  public:
   NodeRows(const OwnNode& node, const std::string& source) : node_(node), source_(source) {}
 
   [[nodiscard]] const OwnNode& node() const { return node_; }
-  // Takes a name within this source, or an address.
   [[nodiscard]] Bytes32 key_of(std::string_view name) const;
-  // Does the same for the source of the MLLP listener, which has the numbers of all HL7 v2 messages.
-  [[nodiscard]] Bytes32 shared_key_of(std::string_view name) const;
   // Reads many rows with few round trips. Without it, each row takes one.
   void prefetch(std::vector<Bytes32> keys);
 

@@ -1,4 +1,4 @@
-// Lists the stored HL7 v2 messages that have an order's number, whichever way they came. Their names are row addresses.
+// Lists the stored HL7 v2 messages that have an order's number.
 #pragma once
 
 #include "client/intake/node_rows.h"
@@ -35,6 +35,6 @@ struct ResultHolder {
 [[nodiscard]] std::vector<OrderHolder> order_holders(NodeRows& rows, const std::string& number);
 [[nodiscard]] std::vector<ResultHolder> result_holders(NodeRows& rows, const std::string& number);
 // Adds a message that was just written.
-void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& address, const Bytes32& person);
+void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Bytes32& person);
 
 }  // namespace caduceus::intake

@@ -32,8 +32,7 @@ std::set<std::string> attachments_of(const std::vector<fhir::Accepted>& resource
     for (const std::string& reference : one.resource.references) {
       if (std::string name = relative(reference, one, base); name.starts_with("Binary/")) own.insert(std::move(name));
     }
-    const auto is_error = [&](const char* member) { return fhir::text_member(one.resource.text, member) == "entered-in-error"; };
-    if (!own.empty() && !is_error("status") && !is_error("docStatus")) all.merge(own);
+    if (!own.empty() && !is_in_error(one.resource)) all.merge(own);
   }
   return all;
 }
@@ -46,6 +45,11 @@ std::string relative(const std::string& reference, const fhir::Accepted& from, c
     if (plain.starts_with(base)) plain.erase(0, base.size());
   }
   return plain;
+}
+
+bool is_in_error(const fhir::Resource& resource) {
+  return clinical::is_among("entered-in-error",
+                            {fhir::text_member(resource.text, "status"), fhir::text_member(resource.text, "docStatus")});
 }
 
 bool is_shared(const fhir::Resource& resource) {
@@ -100,9 +104,10 @@ RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resource
 
 fhir::Emr RecordDrafts::read_whole(const Bytes32& key) {
   const auto found = drafts_.find(key);
-  fhir::Emr record = found == drafts_.end() ? fhir::Emr{} : *found->second.whole;
+  const bool is_unchanged = found == drafts_.end() || found->second.whole == nullptr;
+  fhir::Emr record = is_unchanged ? fhir::Emr{} : *found->second.whole;
   std::string text;
-  if (found == drafts_.end()) {
+  if (is_unchanged && rows_.record_at(key)) {
     record.title = rows_.record_at(key)->title.value;
     if (rows_.record_at(key)->size <= fhir::most_records_size) text = rows_.read_record(key);
   } else if (const auto* const file = std::get_if<std::filesystem::path>(&record.content)) {

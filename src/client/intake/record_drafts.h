@@ -12,6 +12,7 @@ namespace caduceus::intake {
 // Every record calls its patient so, whatever the sender did, and whichever keys the patient has.
 inline constexpr std::string_view subject_reference = "Patient/subject";
 
+[[nodiscard]] bool is_in_error(const fhir::Resource& resource);
 // Says whether a resource is about nobody, and is copied into the records that refer to it.
 [[nodiscard]] bool is_shared(const fhir::Resource& resource);
 // Says whether a reference is "Type/id" with a type of such resources.

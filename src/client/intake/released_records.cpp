@@ -11,7 +11,7 @@ namespace {
 
 // The row of a member whose records were read says whether any was of that release.
 Bytes32 originals_key(const NodeRows& rows, const Identity& member, ByteView digest = {}) {
-  return rows.shared_key_of("originals " + to_hex(encode(member)) + to_hex(digest));
+  return rows.key_of("originals " + to_hex(encode(member)) + to_hex(digest));
 }
 
 // Returns nothing for a record that today's release wrote, or that has no original.
@@ -47,22 +47,14 @@ Result<void> note_originals(NodeRows& rows, const Identity& member) {
 
 }  // namespace
 
-std::vector<Bytes32> released_rows(const NodeRows& rows, const std::string& number) {
-  const std::string name = document_name(released_key(number));
-  return {rows.key_of(name), rows.shared_key_of(name)};
-}
-
 std::string claim_released(NodeRows& rows, Filing& filing, const std::string& number) {
-  const std::string name = document_name(released_key(number));
-  for (const Bytes32& key : released_rows(rows, number)) {
-    const std::string address = row_address(key);
-    const Bytes32 claimed = rows.shared_key_of("claimed " + address);
-    if (filing.known(address).state == Known::State::absent || rows.get<bool>(claimed)) continue;
-    if (const auto stored = filing.read_whole(address); stored && message_in(*stored).number != number) continue;
-    rows.put(claimed, true);
-    return key == rows.key_of(name) ? name : address;
-  }
-  return {};
+  std::string name = document_name(released_key(number));
+  if (filing.known(name).state == Known::State::absent) return {};
+  const Bytes32 key = rows.key_of("claimed " + name), claim = rows.key_of(number);
+  if (const auto holder = rows.get<std::optional<Bytes32>>(key)) return *holder == claim ? name : "";
+  if (const auto stored = filing.read_whole(name); stored && message_in(*stored).number != number) return {};
+  rows.put(key, std::optional(claim));
+  return name;
 }
 
 fhir::Emr with_namespaces(fhir::Emr record) {

@@ -7,6 +7,9 @@
 
 namespace caduceus {
 
+// The source that all senders of HL7 v2 share. Their names are part of each key.
+inline constexpr const char* hl7v2_source = "hl7v2";
+
 // Makes a document of each record, with the patient and the keys of its heading. Without headings, the caller names the patient.
 [[nodiscard]] std::vector<IntakeDocument> documents_of(formats::Reading reading);
 

@@ -36,6 +36,7 @@ Version version_of(const IntakeDocument& document, const Bytes32& digest, const 
   Version version{document_name(document.key), &subject, digest, digest};
   version.whole = &document.record;
   version.action = document.action;
+  version.withdraws = document.number.empty() && !document.replaced_number.empty();
   version.replaces = document_name(document.replaces);
   if (document.action == IntakeAction::add) version.name = binary_name(hash({subject.digest, as_bytes(document.key)}));
   if (document.key.empty()) version.name = binary_name(hash({subject.digest, digest}));
@@ -48,10 +49,14 @@ std::string_view derived_text(const fhir::Emr& record) {
   return bytes != nullptr && as_text(*bytes).starts_with(clinical::derived_beginning) ? as_text(*bytes) : std::string_view();
 }
 
+// Counts only what was read from an original or an attachment.
 bool has_clinical_entries(const fhir::Emr& record) {
-  const std::string text = formats::current_reading(std::string(derived_text(record)));
-  return std::ranges::any_of(clinical::record_entries(text, Language::english, 0).entries,
-                             [](const clinical::Entry& one) { return one.kind < clinical::Kind::document; });
+  const auto* const bytes = std::get_if<Bytes>(&record.content);
+  if (bytes == nullptr || !as_text(*bytes).starts_with('{')) return false;
+  const std::string text = formats::current_reading(std::string(as_text(*bytes)));
+  return std::ranges::any_of(clinical::record_entries(text, Language::english, 0).entries, [](const clinical::Entry& one) {
+    return one.kind < clinical::Kind::document && (one.is_derived || one.within);
+  });
 }
 
 bool is_same_order(const OrderMarks& a, const OrderMarks& b) {
@@ -74,8 +79,6 @@ bool changes_result(std::string_view before, std::string_view after) {
   return !stated(before).empty() && stated(before) != stated(after);
 }
 
-// The shared row of an MDM's number has the key of its Known, and the name of that within its source.
-using NumberedDocument = std::pair<Bytes32, Text<0, 512>>;
 std::string number_key(const std::string& number) { return "number " + number; }
 
 IntakeOutcome with_move(IntakeOutcome outcome, Move move, Language language) {
@@ -203,55 +206,49 @@ IntakeOutcome Versions::take(Version version) {
     return outdated;
   }
   const bool moves = is_there && row.record && version.action == IntakeAction::write && !filing_.is_about(name, version.subject);
+  const bool keeps_earlier = !is_repeat && would_hide_entries(version);
+  version.keeps_earlier = keeps_earlier;
   IntakeOutcome outcome = filing_.write(std::move(version), is_repeat);
+  if (keeps_earlier && outcome.status == Status::written) {
+    const Failure why(
+        "this version gives no entries, so those of the earlier one stay in the chart: if they are wrong, withdraw the document first");
+    outcome.code = "entries_kept";
+    outcome.why = explained(outcome.status, {}, why, language).why;
+  }
   if (row.is_disputed && !is_old && outcome.status != Status::try_again) filing_.set_disputed(name, false);
   return with_move(outcome, moves && outcome.status == Status::written ? Move::moved : Move::none, language);
 }
 
-// An MDM stays in the source that first brought it, where all ways in find it.
 std::string Versions::numbered_name(const std::string& number) {
-  const Bytes32 key = rows_.shared_key_of(number_key(number));
-  const auto [row, own] = rows_.get<NumberedDocument>(key);
-  std::string fresh = document_name(number_key(number));
-  if (!own.value.empty()) {
-    std::string name = rows_.key_of(own.value) == row ? own.value : row_address(row);
-    // A PUT may have given its name to another file since.
-    const auto stored = own.value == fresh ? std::nullopt : filing_.read_whole(name);
-    if (!stored || message_in(*stored).number == number) return name;
-  }
-  std::string name = clinical::first_of({claim_released(rows_, filing_, number), fresh});
-  rows_.put(key, NumberedDocument{rows_.key_of(name), {name}});
-  return name;
+  return clinical::first_of({claim_released(rows_, filing_, number), document_name(number_key(number))});
 }
 
 Version Versions::under_number(const IntakeDocument& document, Version version) {
   if (!version.subject->member) return version;
   if (!document.replaced_number.empty()) version.replaces = numbered_name(document.replaced_number);
-  if (document.number.empty()) return version;
-  const std::string earlier = numbered_name(document.number);
-  if (document.key.empty()) {
-    version.name = earlier;
-  } else if (rows_.key_of(earlier) != rows_.key_of(version.name)) {
-    if (version.replaces.empty() && filing_.can_correct(earlier, *version.subject)) version.replaces = earlier;
-    rows_.put(rows_.shared_key_of(number_key(document.number)), NumberedDocument{rows_.key_of(version.name), {version.name}});
-  }
+  if (!document.number.empty() && document.key.empty()) version.name = numbered_name(document.number);
   return version;
 }
 
 // A successor that is only a PDF or a text says nothing about the allergies and medicines that were read before. The chart
 // keeps and labels these, for which it needs both records.
-bool Versions::would_hide_entries(const IntakeDocument& document, const Version& version) {
-  if (document.number.empty() && document.replaces.empty()) return false;
+bool Versions::would_hide_entries(const Version& version) {
+  const bool is_document = version.name.starts_with("Binary/") || version.name.starts_with("DocumentReference/");
+  if (!is_document || version.subject == nullptr || version.action == IntakeAction::add || version.withdraws || version.encloses)
+    return false;
   const std::string& earlier =
       filing_.can_correct(version.name, *version.subject) || version.replaces.empty() ? version.name : version.replaces;
-  if (!filing_.can_correct(earlier, *version.subject) || has_clinical_entries(document.record)) return false;
-  return filing_.keeps_earlier(earlier) || has_clinical_entries(filing_.read_whole(earlier).value_or(fhir::Emr{}));
+  if (!filing_.can_correct(earlier, *version.subject) || (version.whole != nullptr && has_clinical_entries(*version.whole))) return false;
+  const auto is_in_record = [&](const std::string& file) {
+    return file.starts_with("Binary/") && filing_.known(file).record == filing_.known(earlier).record;
+  };
+  if (!filing_.keeps_earlier(earlier) && std::ranges::any_of(version.resource.resource.references, is_in_record)) return false;
+  return filing_.keeps_earlier(earlier) || has_clinical_entries(filing_.read_record(earlier));
 }
 
 Version Versions::against_earlier(const IntakeDocument& document, Version version) {
   if (!version.subject->member) return version;
   const Known row = filing_.known(version.name);
-  version.keeps_earlier = would_hide_entries(document, version);
   // Live messages count in the order in which they come, since their clocks go back in autumn. Only imported ones have a time,
   // so an import replaces no live one.
   if (filing_.source().is_back_catalogue && document.orders.sent != 0 && (row.state == Known::State::absent || row.stamp.updated != 0))
@@ -332,7 +329,7 @@ Move Versions::move_by_orders(const SentOrders& orders, const Subject& subject, 
 }
 
 // Corrects each record whose result this message changes, so that its readers are told. A late message gets the newer results.
-void Versions::correct_results(const SentOrders& orders, const std::string& address, const Subject& subject) {
+void Versions::correct_results(const SentOrders& orders, const std::string& name, const Subject& subject) {
   std::map<std::string, std::uint64_t> arrivals;
   for (const auto& [number, collected] : orders.reported) {
     const std::vector<ResultHolder> holders = result_holders(rows_, number);
@@ -340,7 +337,7 @@ void Versions::correct_results(const SentOrders& orders, const std::string& addr
     if (!orders.revises && std::ranges::count(holders, collected, &ResultHolder::collected) == 0) continue;
     for (const ResultHolder& one : holders) arrivals[one.name.value] = one.arrival;
   }
-  arrivals[address] = UINT64_MAX;
+  arrivals[name] = UINT64_MAX;
   std::vector<std::string> names;
   std::ranges::transform(arrivals, std::back_inserter(names), [](const auto& one) { return one.first; });
   std::ranges::stable_sort(names, {}, [&](const std::string& one) { return arrivals.at(one); });
@@ -362,12 +359,11 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   if (is_imported && has_released_original(rows_, *subject.member, version.digest)) return {Status::repeat};
   IntakeOutcome outcome = take(against_earlier(document, version));
   if (outcome.status != Status::written && (!is_dropped(outcome, filing_.source()) || is_unknown_person(subject))) return outcome;
-  const Bytes32 person = rows_.shared_key_of(document.patient.name() + document.patient.birth_date);
+  const Bytes32 person = rows_.key_of(document.patient.name() + document.patient.birth_date);
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
-    const std::string address = row_address(rows_.key_of(outcome.location));
-    correct_results(document.orders, address, subject);
-    index_orders(rows_, document.orders, address, person);
+    correct_results(document.orders, outcome.location, subject);
+    index_orders(rows_, document.orders, outcome.location, person);
   }
   return with_move(std::move(outcome), std::max(by_ids, by_orders), filing_.source().language);
 }
@@ -385,8 +381,7 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     std::ranges::copy(order_keys(rows_, document.orders), std::back_inserter(keys));
     if (document.number.empty()) continue;
     names.push_back(document_name(number_key(document.number)));
-    keys.push_back(rows_.shared_key_of(number_key(document.number)));
-    std::ranges::copy(released_rows(rows_, document.number), std::back_inserter(keys));
+    names.push_back(document_name(released_key(document.number)));
   }
   rows_.prefetch(std::move(keys));
   filing_.prefetch(names);
@@ -397,7 +392,6 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     const bool has_come = rows_.get<bool>(messages[i]) && !filing_.is_misfiled(version.name, subjects[i]);
     IntakeOutcome& outcome = outcomes.emplace_back(has_come ? IntakeOutcome{Status::repeat} : take_document(documents[i], version));
     if (!documents[i].message.empty() && outcome.status <= Status::repeat) rows_.put(messages[i], true);
-    if (outcome.location.starts_with('@')) outcome.location = versions[i].name;
   }
   return outcomes;
 }

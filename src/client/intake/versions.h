@@ -41,7 +41,7 @@ class Versions {
   [[nodiscard]] IntakeOutcome disown(const Version& version);
   [[nodiscard]] std::string numbered_name(const std::string& number);
   [[nodiscard]] Version under_number(const IntakeDocument& document, Version version);
-  [[nodiscard]] bool would_hide_entries(const IntakeDocument& document, const Version& version);
+  [[nodiscard]] bool would_hide_entries(const Version& version);
   [[nodiscard]] Version against_earlier(const IntakeDocument& document, Version version);
   [[nodiscard]] IntakeOutcome take_document(const IntakeDocument& document, const Version& version);
   [[nodiscard]] bool is_anothers(const std::string& name, const Subject& subject);
@@ -49,12 +49,12 @@ class Versions {
   [[nodiscard]] Move move_by_ids(const IntakeDocument& document, const Version& version);
   [[nodiscard]] std::vector<OrderHolder> in_other_charts(const SentOrder& order, const Subject& subject);
   [[nodiscard]] Move move_by_orders(const SentOrders& orders, const Subject& subject, const Bytes32& person);
-  void correct_results(const SentOrders& orders, const std::string& address, const Subject& subject);
+  void correct_results(const SentOrders& orders, const std::string& name, const Subject& subject);
 
   NodeRows& rows_;
   Filing& filing_;
   std::map<std::string, Bytes32> claimed_;
-  std::map<std::string, std::optional<SentOrders>> stored_orders_;  // by the address of a message, if it has a record
+  std::map<std::string, std::optional<SentOrders>> stored_orders_;  // by the name of a message, if it has a record
 };
 
 }  // namespace caduceus::intake

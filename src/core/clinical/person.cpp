@@ -203,8 +203,7 @@ bool is_similar_name(std::string_view one, std::string_view other) {
   return is_part || is_same_name(one, other) || words_as_key(fewer) == words_as_key(more);
 }
 
-std::u32string name_key(std::string_view name) { return words_as_key(words_of(name)); }
-std::u32string frozen_name_key(std::string_view name) { return words_as_key(words_of(frozen_letters(name))); }
+std::u32string name_key(std::string_view name) { return words_as_key(words_of(frozen_letters(name))); }
 
 Texts spellings_of(std::string_view named_system) {
   Texts all(1);

@@ -56,8 +56,6 @@ struct Person {
 // Returns a name in a form that is the same however case, accents, spaces and the order of its words were typed. It is
 // empty if the name has no letter. Lookup handles are made of it, so it must never change.
 [[nodiscard]] std::u32string name_key(std::string_view name);
-// Does the same by the table of frozen_folding.h, as wallets did up to release 3e897c2.
-[[nodiscard]] std::u32string frozen_name_key(std::string_view name);
 
 // Returns the spellings, at least one, of a system that a hospital has named: "http://h.example/mrn|urn:oid:1.2.3|HOSP".
 [[nodiscard]] Texts spellings_of(std::string_view named_system);

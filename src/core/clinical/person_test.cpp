@@ -51,10 +51,7 @@ TEST(patient_names, fold_in_every_script) {
   EXPECT_EQ(folded_text("\ufdfa").size(), 18U);
 }
 
-TEST(patient_names, keep_the_key_of_their_lookup_handle) {
-  EXPECT_EQ(frozen_name_key("ОЛІЙНИК Weiß Ĳ"), U"iweissолІйник");
-  EXPECT_EQ(name_key("ОЛІЙНИК Weiß Ĳ"), U"ijweissоліиник");
-}
+TEST(patient_names, keep_the_key_of_their_lookup_handle) { EXPECT_EQ(name_key("ОЛІЙНИК Weiß Ĳ"), U"iweissолІйник"); }
 
 TEST(patient_names, differ_by_the_order_of_chinese_characters) {
   EXPECT_TRUE(is_same_name("丽华 王", "王丽华"));

@@ -21,12 +21,6 @@ std::string half_width(std::string_view text) {
 
 bool is_decimal(char c) { return c >= '0' && c <= '9'; }
 
-Handle handle_of_key(const NetworkId& net, const std::u32string& key, const std::string& born) {
-  Writer letters;
-  for (const char32_t letter : key) write(letters, std::uint32_t{letter});
-  return slow_hash(net, hash({as_bytes("lookup-name"), letters.take(), as_bytes(born)}));
-}
-
 }  // namespace
 
 Checked<Handle> handle_of_number(const NetworkId& net, std::string_view number) {
@@ -57,15 +51,11 @@ std::optional<std::string> birth_date_in(std::string_view text) {
 }
 
 Checked<Handle> handle_of_name(const NetworkId& net, std::string_view name, const std::string& born) {
-  const std::u32string key = clinical::name_key(name);
+  const std::u32string key = clinical::name_key(half_width(name));
   if (key.empty()) return reject(Reject::too_short);
-  return handle_of_key(net, key, born);
-}
-
-std::optional<Handle> frozen_handle_of_name(const NetworkId& net, std::string_view name, const std::string& born) {
-  const std::u32string key = clinical::frozen_name_key(half_width(name));
-  if (key.empty() || key == clinical::name_key(name)) return std::nullopt;
-  return handle_of_key(net, key, born);
+  Writer letters;
+  for (const char32_t letter : key) write(letters, std::uint32_t{letter});
+  return slow_hash(net, hash({as_bytes("lookup-name"), letters.take(), as_bytes(born)}));
 }
 
 EmergencyChoices merged(const EmergencyChoices& known, const EmergencyChoices& told) {

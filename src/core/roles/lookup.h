@@ -16,8 +16,6 @@ using Handle = Bytes32;
 [[nodiscard]] std::optional<std::string> birth_date_in(std::string_view text);
 // REQUIRES: the date is one of birth_date_in(). Errors: Reject::too_short for a name without a letter.
 [[nodiscard]] Checked<Handle> handle_of_name(const NetworkId& net, std::string_view name, const std::string& born);
-// Returns the handle that wallets up to release 3e897c2 made of a name, if that is another.
-[[nodiscard]] std::optional<Handle> frozen_handle_of_name(const NetworkId& net, std::string_view name, const std::string& born);
 
 // A lookup is an opening whose scope has this identity in the patient's place. No patient has its role.
 [[nodiscard]] inline Identity sought_by(const Handle& handle) { return {Role::patient_med, {to_hex(handle)}, 1}; }

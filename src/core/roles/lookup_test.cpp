@@ -22,14 +22,6 @@ TEST(lookup, a_name_has_one_handle_however_it_is_typed) {
   EXPECT_EQ(handle_of_name({}, "123 -", "1948-01-31").error(), Reject::too_short);
 }
 
-TEST(lookup, names_fold_by_unicode_and_older_handles_are_still_sought) {
-  const std::string born = "1948-01-31";
-  EXPECT_EQ(handle_of_name({}, "ОЛІЙНИК ΝΙΚΟΣ", born).value(), handle_of_name({}, "Νίκος Олійник", born).value());
-  EXPECT_NE(frozen_handle_of_name({}, "Олійник", born).value(), handle_of_name({}, "Олійник", born).value());
-  for (const char* const name : {"José O'Neil-Müller", "王　小明", "Nguyễn Đức", "Ｓøren"})
-    EXPECT_FALSE(frozen_handle_of_name({}, name, born)) << name;
-}
-
 TEST(lookup, a_birth_date_is_never_guessed) {
   for (const char* const text : {"1948-01-02", "1948/1/2", "19480102", "1948年1月2日", "１９４８．０１．０２"})
     EXPECT_EQ(birth_date_in(text), "1948-01-02") << text;
