@@ -41,6 +41,7 @@ struct Unread {
   enum class Topic : std::uint8_t { allergies, medicines, problems, results, other, implants, directives };
   Topic topic = Topic::other;
   std::string text{};  // the original's own words, which the chart quotes; may be empty
+  bool is_remark = false;  // narrative beside entries that were all read; it is shown whole, as text
 };
 
 struct Derived {
