@@ -74,7 +74,7 @@ wallet_unit(core clinical
   core/clinical/ folding frozen_folding
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
-    allergens elements line_groups links names ranges reports scopes stops summary
+    allergens elements line_groups links names ranges replaced_documents reports scopes stops summary
     original person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 
@@ -95,7 +95,7 @@ wallet_unit(linked client
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
-    author_logs consent_upkeep following granting shared_list sharing_offers
+    author_logs consent_upkeep following granting record_readings shared_list sharing_offers
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

@@ -17,7 +17,9 @@
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/chart_looks.h"
+#include "core/roles/doctor/patient_names.h"
 #include "host/formats/current_reading.h"
+#include "host/formats/plain_files.h"
 
 namespace caduceus {
 namespace {
@@ -42,13 +44,20 @@ std::string file_key(const ReadableRecord& record) {
 
 using ReadEntries = std::vector<std::shared_ptr<const clinical::RecordEntries>>;
 
+// What a patient has uploaded gives no entries.
+bool is_plain_file(const ReadableRecord& record, const clinical::Source& source) {
+  std::error_code gone;
+  return source.content == clinical::Content::document && source.feeds_chart() && source.origin != clinical::RecordOrigin::patient &&
+         formats::may_be_plain_file(media_type_of_record(record.file, record.key), std::filesystem::file_size(record.file, gone));
+}
+
 // Reads the sources that feed the chart and have no entries yet, on a few threads.
 void read_missing(const DoctorChart& made, const clinical::ChartInput& input, ReadEntries& all) {
   constexpr std::size_t most_threads = 4, records_for_a_thread = 32;
   std::atomic<std::size_t> next = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < all.size(); i = next++) {
-      if (all[i] || !input.sources[i].is_parsed()) continue;
+      if (all[i] || (!input.sources[i].is_parsed() && !is_plain_file(made.records[i], input.sources[i]))) continue;
       all[i] = std::make_shared<const clinical::RecordEntries>(clinical::record_entries(made.json_of(i), input.language, input.now));
     }
   };
@@ -235,11 +244,17 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
     const std::string& key = keys.emplace_back(file_key(one));
     const bool is_read = earlier != nullptr && earlier->chart.language == language && earlier->read.contains(key);
     entries.push_back(is_read ? earlier->read.at(key) : nullptr);
-    input.sources.push_back(source_of(one, is_read));
+    input.sources.push_back(source_of(one, is_read && entries.back()->is_fhir));
     if (!one.file.empty() && one.corrected_by && unfetched.contains(*one.corrected_by)) input.sources.back().lacks_correction = true;
   }
   read_missing(made, input, entries);
-  input.read = [&](std::size_t source) { return *(made.read[keys[source]] = entries[source]); };
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (!entries[i]) continue;
+    made.read[keys[i]] = entries[i];
+    clinical::Content& content = input.sources[i].content;
+    if (content == clinical::Content::document && entries[i]->is_fhir) content = clinical::Content::fhir;
+  }
+  input.read = [&](std::size_t source) { return *entries[source]; };
   made.chart = clinical::chart_of(std::move(input));
   for (clinical::Entry& entry : made.chart.entries) {
     const ReadableRecord& record = made.records[entry.source];
@@ -270,6 +285,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   }
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
   std::string key = std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + " ";
+  if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;
   std::map<Identity, std::string> names;
   for (ReadableRecord& one : records) {
     std::string& name = names[one.hospital];
@@ -282,6 +298,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
     warn_of_outdated(made.chart, basis);
     label_by_chart(session, patient, made.chart);
+    if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
     basis.records = std::vector<roles::agent::ReadableRow>();
     made.basis = std::move(basis);
     made.patient = patient;
@@ -324,8 +341,10 @@ DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, 
   const auto look = session.step().get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{});
   for (const ReadableRecord& one : chart.records) {
     if (one.source.content == clinical::Content::notice) continue;
+    if (!one.source.earlier_ids.empty()) summary.corrections.push_back(one.name());
     if (one.is_fetchable(roles::agent::FetchCost::look)) ++summary.retrievable;
-    if (look.is_before(one.change)) summary.new_records.push_back(one.name());
+    const bool is_replaced = one.status == clinical::RecordStatus::corrected && !one.source.lacks_correction;
+    if (look.is_before(one.change) && !is_replaced && !one.is_own) summary.new_records.push_back(one.name());
   }
   say_chart(presenter, report, extent);
   say_news(session, presenter, summary.new_records, report);

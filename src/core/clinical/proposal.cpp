@@ -87,6 +87,7 @@ class Proposer {
     const Texts words = words_by_source(chart_);
     for (const Entry& entry : chart_.entries) {
       if (std::string key = diagnosis_of(entry); !key.empty()) problems.emplace(std::move(key), without_tag(entry.name));
+      for (const std::string& name : indications_of(entry)) problems.emplace(lower_case(name), name);
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
     }
     for (std::size_t source = 0; source < all_.size(); ++source) {
@@ -115,6 +116,16 @@ class Proposer {
     return hidden;
   }
 
+  // Returns the reasons that sensitive records give, and that no record diagnoses.
+  [[nodiscard]] std::set<std::string> hidden_indications() const {
+    std::set<std::string> hidden;
+    for (const Entry& entry : chart_.entries) {
+      for (const std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(lower_case(name));
+    }
+    for (const Entry& entry : chart_.entries) hidden.erase(diagnosis_of(entry));
+    return hidden;
+  }
+
   // The record that stops a medicine names it, too.
   void mark_sensitive(const std::set<std::size_t>& sensitive) {
     std::set<std::string> ids;
@@ -130,12 +141,15 @@ class Proposer {
       }
     };
     mark_updates();  // Otherwise the record that resolves a hidden problem would count as its open diagnosis.
-    const std::set<std::string> hidden = hidden_problems();
+    const std::set<std::string> hidden = hidden_problems(), indications = hidden_indications();
     for (std::size_t source = 0; source < all_.size(); ++source) {
       SourceProposal& one = all_[source];
       if (one.is_sensitive) continue;
       one.hidden_problems = one.problems;
-      std::erase_if(one.hidden_problems, [&](const std::string& name) { return !hidden.contains(lower_case(name)); });
+      const bool is_urgent = (one.topics & urgent_topics) != 0;
+      std::erase_if(one.hidden_problems, [&](const std::string& name) {
+        return !hidden.contains(lower_case(name)) && (is_urgent || !indications.contains(lower_case(name)));
+      });
       if (!one.hidden_problems.empty()) mark(source);
     }
     mark_updates();
@@ -187,6 +201,18 @@ Topics topics_answered_by(const Entry& entry) {
 
 std::string diagnosis_of(const Entry& entry) {
   return entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless ? lower_case(without_tag(entry.name)) : std::string();
+}
+
+Texts indications_of(const Entry& entry) {
+  Texts all;
+  for (const std::string& one : entry.indications) all.push_back(without_tag(one));
+  std::erase_if(all, [](const std::string& name) {
+    return name.size() < 2 || is_among(lower_case(name), {"follow-up",    "follow up", "check-up",    "checkup",   "review", "routine",
+                                                          "consultation", "screening", "prophylaxis", "treatment", "pain",   "fever",
+                                                          "nausea",       "infection", "other",       "unknown",   "none",   "复诊",
+                                                          "复查",         "随访",      "体检",        "疼痛",      "发热",   "感染"});
+  });
+  return all;
 }
 
 bool has_security_label(std::string_view json) {

@@ -7,13 +7,22 @@
 
 namespace caduceus::roles {
 
+// Lets readers tell patients apart whose records have no name. Only the wallet vouches for it.
+struct StatedName {
+  Text<0, 256> name{};
+  Text<0, 10> born{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.born); }
+};
+
 struct CatalogueGrantContent {
   ByteArray<16> question{};  // that it answers; zeros: none
   ByteArray<16> consent{};  // the same in all grants that the patient gave in one step
-  List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included
+  List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included, and those that cannot serve a team
   CatalogueGrant grant{};
+  StatedName patient{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.question, self.consent, self.hospitals, self.grant); }
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.consent, self.hospitals, self.grant, self.patient); }
 };
 // `keys` are those that patient and doctor agreed on.
 [[nodiscard]] SealedCatalogueGrant seal_grant(const Identity& patient, const Identity& doctor, const AgreedKeys& keys,
@@ -123,7 +132,7 @@ struct AskTeamGrants {
 
 struct TeamPatient {
   Identity patient{};
-  Text<0, 256> name{};  // in the hospital's register
+  Text<0, 256> name{};  // in the hospital's register, or else as the wallet stated it
   Text<0, 10> born{};
   Time until{};
 
@@ -147,7 +156,26 @@ struct AskTeamPatients {
   static auto fields(auto& self, auto visit) { return visit(self.licence, self.after); }
 };
 
+struct SealedReading {
+  static constexpr std::size_t most_text = (4U << 20U) - 1024;
+  static constexpr std::string_view associated = "current reading";
+
+  std::uint32_t version = 0;  // of the hospital's readers
+  Blob<0, most_text + 64> sealed{};  // under the key of an AskOwn; empty if they find nothing new, or it is too long
+
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.sealed); }
+};
+// A patient's: one of their records as the hospital's readers derive it today (docs/documents.md, "Older records").
+struct AskReading {
+  using Answer = SealedReading;
+
+  RecordPlace place{};
+  Bytes32 nonce{};  // fresh
+
+  static auto fields(auto& self, auto visit) { return visit(self.place, self.nonce); }
+};
+
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
-using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks>;
+using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading>;
 
 }  // namespace caduceus::roles

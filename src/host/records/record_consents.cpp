@@ -1,9 +1,12 @@
 #include "host/records/record_consents.h"
 
+#include "core/clinical/original.h"
+#include "core/crypto/aead.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/team_grants.h"
+#include "host/formats/current_reading.h"
 #include "host/records/record_access.h"
 
 namespace caduceus {
@@ -57,20 +60,21 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskAuth
 }
 
 Checked<void> RecordConsents::serve(const RecordCall& call, const roles::KeepTeamGrant& ask) {
-  using Opened = Checked<std::optional<Policy>>;
+  using Opened = Checked<std::optional<std::pair<Policy, roles::StatedName>>>;
   TRY_VOID(link_of_caller(call));
   if (ask.grant) TRY_VOID(take_room(call));
   context_.work(
       [this, call, sealed = ask.grant](RecordContext::Worker& /*own*/) -> Opened {
         if (!sealed) return std::nullopt;
         TRY(const auto content, roles::open_team_grant(context_.keys().sealing, call.caller, context_.self(), *sealed));
-        return content.grant.grant.policy;
+        return std::pair(content.grant.grant.policy, content.patient);
       },
-      [this, call, ask](const Opened& policy) {
-        if (!policy) return context_.refuse(call, policy.error());
+      [this, call, ask](const Opened& opened) {
+        if (!opened) return context_.refuse(call, opened.error());
         roles::WriteSet step = context_.step();
         for (const Bytes32& revoked : ask.revoked.items) roles::drop_team_grant(step, call.caller, revoked);
-        const auto kept = *policy ? roles::keep_team_grant(step, **policy, *ask.grant, context_.now()) : Checked<void>();
+        const auto kept =
+            *opened ? roles::keep_team_grant(step, (*opened)->first, *ask.grant, context_.now(), (*opened)->second) : Checked<void>();
         if (!kept) return context_.refuse(call, kept.error());
         answer(call, step, [held = roles::team_grants_of(step, call.caller, context_.now())](Rng& /*random*/) { return encode(held); });
       });
@@ -116,6 +120,28 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskMark
   answer(call, context_.step(), [this, licence = ask.licence, view, marks](Rng& /*random*/) -> Checked<Bytes> {
     TRY_VOID(check_standing(context_.ppub(), licence, view.now, view));
     return encode(marks);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskReading& ask) {
+  using roles::SealedReading;
+  TRY(const auto link, link_of_caller(call));
+  roles::WriteSet step = context_.step();
+  TRY(const auto record, roles::record_at(step, call.caller, ask.place));
+  if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
+  if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
+  roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());
+  answer(call, step, [this, link, ask, body = record.second.body](Rng& random) -> Checked<Bytes> {
+    TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
+    const std::string_view stored = as_text(whole.emr.expose());
+    const std::string text = formats::current_reading(std::string(stored));
+    SealedReading reading{clinical::derivation_version};
+    if (text != stored && text.size() <= SealedReading::most_text) {
+      const SecretKey key = roles::own_record_key(link->agreement.keys(), {ask.place, ask.nonce});
+      reading.sealed.value = seal(key, as_bytes(SealedReading::associated), as_bytes(text), random);
+    }
+    return encode(reading);
   });
   return {};
 }

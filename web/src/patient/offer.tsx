@@ -13,7 +13,7 @@ import { coveredIn } from "./shared_records.tsx";
 export function OfferPage({ id }: { id: string }) {
   const { report, error } = useReport("offers", { offline: true });
   const offer = report?.offers.find((one) => one.offer === id);
-  if (offer) return <Offer of={offer} />;
+  if (offer) return offer.grant ? <Offer of={offer} /> : <Renewal of={offer} />;
   return (
     <Page title={sayPatient("sharing")} up={["home"]}>
       <Troubles of={{ error }} />
@@ -39,10 +39,42 @@ export function offeredRecords(offer: SharingOfferRow, all: readonly ProposedRec
     .filter((one) => !covered.has(one.record) && (named.has(one.record) || updates.has(one.record)))
     .map((one) => ({
       ...one,
+      fits: offer.kind === "hospital" ? one.fits : named.has(one.record),
       note: reasons.get(one.record) ?? one.note,
-      proposed: !one.sensitive && !reasons.has(one.record) && named.has(one.record) && (offer.kind === "update" || one.proposed),
+      proposed:
+        !one.sensitive && !one.unread && !reasons.has(one.record) && named.has(one.record) && (offer.kind === "update" || one.proposed),
       updated_by: one.updated_by.filter((name) => !covered.has(name)),
     }));
+}
+
+function Decline({ of: { offer } }: { of: SharingOfferRow }) {
+  const decline = async () => {
+    await call("decline-offer", { offer });
+    go("home");
+  };
+  return <Button onPress={decline}>{say("decline")}</Button>;
+}
+
+// A doctor has to meet the new keys first. A care team does not.
+function Renewal({ of: offer }: { of: SharingOfferRow }) {
+  const { doctor, kind, team } = offer;
+  const needsCard = kind === "renewal" && !team;
+  const form = team ? addressOf("sharing", "team", team) : addressOf("sharing", "give", "none", doctor);
+  return (
+    <Page
+      title={sayPatient("offer_again", { doctor: readerName(offer) })}
+      up={["home"]}
+      lead={sayPatient(kind === "renewal" ? "offer_renewal" : "offer_expired")}
+    >
+      {needsCard && <p>{say("renew_how")}</p>}
+      <div class="actions">
+        <a class="button main" href={needsCard ? addressOf("sharing", "card") : form}>
+          {needsCard ? sayPatient("own_card") : say("share")}
+        </a>
+        <Decline of={offer} />
+      </div>
+    </Page>
+  );
 }
 
 function Offer({ of: offer }: { of: SharingOfferRow }) {
@@ -52,15 +84,13 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
   const { report, error } = useProposal(follows && { all: true, reader: offer.team ?? offer.doctor, topics });
   const shared = useReport("shared", { grant, offline: true });
   const records = report && shared.report && offeredRecords(offer, report.records, shared.report);
-  const { input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
+  const { chosen, input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
   const share = async () => {
     const hospitals = kind === "hospital" ? [hospital] : undefined;
     await call("extend", { grant, ...input(kind === "hospital"), hospitals, seen: report?.seen });
+    // What stays unticked is answered, too. The offer may have gone with the rest.
+    if (offer.records.some((one) => !chosen.has(one))) await call("decline-offer", { offer: offer.offer }).catch(() => {});
     go("sharing", "records", grant);
-  };
-  const decline = async () => {
-    await call("decline-offer", { offer: offer.offer });
-    go("home");
   };
   const lead = sayPatient(`offer_${kind}`, { hospital: hospitalName(hospital), n: offer.records.length });
   return (
@@ -68,7 +98,7 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
       <Troubles of={{ error: error || shared.error }} />
       {!records && !error && !shared.error && <Loading />}
       {records && (
-        <Form send={say("share")} onSend={share} beside={<Button onPress={decline}>{say("decline")}</Button>}>
+        <Form send={say("share")} onSend={share} beside={<Decline of={offer} />}>
           {records.length > 0 && fields}
           {kind === "hospital" && (
             <p>

@@ -40,7 +40,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
   const chart = error ? undefined : report?.summary;
   const { patient } = given;
   const { isBusy } = useReading("case" in given.input ? given.input.case : patient);
-  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy) };
+  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
   const content = () => {
     if (tab === "access") return access;
@@ -97,13 +97,14 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
 // The program's sentences beside it on paper are in UTC.
 const nowInUtc = () => `${new Date().toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-// Says for each hospital of a consent how recent the chart is, and what is new or can still be retrieved.
+// Says for each hospital how recent the chart is, and what is new or can still be retrieved.
 function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   const hospitals = chart.hospitals
-    .filter((one) => one.follows.length > 0 || one.cutoff !== null)
-    .map(({ hospital, as_of, follows, is_behind }) => {
+    .filter((one) => one.follows.length > 0 || one.cutoff !== null || one.as_of !== null)
+    .map(({ hospital, as_of, follows, cutoff, is_behind }) => {
       const known = { hospital: hospitalName(hospital), time: formatTime(as_of ?? 0) };
       if (is_behind && as_of !== null) return say("hospital_behind", known);
+      if (follows.length === 0 && cutoff === null) return say("hospital_as_of", known);
       return say(as_of === null ? "hospital_silent" : follows.length > 0 ? "hospital_follows" : "hospital_fixed", known);
     });
   const retrieve = async () => {
@@ -114,7 +115,7 @@ function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   return (
     <>
       {hospitals.length > 0 && (
-        <p class="hint no-print" dir="auto">
+        <p class="hint" dir="auto">
           {hospitals.join(" · ")}
         </p>
       )}
@@ -193,20 +194,22 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
   );
 }
 
-// What is missing is said in full. What is there is counted, and explained in the fold.
+// Each fault has a line. The consent's scope is always there, so it must not look like one. The fold explains the rest.
 function Completeness({ of: chart, basis }: { of: DoctorSummary; basis: string }) {
-  const gaps = chart.gaps.filter((one) => one !== chart.cutoff?.text && !chart.patient.warnings.includes(one)); // the banner has those
+  const elsewhere = [chart.cutoff?.text, chart.following, ...chart.patient.warnings];
   const line = (
     <>
-      <Icon name={chart.is_complete ? "info" : "warning"} />
+      <Icon name="info" />
       <span dir="auto">
-        {say("made_of", { n: chart.read })} {gaps.join(" ")} {basis} {say("may_have_others")}
+        {say("made_of", { n: chart.read })} {chart.following || `${basis} ${say("may_have_others")}`}
       </span>
     </>
   );
   return (
-    <div class={chart.is_complete ? "completeness" : "completeness incomplete"}>
+    <div class="completeness">
+      <Warnings of={chart.gaps.filter((one) => !elsewhere.includes(one))} />
       <Details summary={line}>
+        {chart.following && <p dir="auto">{basis}</p>}
         {chart.completeness
           .filter((one) => !chart.gaps.includes(one))
           .map((one) => (
