@@ -43,7 +43,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The node's clock has jumped, or differs from that of Prometheus.
-          description: Correct the clock. See "A clock jumps ahead" in operations.md.
+          description: Correct the clock. See "A clock jumps ahead" in monitoring.md.
       - alert: CaduceusDuplicateNode
         expr: caduceus_duplicate_node == 1
         labels: {severity: critical}

@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
-const guide = join(dirname(fileURLToPath(import.meta.url)), '../../docs/operations.md');
+const docs = join(dirname(fileURLToPath(import.meta.url)), '../../docs');
+// Blocks with the same `after` run in this order.
+const pages = ['operations', 'backup', 'storage', 'upgrading', 'members', 'monitoring'];
 const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient', 'h5'];
 const hospitals = names.slice(1, 5);
 
@@ -25,7 +27,7 @@ const folder = isolate();
 
 const net = new Machines(folder, names);
 copyFileSync(file, net.exchange(basename(file)));
-const blocks = blocksOf(readFileSync(guide, 'utf8'));
+const blocks = pages.flatMap((page) => blocksOf(readFileSync(join(docs, `${page}.md`), 'utf8')));
 
 function expect(condition, what) {
   if (!condition) throw new Error(what);
