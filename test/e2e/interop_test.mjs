@@ -202,7 +202,8 @@ async function searches() {
   assert.deepEqual(ids(await find(`Condition?_id=${all[0]}&_include=Condition:subject`)), [all[0], B.id]);
   assert.equal((await find(`Patient?_id=${B.id}&_revinclude=Condition:subject`)).length, 4);
   const { total, entry } = await get(`Condition?patient=${B.id}&_summary=count`);
-  assert.deepEqual([total, entry], [3, undefined]);
+  assert.deepEqual([total, entry.map((one) => one.search.mode)], [3, ['outcome']]);
+  assert.match(JSON.stringify(entry), /Without consent you see only what you wrote/);
   await agent.refused(400, 'patient.shoe', 'DocumentReference?patient.shoe=42', { token, prefer: 'handling=lenient' });
   await agent.refused(400, 'several patients', 'Condition?patient.identifier=urn:example:mrn|', { token });
   const limited = { token: await agent.token('one bed', 'read', '--known', 'Nora Vik') };
