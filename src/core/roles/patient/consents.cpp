@@ -6,10 +6,6 @@
 namespace caduceus::roles::patient {
 namespace {
 
-// The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
-using UnservedHospitals = List<Identity, 1024>;
-constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};
-
 std::set<Identity> unserved_in(const WriteSet& step, const ConsentId& consent) {
   const UnservedHospitals kept = step.get(unserved_hospitals, consent).value_or(UnservedHospitals{});
   return {kept.items.begin(), kept.items.end()};

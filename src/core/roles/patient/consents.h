@@ -12,6 +12,9 @@ using ConsentId = ByteArray<16>;
 using RecordNames = std::set<RecordName>;
 
 inline constexpr Table<PolicyId, GrantTerms> grant_terms{patient_table::grant_terms};
+// The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
+using UnservedHospitals = List<Identity, 1024>;
+inline constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};
 
 struct GrantView {
   HeldGrant held{};
