@@ -193,6 +193,7 @@ Result<ProposalScope> scope_asked_for(const Wallet& wallet, const ProposalInput&
   } else if (!input.reader.empty()) {
     const auto team = wallet.hospital(input.reader);
     TRY(scope.reader, team ? team : find_doctor(wallet, input.reader));
+    if (team) scope.wanted.topics = clinical::topics_to_follow(0);
   }
   if (!input.topics.empty()) scope.wanted.topics = clinical::topics_named(input.topics);
   return scope;

@@ -21,7 +21,7 @@ export function CareTeamPage({ hospital }: { hospital?: string }) {
     status?.hospitals.find((one) => one === hospital) ?? status?.hospitals[0] ?? "",
   );
   const [days, setDays] = useHistoryState("days", "7");
-  const { report, error } = useProposal(team ? { all: true, reader: team, topics: ["summary", "procedures"] } : undefined);
+  const { report, error } = useProposal(team ? { all: true, reader: team } : undefined);
   const owner = `${status?.identity} at ${team}`;
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
   const following = useFollowing({ owner, reader: team, isTeam: true, isScoped: true, proposal: report, chosen });

@@ -84,12 +84,13 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
   const { report, error } = useProposal(follows && { all: true, reader: offer.team ?? offer.doctor, topics });
   const shared = useReport("shared", { grant, offline: true });
   const records = report && shared.report && offeredRecords(offer, report.records, shared.report);
-  const { chosen, input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
+  const { input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
   const share = async () => {
     const hospitals = kind === "hospital" ? [hospital] : undefined;
     await call("extend", { grant, ...input(kind === "hospital"), hospitals, seen: report?.seen });
-    // What stays unticked is answered, too. The offer may have gone with the rest.
-    if (offer.records.some((one) => !chosen.has(one))) await call("decline-offer", { offer: offer.offer }).catch(() => {});
+    // What stays unticked is answered, too, unless a record has arrived that the patient has not seen.
+    const rest = (await call("offers", { offline: true })).report.offers.find((one) => one.offer === offer.offer)?.records ?? [];
+    if (rest.length > 0 && rest.every((one) => offer.records.includes(one))) await call("decline-offer", { offer: offer.offer });
     go("sharing", "records", grant);
   };
   const lead = sayPatient(`offer_${kind}`, { hospital: hospitalName(hospital), n: offer.records.length });
