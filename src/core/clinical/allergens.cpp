@@ -62,7 +62,7 @@ class Allergens {
     constexpr std::size_t shortest = 3, longest = 100;
     const Entry& allergy = chart_.entries[i];
     if (allergy.is_denial || allergy.status != Status::current || allergy.is_ended_by_tag) return;
-    if (allergy.type == "Composition" && !allergy.not_understood.empty()) return;  // An unread part names no substance.
+    if (allergy.type == "Composition" && allergy.is_derived) return;  // Quoted narrative may deny what it names.
     for (std::string& key : merge_keys(chart_, allergy)) by_code_.emplace(std::move(key), i);
     Texts names = allergy.synonyms;
     names.push_back(allergy.name.substr(0, allergy.name.find(" / ")));

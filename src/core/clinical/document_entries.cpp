@@ -65,15 +65,16 @@ bool is_whole_list(const Value& list) {
 bool is_unread_section(const Value& section) { return section["extension"]["url"].raw() == unread_extension; }
 
 // Words that a reader of another format could not translate may deny what they name, so they are only quoted.
-void mark_unread(Entry& entry, const Formatter& format) {
+void mark_unread(Entry& entry, const Formatter& format, bool is_remark) {
   entry.is_derived = true;
   if (entry.is_denial) return;
-  entry.name = format.labelled(format.say("Unread part of a document"_t), entry.name);
-  entry.not_understood.push_back(format.say("this part of the original"_t));
-  entry.labels.clear();
   if (entry.kind == Kind::allergy) entry.synonyms = {"Allergies: unread, open the record"};
   if (entry.kind == Kind::implant) entry.synonyms = {"Implants and devices: unread, open the record"};
   if (entry.kind == Kind::directive) entry.synonyms = {"Advance directives: unread, open the record"};
+  if (is_remark) return;
+  entry.name = format.labelled(format.say("Unread part of a document"_t), entry.name);
+  entry.not_understood.push_back(format.say("this part of the original"_t));
+  entry.labels.clear();
 }
 
 // Returns the sections of a document at every depth, the outer ones first.
@@ -184,7 +185,7 @@ void add_text_sections(const Resources& record, const Resource& composition, con
     if (seconds_of(resource["date"].text())) entry.time = resource["date"].text();
     entry.position = composition.position;
     entry.is_whole_resource = false;
-    if (is_unread) mark_unread(entry, format);
+    if (is_unread) mark_unread(entry, format, !section["extension"]["valueBoolean"].is_true());
   }
 }
 

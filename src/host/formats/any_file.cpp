@@ -63,9 +63,8 @@ Result<Reading> translated_reading(const Derived& derived, ByteView original, st
   Reading reading = single_record(media_type == cda_media_type ? Format::cda : Format::hl7v2, std::move(record));
   reading.imported.resources = derived.resources.size();
   reading.headings = {derived.heading};
-  // The chart shows a plain denial as such.
-  reading.unread =
-      derived.unread.size() - static_cast<std::size_t>(std::ranges::count_if(derived.unread, clinical::is_denial_phrase, &Unread::text));
+  const auto is_unread = [](const Unread& one) { return !one.is_remark && !clinical::is_denial_phrase(one.text); };
+  reading.unread = static_cast<std::size_t>(std::ranges::count_if(derived.unread, is_unread));
   return reading;
 }
 

@@ -111,11 +111,13 @@ void SectionReader::read(Node section, const Setting& setting) {
   const std::size_t before = derived_.unread.size();
   const auto has_nothing = [&] { return !has_read_ && derived_.unread.size() == before; };
   for (const Node act : acts_below(section)) read_act(act, setting);
+  const bool is_all_read = derived_.unread.size() == before && (has_read_ || !section.attribute("nullFlavor").empty());
   const bool is_leaf = section.child("component").child("section").empty();
   // The other sections are about the past. Their text is shown with the document, which the chart counts as unread.
   const bool is_in_force =
       listing_ == Listing::allergies || listing_ == Listing::medicines || listing_ == Listing::problems || listing_ == Listing::devices;
   if (is_in_force || ((listing_ == Listing::results || listing_ == Listing::vaccinations) && has_nothing())) report_uncovered();
+  if (is_all_read && derived_.unread.size() > before) derived_.unread.back().is_remark = true;
   // "Not available" beside a coded "no known allergy" must stay.
   const bool says_nothing = (listing_ != Listing::allergies || !has_read_) && drop_fillers(before);
   if (listing_ != Listing::allergies || !has_nothing() || !is_leaf) return;

@@ -204,8 +204,7 @@ TEST(cda, reads_devices_and_quotes_directives) {
   const std::string device =
       "<entry><supply><participant><participantRole><playingDevice><code code='14106009' displayName='Pacemaker'/>" "</playingDevice></participantRole></participant></supply></entry>";
   EXPECT_THAT(lines("46264-8", device), only("implants: Pacemaker ("));
-  EXPECT_THAT(lines("46264-8", device, "Pacemaker removed"),
-              Contains(StartsWith("implants: Unread part of a document: Pacemaker removed (")));
+  EXPECT_THAT(lines("46264-8", device, "Pacemaker removed"), Contains(StartsWith("implants: Pacemaker removed (text of a document")));
   EXPECT_THAT(lines("46264-8", replaced(device, "<supply>", "<supply negationInd='true'>"), "No implants"), IsEmpty());
   EXPECT_THAT(lines("42348-3", "", "No CPR"), only("directives: Unread part of a document: No CPR"));
   EXPECT_THAT(lines("42348-3", cda_concern("active", "<value code='304253006'/>")), only("directives: Unread part"));

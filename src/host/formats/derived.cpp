@@ -95,7 +95,8 @@ Json unread_section(const Unread& unread) {
   constexpr std::size_t longest_quote = 2000;
   constexpr std::array<std::string_view, 7> codes{"48765-2", "10160-0", "11450-4", "30954-2", "55752-0", "46264-8", "42348-3"};
   Json section{{"text", xhtml_narrative(unread.text.size() > longest_quote ? shown_text(unread.text, longest_quote) + "…" : unread.text)}};
-  section["extension"].push_back({{"url", clinical::unread_extension}, {"valueBoolean", true}});
+  section["extension"].push_back(
+      {{"url", clinical::unread_extension}, {"valueBoolean", !unread.is_remark || unread.text.size() > longest_quote}});
   section["code"]["coding"].push_back({{"system", "http://loinc.org"}, {"code", codes.at(static_cast<std::size_t>(unread.topic))}});
   return section;
 }

@@ -241,7 +241,7 @@ TEST(interop, words_that_only_fill_a_section_are_not_unread) {
   }
   EXPECT_THAT(section_lines("48765-2", "", "No information"), ElementsAre(line_like("allergies: No information about allergies")));
   EXPECT_THAT(section_lines("48765-2", cda_concern("active", cda_allergen("nullFlavor='NA'"), "negationInd='true'"), "Not available"),
-              Contains(line_like("allergies: Unread", "Not available")));
+              Contains(line_like("allergies: Not available (text")));
 }
 
 TEST(interop, headings_and_rows_with_an_entrys_code_are_not_unread) {
@@ -290,7 +290,12 @@ TEST(interop, a_narrative_that_repeats_an_entry_is_not_unread) {
   const std::string entry = cda_concern("active", cda_allergen() + cda_related("MFST", "<value code='247472004' displayName='Hives'/>"));
   for (const char* const text : {"Penicillin: hives", "<list><item>Pénicillin (severe)</item></list>"})
     EXPECT_THAT(section_lines("48765-2", entry, text), ElementsAre(line_like("allergies: Penicillin")));
-  EXPECT_THAT(section_lines("48765-2", entry, "Penicillin, latex: hives"), Contains(line_like("allergies: Unread", "latex")));
+  EXPECT_THAT(section_lines("48765-2", entry, "Penicillin, latex: hives"),
+              Contains(line_like("allergies: Penicillin, latex: hives (text of a document")));
+  EXPECT_THAT(section_lines("48765-2", entry, std::string(3000, 'x')), Contains(line_like("allergies: Unread")));
+  EXPECT_THAT(
+      lines_of_files({with_text(cda_document(cda_section("10160-0", "", "Keine Angaben")), "<section>", "<section nullFlavor='NI'>")}),
+      ElementsAre(line_like("medicines: Keine Angaben (text of a document")));
 }
 
 }  // namespace
