@@ -1,6 +1,7 @@
 #include "client/patient/wallet_backup.h"
 
 #include "client/patient/patient_operations.h"
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_error_reports.h"
