@@ -60,13 +60,15 @@ export function SharingPage() {
   // A hospital that does not answer must not keep the other answers in force.
   const stop = async (some: readonly Answer[]) => {
     const failures: unknown[] = [];
+    const said: string[] = [];
     setStopped(undefined);
     for (const [first] of some) {
       await call("revoke", { grant: first!.grant }).then(
-        (answer) => setTroubles(answer.troubles),
+        (answer) => said.push(...answer.troubles),
         (reason) => failures.push(reason),
       );
     }
+    setTroubles([...new Set(said)]);
     await again();
     if (failures.length > 0) throw failures[0];
     setStopped(some.flat());
