@@ -156,7 +156,9 @@ async function thePatientDecides(grant) {
   assert.deepEqual([ended.patient.name, ended.patient.birth_date], ['Agnes Quennell', person.birthDate]);
   for (const { gaps } of [ended, await doctor(family, 'timeline')]) assert.match(gaps.join(), /A consent for .* ended on or before \d{4}-/);
   await assert.rejects(fetchAll(net, family, [{ grant }]), /grant_revoked/);
-  await patient('grant', '--doctor', `${family}.h1`, '--follow', '--purpose', 'treatment', '--days', '7');
+  const anew = ['grant', '--doctor', `${family}.h1`, '--follow', '--purpose', 'treatment', '--days', '7'];
+  await assert.rejects(patient(...anew), /outdated information/, 'the stop that was taken back stays out');
+  await patient(...anew, '--without-updates');
   assert.deepEqual(namesOf((await chart(family)).allergies), ['Penicillin'], 'a new consent needs no sync');
 }
 
