@@ -182,7 +182,9 @@ async function main() {
   const oldModule = await servedModule();
   const card = await startOldWallet();
   await shareInOldWallet(card);
-  await net.write(card, 'lab-report.xml', readFileSync(new URL('../documents/lab-report.xml', import.meta.url), 'utf8'));
+  const report = readFileSync(new URL('../documents/lab-report.xml', import.meta.url), 'utf8');
+  // A name in a record would take the place of the printed one.
+  await net.write(card, 'lab-report.xml', report.replace(/<name>.*?<\/name>/, ''));
   assert.equal(await runningModule(), oldModule);
   await browser.close();
   console.log(`ok      the wallet of release ${release} has records, a grant and an access (module ${oldModule.slice(0, 16)})`);
