@@ -211,6 +211,13 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
   return report;
 }
 
+void label_unsent(DoctorChart& made, Language language) {
+  for (clinical::Entry& entry : made.chart.entries) {
+    const ReadableRecord& record = made.records[entry.source];
+    if (record.is_own && !record.place) entry.labels.push_back(say(language, Phrase::chart_not_sent));
+  }
+}
+
 }  // namespace
 
 std::string cache_key(const ReadableRecord& one) {
@@ -256,10 +263,7 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
   }
   input.read = [&](std::size_t source) { return *entries[source]; };
   made.chart = clinical::chart_of(std::move(input));
-  for (clinical::Entry& entry : made.chart.entries) {
-    const ReadableRecord& record = made.records[entry.source];
-    if (record.is_own && !record.place) entry.labels.push_back(say(language, Phrase::chart_not_sent));
-  }
+  label_unsent(made, language);
   return made;
 }
 

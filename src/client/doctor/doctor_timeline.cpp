@@ -105,6 +105,14 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
 }
 
+std::vector<std::string> gap_texts(const clinical::Chart& chart) {
+  std::vector<std::string> gaps;
+  for (const clinical::Coverage& one : chart.coverage) {
+    if (one.is_gap) gaps.push_back(one.text);
+  }
+  return gaps;
+}
+
 Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineInput& input) {
   if (input.search.size() > 256) return session.fail(Phrase::text_too_long, {"--search", "256"});
   Reported<Timeline> report;
@@ -135,9 +143,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
   report.output.cutoff = chart_cutoff(chart->chart);
-  for (const clinical::Coverage& one : chart->chart.coverage) {
-    if (one.is_gap) report.output.gaps.push_back(one.text);
-  }
+  report.output.gaps = gap_texts(chart->chart);
   if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));
   say_timeline(session, report);
   return report;

@@ -107,6 +107,12 @@ bool is_dropped(const IntakeOutcome& outcome, const IntakeSource& source) {
 // An id that nobody has sent may be that of any member.
 bool is_unknown_person(const Subject& subject) { return subject.verdict.status == Status::unresolved && !subject.likely_member; }
 
+Failure why_outdated(bool is_undecided) {
+  if (!is_undecided) return Failure("a later version or a deletion has come already");
+  return Failure(
+      "it differs from the stored version, and their meta does not show which is newer: if this one is, PUT it to the hospital's FHIR interface");
+}
+
 }  // namespace
 
 std::string document_name(const std::string& key) {
@@ -197,12 +203,7 @@ IntakeOutcome Versions::take(Version version) {
   const bool is_old = version.action != IntakeAction::add && is_outdated(row, version.stamp);
   if (is_old && !is_repeat && !is_rebound) {
     const bool is_undecided = is_there && !version.stamp.is_before(row.stamp);
-    const Failure why =
-        is_undecided
-            ? Failure(
-                  "it differs from the stored version, and their meta does not show which is newer: if this one is, PUT it to the hospital's FHIR interface")
-            : Failure("a later version or a deletion has come already");
-    IntakeOutcome outdated = explained(Status::outdated, "outdated", why, language);
+    IntakeOutcome outdated = explained(Status::outdated, "outdated", why_outdated(is_undecided), language);
     outdated.location = name;
     return outdated;
   }

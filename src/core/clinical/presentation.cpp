@@ -138,6 +138,20 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
   return shown;
 }
 
+// Why a medicine was stopped, such as a bleed, still matters when it is given again.
+Texts earlier_stops(const Chart& chart, const Line& line) {
+  const Entry& entry = chart.entries[line.entry];
+  if (entry.kind != Kind::medicine || entry.status > Status::planned) return {};
+  std::set<std::string> said{""};
+  for (const std::size_t i : line.conflicts) said.insert(chart.entries[i].reason);
+  Texts reasons;
+  for (const std::size_t i : line.merged) {
+    const Entry& other = chart.entries[i];
+    if (other.status == Status::stopped && said.insert(other.reason).second) reasons.push_back(other.reason);
+  }
+  return reasons;
+}
+
 }  // namespace
 
 std::string words_in(const Entry& entry) {
@@ -329,15 +343,7 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   if (entry.range.empty()) format_.add(shown.facts, "Examination"_t, examination_of(chart_, entry));
   shown.name = first_of({joined(names, " / "), entry.name});
   for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
-  // Why a medicine was stopped, such as a bleed, still matters when it is given again.
-  const bool is_given = entry.kind == Kind::medicine && entry.status <= Status::planned;
-  std::set<std::string> reasons{""};
-  for (const std::size_t i : line.conflicts) reasons.insert(chart_.entries[i].reason);
-  for (const std::size_t i : line.merged) {
-    const Entry& other = chart_.entries[i];
-    if (is_given && other.status == Status::stopped && reasons.insert(other.reason).second)
-      shown.warnings.push_back(format_.say("Stopped before: {0}."_t, {other.reason}));
-  }
+  for (const std::string& reason : earlier_stops(chart_, line)) shown.warnings.push_back(format_.say("Stopped before: {0}."_t, {reason}));
   if (entry.is_denial && !entry.is_unassessed && entry.status == Status::current &&
       !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
     shown.warnings.push_back(entry.kind == Kind::allergy && is_allergy_mentioned_

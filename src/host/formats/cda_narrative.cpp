@@ -75,6 +75,12 @@ bool is_problems_caption(const std::string& text) {
   return !words.empty() && is_among(words.back(), {"problems", "concerns"}) && std::all_of(words.begin(), words.end() - 1, is_status);
 }
 
+// Some systems write the headings into ordinary cells. "Drug | Allergy | Latex" begins alike, but has no label last.
+bool are_labels(const Texts& cells) {
+  const auto is_label = [](const std::string& cell) { return cell.find(' ') == std::string::npos && is_heading_word(lower_case(cell)); };
+  return cells.size() > 2 && is_label(cells[0]) && is_label(cells[1]) && is_label(cells.back());
+}
+
 }  // namespace
 
 std::string flat_text(Node node) {
@@ -214,9 +220,7 @@ void SectionText::read_table_row(Node row) {
   for (const Node cell : row.children()) {
     if (cell.type() == pugi::node_element) cells.push_back(flat_text(cell));
   }
-  // Some systems write the headings into ordinary cells. "Drug | Allergy | Latex" begins alike, but has no label last.
-  const auto is_label = [&](std::size_t i) { return cells[i].find(' ') == std::string::npos && is_heading_word(lower_case(cells[i])); };
-  const bool has_labels = columns_.empty() && cells.size() > 2 && is_label(0) && is_label(1) && is_label(cells.size() - 1);
+  const bool has_labels = columns_.empty() && are_labels(cells);
   const bool is_heading = row.child("td").empty() || is_named(row.parent(), "thead") || has_labels;
   const bool is_labelled = !is_heading && cells.size() == columns_.size() && cells.size() > 1;
   std::string text;
