@@ -187,7 +187,16 @@ Result<json> ExampleNetwork::call(std::vector<std::string> command) {
 }
 
 Result<json> ExampleNetwork::operate(const std::string& name, const std::string& operation, const json& input) {
-  return patiently([&] { return pages_.at(name).call(operation, input); });
+  return patiently([&]() -> Result<json> {
+    json sent = input;
+    // "scan" lists files. The server deletes an uploaded scan after one use, so each attempt uploads them again.
+    if (sent.contains("scan")) {
+      for (json& file : sent.at("scan")) {
+        TRY(file, upload(name, file.get<std::string>()));
+      }
+    }
+    return pages_.at(name).call(operation, sent);
+  });
 }
 
 Result<json> ExampleNetwork::run(const std::string& name, std::vector<std::string> command) {

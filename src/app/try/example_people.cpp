@@ -73,17 +73,16 @@ std::vector<std::string_view> folders_of(const json& list) {
   return all;
 }
 
-// Draws touches of an invented finger into a folder, and uploads them to a person's app.
-Result<json> upload_touches(ExampleNetwork& network, const std::string& person, const std::filesystem::path& folder, unsigned first,
-                            unsigned last) {
+// Draws touches of an invented finger into a folder, and returns their paths.
+Result<json> draw_touches(const std::filesystem::path& folder, unsigned first, unsigned last) {
   TRY_VOID(make_folder(folder));
-  json uploads = json::array();
+  json paths = json::array();
   for (unsigned touch = first; touch <= last; ++touch) {
     const std::filesystem::path file = folder / ("right-index-" + std::to_string(touch) + ".png");
     TRY_VOID(write_durably(file, to_png(finger::draw_touch(1, touch)).expose(), IfExists::replace));
-    TRY(uploads.emplace_back(), network.upload(person, file));
+    paths.push_back(file.string());
   }
-  return uploads;
+  return paths;
 }
 
 }  // namespace
@@ -216,13 +215,14 @@ Result<void> ExamplePeople::wait_for_index() {
 Result<void> ExamplePeople::have_emergency() {
   const std::filesystem::path folder = network_.path("emergency");
   const json& person = find(all_->at("patients"), heroine);
-  TRY(const json made, as_patient("emergency-card", {{"patience", 0}}));
-  TRY(const json enrolled, upload_touches(network_, heroine, network_.path("files") / "enrolled-finger", 1, 4));
+  // The finger comes first: enrolling it waits for MED only if there is an index to rewrite.
+  TRY(const json enrolled, draw_touches(network_.path("files") / "enrolled-finger", 1, 4));
   TRY_VOID(as_patient("biometrics-enrol", {{"scan", enrolled}, {"finger", "right-index"}}));
+  TRY(const json made, as_patient("emergency-card", {{"patience", 0}}));
   TRY_VOID(as_patient("emergency-lookup", {{"name", person.at("known_as")}, {"born", person.at("born")}}));
   TRY_VOID(wait_for_index());
   TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
-  TRY(const json scanned, upload_touches(network_, emergency_doctor, folder, 5, 6));
+  TRY(const json scanned, draw_touches(folder, 5, 6));
   TRY_VOID(write_durably(folder / "emergency-card.txt", as_bytes(made.at("code").get<std::string>()), IfExists::replace));
   TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", scanned}, {"reason", "1"}}));
   TRY_VOID(as_doctor("emergency-read", {{"case", opened.at("case")}, {"all", true}, {"out", "emergency"}}));
