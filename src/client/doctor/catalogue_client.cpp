@@ -30,6 +30,11 @@ class CatalogueLister {
       }
       if (!step.writes().empty()) TRY_VOID(session_.write(step));
     }
+    // A refusal is no failure if the right has ended, which a later answer of another hospital can decide.
+    for (const auto& [key, refusal] : refused_) {
+      const auto right = session_.step().get(roles::agent::reader_rights, key);
+      if (right && !right->has_ended) outcome_.failures.try_emplace(key.hospital, RecordsClient::unexpected(key.hospital, refusal).value());
+    }
     return std::move(outcome_);
   }
 
@@ -143,8 +148,7 @@ class CatalogueLister {
     const bool has_more = roles::agent::take_result(step, right.key, query, std::move(result), as_of);
     Right taken = step.get(roles::agent::reader_rights, right.key).value();
     if (has_more) return waiting_[hospital].push_back(std::move(taken));
-    if (taken.listing.refusal && !taken.has_ended)
-      outcome_.failures.try_emplace(hospital, RecordsClient::unexpected(hospital, *taken.listing.refusal).value());
+    if (taken.listing.refusal) refused_.emplace_back(right.key, *taken.listing.refusal);
   }
 
   [[nodiscard]] Result<roles::CatalogueAnswer> answer_in(const Batch& batch, const Call& call) const {
@@ -191,6 +195,7 @@ class CatalogueLister {
   const ListingOptions& options_;
   std::span<Call> beside_;
   std::map<Identity, std::vector<Right>> waiting_, older_;
+  std::vector<std::pair<roles::agent::RightKey, Refusal>> refused_;
   ListingOutcome outcome_;
   std::chrono::steady_clock::time_point patience_ = std::chrono::steady_clock::now() + std::chrono::seconds(10);
   std::chrono::milliseconds pause_{5};

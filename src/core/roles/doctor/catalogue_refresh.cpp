@@ -166,6 +166,22 @@ bool names_the_end(const Right& right, const Refusal& refusal) {
                              [&](Reject one) { return refusal.reason.value == name(one); });
 }
 
+// Ends an emergency at the hospitals that have only ever refused its proof, once all that accepted the proof refuse it, too.
+void end_unaccepted_rights(WriteSet& step, const RightKey& key) {
+  bool was_accepted = false;
+  std::vector<RightKey> unaccepted;
+  for (const Right& right : rights_of(step, key.patient)) {
+    if (right.key.id != key.id) continue;
+    const Listing& listing = right.listing;
+    const bool is_refused = listing.refusal && listing.refusal->reason.value == name(Reject::emergency_marks);
+    if (listing.is_shown && !is_refused) return;
+    was_accepted = was_accepted || listing.is_shown;
+    if (is_refused && !listing.is_shown) unaccepted.push_back(right.key);
+  }
+  if (!was_accepted) return;
+  for (const RightKey& one : unaccepted) end_right(step, one);
+}
+
 }  // namespace
 
 CatalogueQuery next_query(const Right& right) {
@@ -206,6 +222,7 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
   }
   note_failure(step, key, refusal);
   if (right->kind != RightKind::authorship && names_the_end(*right, refusal)) end_right(step, key);
+  if (right->kind == RightKind::emergency) end_unaccepted_rights(step, key);
   return false;
 }
 

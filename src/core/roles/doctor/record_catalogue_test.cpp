@@ -261,6 +261,34 @@ TEST_F(ReaderRows, the_newest_complete_emergency_decides) {
   EXPECT_TRUE(rows_beside(writes, first).empty());
 }
 
+TEST_F(ReaderRows, an_emergency_that_a_hospital_never_accepted_ends_with_all_that_did) {
+  const RightKey late = open_emergency({1}, now);
+  const auto add_at = [&](const char* hospital) {
+    Right other = right(late);
+    other.key.hospital.name.value = hospital;
+    writes.put(reader_rights, other.key, other);
+    return other.key;
+  };
+  const RightKey first = add_at("first"), second = add_at("second"), silent = add_at("silent");
+  const Refusal refusal = Refusal::of(Reject::emergency_marks);
+  take(late, refusal);
+  take(first, refusal);
+  EXPECT_EQ(shown(), "1?") << "both may be behind on MED";
+  for (const RightKey& key : {first, second}) {
+    Right accepted = right(key);
+    accepted.listing = Listing{.contact = Contact::complete, .is_shown = true};
+    writes.put(reader_rights, key, accepted);
+  }
+  take(first, refusal);
+  EXPECT_EQ(shown(), "1?") << "the first may lie";
+  take(second, refusal);
+  EXPECT_EQ(shown(), "");
+  EXPECT_TRUE(basis().lacks_gone);
+  EXPECT_FALSE(right(silent).has_ended);
+  take(silent, refusal);
+  EXPECT_TRUE(right(silent).has_ended);
+}
+
 TEST_F(ReaderRows, marks_and_tags_reach_their_entries_and_survive_a_restore) {
   const RightKey key = give_and_read({1, 2, 3}, 1);
   CatalogueItem marked = item(1);
