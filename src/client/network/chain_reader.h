@@ -70,21 +70,22 @@ class MedReader {
   // Nothing is connected yet. REQUIRES: `chains` outlives the reader.
   MedReader(const std::filesystem::path& folder, const ChainReader& chains) : folder_(folder), chains_(chains) {}
 
-  // Finds the block that has a record: a final one by proof, another one if f + 1 hospitals show it. Errors: nobody
-  // answers.
-  [[nodiscard]] Result<std::optional<med::Place>> find(const TransactionHash& htxm);
+  // Finds the blocks that have these records, in their order. A page of med::AskPlaces::most records takes one round trip
+  // and one signature check; earlier releases and levels take more. Finality is proved. Errors: nobody answers.
+  //
+  // A doctor names the `keeper` that gave the records. It is asked first, and only the doctor's own hospital after it, so no
+  // other learns what was read. A block that is not final is then one hospital's word, and otherwise that of f + 1.
+  [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records,
+                                                                    const std::optional<Identity>& keeper = {});
   // Reads what stands under a key after the newest anchored block. Errors: nobody shows it.
   [[nodiscard]] Result<std::optional<Bytes>> state(const Bytes& key);
 
-  // These two are for doctors (med_batches.cpp). They take a few round trips however much is asked, and wait for no
-  // hospital that they do not need.
+  // This is for doctors (med_batches.cpp). It takes a few round trips however much is asked, and waits for no hospital that
+  // it does not need.
   // Reads the state after an anchor that SUP had two minutes ago at the earliest, or else the newest that f + 1 hospitals
   // show. Errors: nobody shows it.
   [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states(std::span<const Bytes> keys);
-  // Finds the blocks that have these records. `keeper`, which gave them, is asked first: if it proves them final, no other
-  // hospital learns what was read. A block that is not final is one hospital's word. Errors: nobody answers.
-  [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records, const Identity& keeper);
-  // Begins to connect to a hospital that these two will ask, and does not wait.
+  // Begins to connect to a hospital that will be asked, and does not wait.
   void connect_ahead(const Identity& hospital);
 
   // Return what a receipt needs, as AnchoredClient does. Errors: nobody shows it.

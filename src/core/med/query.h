@@ -102,8 +102,18 @@ struct AskAnchoredStates {
   List<Blob<1, most_trie_key>, most, 1> keys;
   static auto fields(auto& self, auto visit) { return visit(self.keys); }
 };
+// AskPlaces asks for the blocks of a page of records, and for the proof of their finality. Nodes before protocol 4 ban
+// the asker.
+struct AskPlaces {
+  static constexpr std::size_t most = 256;
+  // Every release takes this question. A node that knows AskPlaces answers by empty Places, and any other by NotHeld.
+  static constexpr AskRecord probe{};
+
+  List<TransactionHash, most, 1> records;
+  static auto fields(auto& self, auto visit) { return visit(self.records); }
+};
 // Request is what a node does for whoever is enrolled.
-using Request = std::variant<Submit, AskStatus, AskBlock, AskPlace, Question, AskAnchoredStates>;
+using Request = std::variant<Submit, AskStatus, AskBlock, AskPlace, Question, AskAnchoredStates, AskPlaces>;
 
 struct Taken {
   ItemId id;
@@ -141,7 +151,15 @@ struct AnchoredStates {
 
   static auto fields(auto& self, auto visit) { return visit(self.certificate, self.anchor, self.proofs); }
 };
-using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply, AnchoredStates>;
+struct Places {
+  List<std::optional<Place>, AskPlaces::most> places;  // of the records in their order; a busy node leaves out the last ones
+  std::optional<CommitProof> certificate{};
+  // These lead from the final blocks to the certificate's `anchored_branch`, from level 4 on. An index is a block's height.
+  List<MerkleProof, AskPlaces::most> paths{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.places, self.certificate, self.paths); }
+};
+using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply, AnchoredStates, Places>;
 
 // ClientRequest and ClientResponse have the same number, which the asker chose.
 struct ClientRequest {
