@@ -10,18 +10,10 @@ namespace {
 
 constexpr Byte leaf_tag = 0, node_tag = 1;
 
-Bytes32 hash_node(const Bytes32& left, const Bytes32& right) {
-  ByteArray<65> bytes;
-  bytes[0] = node_tag;
-  std::ranges::copy(left, bytes.begin() + 1);
-  std::ranges::copy(right, bytes.begin() + 33);
-  return sha256(bytes);
-}
-
 std::vector<Bytes32> level_above(const std::vector<Bytes32>& below) {
   std::vector<Bytes32> level;
   level.reserve(below.size() / 2 + below.size() % 2);
-  for (std::size_t i = 0; i + 1 < below.size(); i += 2) level.push_back(hash_node(below[i], below[i + 1]));
+  for (std::size_t i = 0; i + 1 < below.size(); i += 2) level.push_back(MerkleTree::hash_node(below[i], below[i + 1]));
   if (below.size() % 2 != 0) level.push_back(below.back());
   return level;
 }
@@ -50,6 +42,14 @@ class Climb {
 Bytes32 MerkleTree::hash_leaf(ByteView leaf) {
   Bytes bytes(1 + leaf.size(), leaf_tag);
   std::copy(leaf.begin(), leaf.end(), bytes.begin() + 1);
+  return sha256(bytes);
+}
+
+Bytes32 MerkleTree::hash_node(const Bytes32& left, const Bytes32& right) {
+  ByteArray<65> bytes;
+  bytes[0] = node_tag;
+  std::ranges::copy(left, bytes.begin() + 1);
+  std::ranges::copy(right, bytes.begin() + 33);
   return sha256(bytes);
 }
 
@@ -95,7 +95,7 @@ Checked<void> verify(const Bytes32& root, ByteView leaf, const MerkleProof& proo
   auto next = proof.path.items.begin();
   for (Climb climb(proof.index, proof.size); !climb.at_root(); climb.up()) {
     if (!climb.has_sibling()) continue;
-    hash = climb.is_left() ? hash_node(hash, *next) : hash_node(*next, hash);
+    hash = climb.is_left() ? MerkleTree::hash_node(hash, *next) : MerkleTree::hash_node(*next, hash);
     ++next;
   }
   if (hash != root) return reject(Reject::merkle_root);

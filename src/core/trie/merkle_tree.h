@@ -43,6 +43,7 @@ class MerkleTree {
   [[nodiscard]] MerkleProof prove(std::size_t index) const;
 
   static Bytes32 hash_leaf(ByteView leaf);
+  static Bytes32 hash_node(const Bytes32& left, const Bytes32& right);
 
  private:
   void build();
