@@ -20,13 +20,14 @@ class TestCommittee {
   [[nodiscard]] CommitteeChain chain(const NetworkId& net) const { return {{net, {}, std::make_shared<BlsCommittee>(committee_)}, 3}; }
 
   // Proves, at depth 3, that the Sblock of this height is committed, after which this Mblock is the newest anchor.
-  [[nodiscard]] CommitProof anchor(const NetworkId& net, const MblockHeader& mblock, Height sup_height) const {
+  [[nodiscard]] CommitProof anchor(const NetworkId& net, const MblockHeader& mblock, Height sup_height, const Bytes32& branch = {}) const {
     SupHeader block;
     block.height = sup_height;
     block.view = View(sup_height.value());
     block.justify = genesis_certificate(net, 4);
     block.roots.anchor = mblock_hash(mblock);
     block.roots.anchor_height = mblock.height;
+    block.roots.anchored_branch = branch;
     const SupHeader second = above(net, block), third = above(net, second);
     return {block, {{second, third}}, certificate(net, third)};
   }

@@ -90,7 +90,7 @@ wallet_unit(linked client
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
-  client/network/ chain_reader joining network_file node_client receipt_file sup_client
+  client/network/ chain_reader joining med_places med_places_singly network_file node_client receipt_file sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
@@ -99,7 +99,7 @@ wallet_unit(linked client
     error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module shut_out system unicode words
+  browser/ connection folder med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
   browser/ current_reading fhir_definitions)

@@ -125,9 +125,9 @@ caduceus_test(sup_node
 
 caduceus_library(med_node
   HEADERS med/light_node.h med/light_store.h med/med_check.h med/med_node.h med/med_server.h med/med_service.h med/med_store.h
-          med/med_pruning.h med/med_state_stream.h med/med_upkeep.h
+          med/med_pruning.h med/med_state_stream.h med/med_upkeep.h med/final_tree.h med/place_search.h
   SOURCES med/light_node.cpp med/light_store.cpp med/med_check.cpp med/med_node.cpp med/med_server.cpp med/med_service.cpp med/med_store.cpp
-          med/med_pruning.cpp med/med_state_stream.cpp med/med_upkeep.cpp
+          med/med_pruning.cpp med/med_state_stream.cpp med/med_upkeep.cpp med/final_tree.cpp med/place_search.cpp
   USES runtime Boost::headers
   PRIVATE_USES ZLIB::ZLIB)
 

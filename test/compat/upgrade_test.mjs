@@ -13,7 +13,7 @@ import { releases, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
-const newestLevel = 3; // newest_level in src/core/sup/levels.h
+const newestLevel = 4; // newest_level in src/core/sup/levels.h
 
 // These checks need no old program, so they come before the test can be skipped.
 const { version, commit } = JSON.parse(execFileSync(join(build, 'caduceus'), ['--version', '--json'], { encoding: 'utf8' }));
@@ -174,6 +174,17 @@ async function namesWorkInMixedNetwork() {
   }
 }
 
+/** The release anchored this record, so its proof rests on the members' vote. */
+async function oldRecordHasShortProof() {
+  for (const name of hospitals) await until(`${name} has short proofs`, () => after.daemon(name).errors.includes('have short proofs'));
+  const { records } = await after.of('pat-a', 'patient', 'records');
+  const { place } = records.find((one) => one.hospital === 'h1');
+  const out = after.path('short.receipt');
+  await after.of('pat-a', 'patient', 'receipt', '--record', `h1:${place}`, '--out', out, '--short');
+  assert.equal(JSON.parse(readFileSync(out, 'utf8')).version, 2);
+  assert.equal((await after.call('verify', out, '--genesis', after.path('genesis'))).standing, 'confirmed');
+}
+
 /** A network of release 799fa5b has keys for lists of signatures only after this. */
 async function rotateAllKeys() {
   const epoch = async () => (await after.of('h2', 'hospital', 'members')).epoch;
@@ -206,6 +217,7 @@ await runAndReset(after, async () => {
   assert.equal(await level(), old.level);
   await upgrade('h4');
   await until(`the network reaches level ${newestLevel}`, async () => (await level()) === newestLevel);
+  await oldRecordHasShortProof();
   await rotateAllKeys();
   // Whoever has a quorum now has it by the new program alone.
   await after.daemon('h1').stop();

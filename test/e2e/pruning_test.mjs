@@ -125,6 +125,8 @@ async function proveWithoutSupBlocks(record, { height }) {
   await until('h1 has pruned SUP', async () => (await page(`med/${height}`)).confirmed_by === null, 300_000);
   const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('late receipt'));
   assert.equal(receipt.standing, 'confirmed');
+  const short = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('short'), '--short');
+  assert.equal(short.standing, 'confirmed');
   assert.equal((await page(`record/${receipt.record}`)).blocks[0].height, receipt.height);
   assert.equal((await page(`med/${receipt.height}/receipt`)).epochs.length, 2);
 }

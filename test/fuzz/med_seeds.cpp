@@ -80,6 +80,7 @@ void add_requests(const Corpus& corpus, const MedChain& chain) {
       {"block", med::AskBlock{Height(2)}},
       {"anchored_states", med::AskAnchoredStates{{{Blob<1, most_trie_key>{{1}}}}}},
       {"place", med::AskPlace{hash_of(proof.terms)}},
+      {"places", med::AskPlaces{{std::vector(2, hash_of(proof.terms))}}},
       {"anchor", med::Question(med::AskAnchor{Height(3)})},
   };
   for (const auto& [name, request] : requests) corpus.add_value("med_request", med::ClientRequest{1, request}, "valid_" + name);
@@ -93,6 +94,7 @@ void add_requests(const Corpus& corpus, const MedChain& chain) {
       {"status", status},
       {"block", MedBlock{chain.full(), chain.body()}},
       {"place", med::Place{chain.full(), 1, false, proof}},
+      {"places", med::Places{{{med::Place{chain.full(), 1, true, proof}, std::nullopt}}, {}, {{proof.in_block}}}},
       {"not_held", med::Reply(med::NotHeld{})},
   };
   for (const auto& [name, response] : responses) corpus.add_value("med_response", med::ClientResponse{1, response}, "valid_" + name);

@@ -67,6 +67,7 @@ void add_threshold(const Corpus& corpus) {
   for (const auto& moment : hand_over.moments) corpus.add_value("custody_word", moment.word, "valid_" + std::to_string(++number));
   corpus.add_value("custody_word", sup::CustodyWord(sup::AnnounceLevel{}), "valid_level");
   corpus.add_value("custody_word", sup::CustodyWord(sup::SettingVote{}), "valid_setting");
+  corpus.add_value("custody_word", sup::CustodyWord(sup::EarlierBlocks{{0, 5, {std::vector<Bytes32>(2)}}}), "valid_earlier_blocks");
   corpus.add_value("custody_word", sup::CustodyWord(sup::RegisterTlsKey{{1}}), "valid_tls_key");
   corpus.add_value("custody_word", sup::CustodyWord(sup::AppendEndings{{{sup::EncryptedEnding{1}}}}), "valid_endings");
 }

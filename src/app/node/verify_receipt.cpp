@@ -51,6 +51,7 @@ class ReceiptWords {
       case ReceiptPart::block: return say(Phrase::receipt_block_holds, {height, to_text(receipt.block.time)});
       case ReceiptPart::above:
         if (standing == ReceiptStanding::lost) return say(Phrase::receipt_other_block, {height});
+        if (!receipt.in_chain.empty()) return say(Phrase::receipt_among_confirmed);
         if (receipt.above.empty()) return say(Phrase::receipt_is_confirmed_block);
         return say(Phrase::receipt_above_holds, {std::to_string(receipt.above.size())});
       default: break;

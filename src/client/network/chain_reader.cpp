@@ -118,6 +118,7 @@ void MedReader::leave() {
   std::partition(nodes_.begin(), nodes_.end(), [](const Node& node) { return !node.is_silent; });
   for (Node& node : nodes_) {
     node.client.reset();
+    if (node.is_silent) node.has_pages = false;  // it may come back as another release
     node.is_silent = false;
   }
   client_.reset();  // another program of this folder may see a newer anchor meanwhile
@@ -126,13 +127,61 @@ void MedReader::leave() {
 
 Result<med::Response> MedReader::ask(Node& node, const med::Request& request) {
   const bool was_connected = node.client.has_value();
-  if (!was_connected) node.client.emplace(chains_.member().credentials(), std::vector{node.where}, med::most_message_bytes);
-  auto answer = node.client->ask<med::ClientResponse>(med::ClientRequest{0, request}, std::chrono::seconds(10));
+  auto answer = client_of(node).ask<med::ClientResponse>(med::ClientRequest{0, request}, std::chrono::seconds(10));
   if (answer) return std::move(answer->response);
   node.client.reset();
   if (was_connected) return ask(node, request);  // a node ends connections that are idle
   node.is_silent = true;
   return tl::unexpected(answer.error());
+}
+
+NodeClient& MedReader::client_of(Node& node) const {
+  if (!node.client) node.client.emplace(chains_.member().credentials(), std::vector{node.where}, med::most_message_bytes);
+  return *node.client;
+}
+
+Result<unsigned> MedReader::connect(Node& node) {
+  const auto connected = client_of(node).protocol();
+  if (connected) return *connected;
+  node.client.reset();
+  node.is_silent = true;
+  return tl::unexpected(connected.error());
+}
+
+Result<unsigned> MedReader::protocol_of(Node& node) {
+  TRY(const unsigned shown, connect(node));
+  if (shown != 2) return shown;
+  // A browser's session shows protocol 2, whatever the node runs.
+  if (!node.has_pages) {
+    TRY(const med::Response probed, ask(node, med::Question(med::AskPlaces::probe)));
+    node.has_pages = std::holds_alternative<med::Places>(probed);
+  }
+  return node.has_pages ? 4U : shown;
+}
+
+void MedReader::connect_ahead(const Identity& hospital) {
+  if (!client_) begin();
+  for (Node& node : nodes_) {
+    if (node.where.identity == hospital && !node.is_silent && !node.has_lied) client_of(node).connect_ahead();
+  }
+}
+
+Result<std::vector<med::ClientResponse>> MedReader::ask_all(Node& node, const std::vector<med::ClientRequest>& requests) {
+  // A node that does not answer costs one attempt to connect.
+  TRY_VOID(connect(node));
+  if (requests.size() == 1) {
+    TRY(med::Response response, ask(node, requests.front().request));
+    return std::vector{med::ClientResponse{0, std::move(response)}};
+  }
+  auto answers = node.client.value().ask_all<med::ClientResponse>(requests, std::chrono::seconds(10));
+  if (!answers) node.client.reset();
+  node.is_silent = !answers;
+  return answers;
+}
+
+void MedReader::prefer(const std::optional<Identity>& hospital) {
+  const auto found = std::ranges::find_if(nodes_, [&](const Node& node) { return node.where.identity == hospital; });
+  if (found != nodes_.end()) std::rotate(nodes_.begin(), found, found + 1);
 }
 
 Result<void> MedReader::ask_around(const Step& step) {
@@ -156,20 +205,6 @@ Result<void> MedReader::ask_around(const Step& step) {
   return tl::unexpected(trouble);
 }
 
-Result<std::optional<med::Place>> MedReader::find(const TransactionHash& htxm) {
-  std::optional<med::Place> found;
-  std::size_t witnesses = 0;
-  TRY_VOID(ask_around([&](const AnchoredClient::Ask& node) -> Result<bool> {
-    TRY(auto shown, client_->find(node, htxm));
-    if (!shown) return true;
-    witnesses = found && found->header == shown->header ? witnesses + 1 : 1;
-    found = std::move(shown);
-    return !found->is_final;
-  }));
-  if (found && !found->is_final && witnesses <= faults()) found.reset();
-  return found;
-}
-
 Result<std::optional<Bytes>> MedReader::state(const Bytes& key) {
   if (!std::exchange(has_advanced_, true)) {
     TRY_VOID(ask_around([&](const AnchoredClient::Ask& node) -> Result<bool> {
@@ -185,6 +220,65 @@ Result<std::optional<Bytes>> MedReader::state(const Bytes& key) {
   }));
   TRY_VOID(keep_anchor(before));
   return value;
+}
+
+bool MedReader::is_anchor_fresh() const { return client_.value().as_of() + request_window >= wall_clock(); }
+
+Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Bytes> keys) {
+  if (!client_) begin();
+  prefer(chains_.home());
+  const Height before = client_.value().known().height;
+  std::vector<std::optional<Bytes>> values;
+  const Step at_once = [&](const Asker& node) -> Result<bool> {
+    TRY(values, states_at_once(node, keys));
+    return false;
+  };
+  TRY_VOID(ask_around(at_once));
+  if (values.size() != keys.size() || (!has_advanced_ && !is_anchor_fresh())) {
+    TRY(values, states_in_steps(keys));
+  }
+  TRY_VOID(keep_anchor(before));
+  return values;
+}
+
+Result<std::vector<std::optional<Bytes>>> MedReader::states_at_once(const Asker& node, std::span<const Bytes> keys) {
+  std::vector<std::optional<Bytes>> values;
+  TRY(const unsigned protocol, protocol_of(node.node));
+  if (protocol < 3) return values;
+  std::vector<med::ClientRequest> requests;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (i % med::AskAnchoredStates::most == 0) requests.push_back({0, med::AskAnchoredStates{}});
+    std::get<med::AskAnchoredStates>(requests.back().request).keys.items.push_back({keys[i]});
+  }
+  TRY(const auto answers, ask_all(node.node, requests));
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    TRY(auto some, client_.value().states(node, std::get<med::AskAnchoredStates>(requests[i].request), answers[i].response));
+    std::ranges::move(some, std::back_inserter(values));
+  }
+  return values;
+}
+
+Result<std::vector<std::optional<Bytes>>> MedReader::states_in_steps(std::span<const Bytes> keys) {
+  if (!std::exchange(has_advanced_, true)) {
+    const Step advance = [&](const Asker& node) -> Result<bool> {
+      TRY_VOID(client_.value().advance(node));
+      return !is_anchor_fresh();
+    };
+    TRY_VOID(ask_around(advance));
+  }
+  std::vector<std::optional<Bytes>> values(keys.size());
+  const Task read = [&](std::size_t i, const med::AnchoredClient::Ask& ask) -> Result<void> {
+    auto value = client_.value().state(ask, keys[i]);
+    if (!value) static_cast<void>(client_.value().fetch_anchor(ask));  // in the same wave; state() reports what fails
+    TRY(values[i], std::move(value));
+    return {};
+  };
+  const Step step = [&](const Asker& node) -> Result<bool> {
+    TRY_VOID(run_together(node.node, keys.size(), read));
+    return false;
+  };
+  TRY_VOID(ask_around(step));
+  return values;
 }
 
 Result<CommitProof> MedReader::certificate_above(Height height) {

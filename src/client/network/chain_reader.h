@@ -73,17 +73,16 @@ class MedReader {
   // Finds the blocks that have these records, in their order. A page of med::AskPlaces::most records takes one round trip
   // and one signature check; earlier releases and levels take more. Finality is proved. Errors: nobody answers.
   //
-  // A doctor names the `keeper` that gave the records. It is asked first, and only the doctor's own hospital after it, so no
-  // other learns what was read. A block that is not final is then one hospital's word, and otherwise that of f + 1.
+  // A doctor names the `keeper` that gave the records, which is asked first: if it proves them final, no other hospital
+  // learns what was read. A block that is not final is then one hospital's word, and otherwise that of f + 1.
   [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records,
                                                                     const std::optional<Identity>& keeper = {});
   // Reads what stands under a key after the newest anchored block. Errors: nobody shows it.
   [[nodiscard]] Result<std::optional<Bytes>> state(const Bytes& key);
 
-  // This is for doctors (med_batches.cpp). It takes a few round trips however much is asked, and waits for no hospital that
-  // it does not need.
   // Reads the state after an anchor that SUP had two minutes ago at the earliest, or else the newest that f + 1 hospitals
-  // show. Errors: nobody shows it.
+  // show. Later keys may be read after a later anchor. It waits for no hospital that it does not need, and outside a browser
+  // takes a few round trips however much is asked. Errors: nobody shows it.
   [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states(std::span<const Bytes> keys);
   // Begins to connect to a hospital that will be asked, and does not wait.
   void connect_ahead(const Identity& hospital);
@@ -91,6 +90,8 @@ class MedReader {
   // Return what a receipt needs, as AnchoredClient does. Errors: nobody shows it.
   [[nodiscard]] Result<CommitProof> certificate_above(Height height);
   [[nodiscard]] Result<std::vector<MblockHeader>> headers(const MblockHeader& from, const CommitProof& to);
+  // Returns a final record's place, a certificate and the one path between them. Errors: nobody shows them.
+  [[nodiscard]] Result<med::Places> short_proof(const TransactionHash& htxm);
   // Hands an item to the first hospital that answers. Returns its refusal, if it refuses.
   [[nodiscard]] Result<std::optional<Refusal>> submit(const med::Item& item);
 
@@ -104,6 +105,7 @@ class MedReader {
     PeerAddress where;
     std::optional<NodeClient> client;
     bool is_silent = false, has_lied = false;
+    bool has_pages = false;  // it has answered the probe for med::AskPlaces
   };
   // Asker is an AnchoredClient::Ask for one node.
   struct Asker {
@@ -122,8 +124,14 @@ class MedReader {
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
   [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
   [[nodiscard]] NodeClient& client_of(Node& node) const;
-  // Returns the node's protocol.
+  // Returns the protocol that the handshake shows. protocol_of() also probes where that may be too low.
   [[nodiscard]] Result<unsigned> connect(Node& node);
+  [[nodiscard]] Result<unsigned> protocol_of(Node& node);
+  // These two return a node's unchecked answer about the first records. REQUIRES: there is at least one.
+  [[nodiscard]] Result<med::Places> ask_places(Node& node, std::span<const TransactionHash> records);
+  [[nodiscard]] Result<med::Places> ask_places_singly(Node& node, std::span<const TransactionHash> records);
+  // Returns the checked places of all these records at one node.
+  [[nodiscard]] Result<std::vector<std::optional<med::Place>>> places_at(const Asker& node, std::span<const TransactionHash> records);
   // Reads the state after the node's anchor in one round trip. Returns fewer values than keys if the node cannot do that.
   [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states_at_once(const Asker& node, std::span<const Bytes> keys);
   [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states_in_steps(std::span<const Bytes> keys);

@@ -12,7 +12,7 @@ using Json = nlohmann::json;
 using med::ReceiptPart;
 
 constexpr std::string_view kind = "receipt";
-constexpr std::uint64_t format = 1;
+constexpr std::uint64_t format = 1, short_format = 2;
 constexpr std::size_t longest_way = 32;  // a tree has fewer than 2^32 leaves
 
 template <class T>
@@ -110,14 +110,17 @@ class ReceiptParser {
   explicit ReceiptParser(const Json& file) : file_(file) {}
 
   CheckedReceipt parse(const NetworkId& net) {
-    expect("version", ReceiptPart::version, format);
+    const Json& above = member_of(file_, "above");
+    const bool is_short = above.is_array() && !above.empty() && above.front().is_object();
+    expect("version", ReceiptPart::version, is_short ? short_format : format);
     if (file_.contains("epochs")) read("epochs", ReceiptPart::epoch, receipt_.epochs, list_of<EpochEnd>);
     if (file_.contains("epochs") && receipt_.epochs.empty()) blame(ReceiptPart::epoch, Reject::not_canonical);
     expect("epoch", ReceiptPart::epoch, receipt_.epochs.size());
     expect("network", ReceiptPart::network, to_hex(net));
     if (file_.contains("anchor")) read("anchor", ReceiptPart::anchor, receipt_.anchor.emplace(), value_of<CommitProof>);
     read("block", ReceiptPart::block, receipt_.block, value_of<MblockHeader>);
-    read("above", ReceiptPart::above, receipt_.above, list_of<MblockHeader>);
+    if (is_short) read("above", ReceiptPart::above, receipt_.in_chain, way_of);
+    if (!is_short) read("above", ReceiptPart::above, receipt_.above, list_of<MblockHeader>);
     const Json& proof = member_of(file_, "proof");
     if (!proof.is_object() || !has_only(proof, {"terms", "in_bundle", "bundle", "in_block"})) {
       blame(ReceiptPart::proof, Reject::json_structure);
@@ -160,12 +163,14 @@ class ReceiptParser {
 }  // namespace
 
 std::string receipt_text(const NetworkId& net, const med::Receipt& receipt) {
+  const bool is_short = !receipt.in_chain.empty();
   ObjectText proof, file;
   proof.add("terms", hex_of(receipt.terms)).add("in_bundle", to_json(receipt.in_bundle));
   proof.add("bundle", hex_of(receipt.bundle)).add("in_block", to_json(receipt.in_block));
-  file.add("caduceus", kind).add("version", format).add("epoch", receipt.epochs.size()).add("network", to_hex(net));
+  file.add("caduceus", kind).add("version", is_short ? short_format : format);
+  file.add("epoch", receipt.epochs.size()).add("network", to_hex(net));
   file.add("record", to_hex(receipt.record)).add("salt", to_hex(receipt.salt)).add_text("proof", proof.whole());
-  file.add("block", hex_of(receipt.block)).add("above", hex_list(receipt.above));
+  file.add("block", hex_of(receipt.block)).add("above", is_short ? to_json(receipt.in_chain) : hex_list(receipt.above));
   if (receipt.anchor) file.add("anchor", hex_of(*receipt.anchor));
   if (!receipt.epochs.empty()) file.add("epochs", hex_list(receipt.epochs));
   return file.whole() + "\n";

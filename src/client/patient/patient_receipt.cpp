@@ -14,10 +14,12 @@ namespace pat = roles::patient;
 struct ReceiptInput {
   std::string record;
   std::filesystem::path out;
+  bool is_short = false;
 
   void declare(const Command& command) {
     command.add_option("--record", record, "The record number, such as h2:1.2, or 1.2 if that is unambiguous").required();
     command.add_option("--out", out, "The receipt file to create").required().makes_file();
+    command.add_flag("--short", is_short, "Use a short proof, which dates from today and needs release 0.3.0 to verify");
   }
 };
 
@@ -44,6 +46,20 @@ Result<CommitProof> find_certificate(Wallet& wallet, const MblockHeader& block) 
   return wallet.med().certificate_above(block.height);
 }
 
+// Adds what shows that the receipt's block is final.
+Result<void> add_finality(Wallet& wallet, bool is_short, med::Receipt& made) {
+  if (is_short) {
+    auto shown = wallet.med().short_proof(hash_of(made.terms));
+    if (!shown) return wallet.fail(Phrase::receipt_not_short);
+    made.anchor = std::move(shown->certificate);
+    made.in_chain = med::way_up(shown->paths.items.front());
+    return {};
+  }
+  TRY(made.anchor, find_certificate(wallet, made.block));
+  TRY(made.above, wallet.med().headers(made.block, *made.anchor));
+  return {};
+}
+
 Result<Reported<PatientReceiptOutput>> save_receipt(Wallet& wallet, const ReceiptInput& input) {
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
   const std::string name = to_string(record.name());
@@ -55,13 +71,13 @@ Result<Reported<PatientReceiptOutput>> save_receipt(Wallet& wallet, const Receip
   }
   TRY(RecordContent content, content_of(wallet, name));
   const TransactionHash htxm = record.htxm();
-  TRY(const auto found, wallet.med().find(htxm));
+  TRY(const auto places, wallet.med().find({&htxm, 1}));
+  const std::optional<med::Place>& found = places.front();
   if (!found) return wallet.refused(Phrase::receipt_not_made, Reject::record_not_on_chain);
 
   med::Receipt made = med::make_receipt(std::move(content.bytes), record.notice.salt, found->proof, found->header);
   if (found->is_final) {
-    TRY(made.anchor, find_certificate(wallet, made.block));
-    TRY(made.above, wallet.med().headers(made.block, *made.anchor));
+    TRY_VOID(add_finality(wallet, input.is_short, made));
     TRY_VOID(wallet.chains().sup().client().reach(epoch_of(made.anchor->block.view)));
     const CommitteeChain& committees = wallet.chains().sup().client().committees();
     while (made.epochs.size() < epoch_of(made.anchor->block.view))

@@ -95,6 +95,7 @@
   X(receipt_not_made, "no receipt was made")                                                                                                               \
   X(receipt_saved, "{0} proves to anyone that the record is unchanged: caduceus verify {0} --genesis FILE, or any hospital's page /chain")                 \
   X(receipt_may_lose, "No hospital has confirmed its block yet. Make another receipt in a few minutes: that one will be final.")                           \
+  X(receipt_not_short, "no hospital gave a short proof: all must be upgraded first. Leave out --short")                                                    \
   X(too_long_for_receipt, "{0} is longer than {1} MB: a receipt cannot be made for it")                                                                    \
   /* What holds in a receipt. */                                                                                                                           \
   X(receipt_anchor_holds, "the hospitals: {0} signed block {1} of their chain, which confirms the public chain up to block {2}")                           \
@@ -102,6 +103,7 @@
   X(receipt_block_holds, "the block: {0}, of {1}, has its proof of work")                                                                                  \
   X(receipt_above_holds, "the chain: {0} more blocks lead from it to the confirmed one")                                                                   \
   X(receipt_is_confirmed_block, "the chain: it is the confirmed block itself")                                                                             \
+  X(receipt_among_confirmed, "the chain: it is one of the confirmed blocks")                                                                               \
   X(receipt_other_block, "the chain: another block {0} is confirmed")                                                                                      \
   X(receipt_proof_holds, "the inclusion proof: the record is in this block, by {0} of {1}")                                                                \
   X(receipt_record_holds, "the record: its hash, with the salt, is the one in the block")                                                                  \

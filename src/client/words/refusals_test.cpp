@@ -40,7 +40,7 @@ const std::set<Reject> between_programs{
     Reject::sender_unknown, Reject::observed_known, Reject::observed_parent, Reject::observed_height, Reject::observed_sblock,
     Reject::observed_time, Reject::observed_ahead, Reject::epoch_other, Reject::epoch_unknown, Reject::epoch_ended, Reject::epoch_end,
     Reject::block_closing, Reject::seat_change, Reject::seat_changing, Reject::seat_too_soon, Reject::seat_not_approved,
-    Reject::level_known, Reject::level_missing,
+    Reject::level_known, Reject::level_missing, Reject::earlier_blocks,
     // MED.
     Reject::mblock_version, Reject::mblock_known, Reject::mblock_parent, Reject::mblock_below_root, Reject::mblock_invalid_ancestor,
     Reject::mblock_height, Reject::mblock_target, Reject::mblock_work, Reject::mblock_time, Reject::mblock_sblock_order,

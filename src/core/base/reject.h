@@ -294,6 +294,7 @@
   X(custody_round, "a message for another round or phase of dealing, or a duplicate")                             \
   X(level_known, "a protocol level that is not above the one the member has announced")                           \
   X(level_missing, "a rule that starts only when all members have announced its level")                           \
+  X(earlier_blocks, "a vote on other blocks than those that the accumulator lacks")                               \
   X(share_missing, "this hospital has no share of the sharing in force")                                          \
   X(admission_taken, "an identity that has keys already, or is admitted for somebody else")                       \
   X(admission_unknown, "SUP has no admission of this identity for this newcomer")                                 \

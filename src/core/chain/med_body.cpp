@@ -95,4 +95,13 @@ RecordProof RecordProver::prove(std::size_t bundle, std::size_t record) {
       {group->doctor, holder.hospital, line.record, line.written}, hashed.records.prove(record), hashed.head, transactions_.prove(bundle)};
 }
 
+std::optional<RecordProof> RecordProver::prove_if(const TransactionHash& htxm, std::size_t bundle, std::size_t record) {
+  const std::vector<Bundle>& all = body_.bundles.items;
+  while (bundle < all.size() && record >= all[bundle].records()) record -= all[bundle++].records();
+  if (bundle >= all.size()) return std::nullopt;
+  RecordProof proof = prove(bundle, record);
+  if (hash_of(proof.terms) != htxm) return std::nullopt;
+  return proof;
+}
+
 }  // namespace caduceus

@@ -84,6 +84,8 @@ class RecordProver {
 
   // Proves the record at this place of this bundle. REQUIRES: both are there (CHECK).
   [[nodiscard]] RecordProof prove(std::size_t bundle, std::size_t record);
+  // Proves htxM if it is at this place. `record` may count on through the following bundles.
+  [[nodiscard]] std::optional<RecordProof> prove_if(const TransactionHash& htxm, std::size_t bundle, std::size_t record);
 
  private:
   struct Hashed {

@@ -13,7 +13,7 @@ namespace caduceus {
 struct SupRoots {
   BlockHash anchor{};        // hash of the newest anchored Mblock
   Height anchor_height;      // on MED
-  Bytes32 anchored_branch{};  // Merkle root of the Mblock hashes that this block anchors
+  Bytes32 anchored_branch{};  // Merkle root of the Mblock hashes that this block anchors; from level 4, of all up to the anchor
   Bytes32 revocations{};     // of the revocation trie
   Bytes32 state{};           // of everything else
 

@@ -1,5 +1,7 @@
 #include "core/med/anchored_client.h"
 
+#include <algorithm>
+
 #include "core/med/pow.h"
 #include "core/med/query.h"
 
@@ -58,11 +60,14 @@ Result<std::optional<CommitProof>> AnchoredClient::certificate_above(const Ask& 
 
 Result<void> AnchoredClient::advance(const Ask& ask) {
   TRY(const auto proof, certificate(ask, Height(UINT64_MAX)));
-  if (!proof) return {};
-  const bool is_higher = Block::anchored_by(*proof).height > anchor_.height;
-  if (is_of_ended_committee(committees(), *proof)) return is_higher ? lacks() : Result<void>();  // an honest node may lag
-  as_of_ = std::max(as_of_, proof->block.time);
-  if (is_higher) anchor_ = Block::anchored_by(*proof);
+  return proof ? move_to(*proof) : Result<void>();
+}
+
+Result<void> AnchoredClient::move_to(const CommitProof& proof) {
+  const bool is_higher = Block::anchored_by(proof).height > anchor_.height;
+  if (is_of_ended_committee(committees(), proof)) return is_higher ? lacks() : Result<void>();  // an honest node may lag
+  as_of_ = std::max(as_of_, proof.block.time);
+  if (is_higher) anchor_ = Block::anchored_by(proof);
   return {};
 }
 
@@ -86,7 +91,7 @@ Result<std::vector<MblockHeader>> AnchoredClient::headers(const Ask& ask, Block 
 }
 
 // REQUIRES: the block is not above the anchor.
-Result<void> AnchoredClient::prove_final(const Ask& ask, const Block& block) {
+Result<void> AnchoredClient::prove_by_headers(const Ask& ask, const Block& block) {
   final_[anchor_.height] = anchor_.hash;
   if (const auto there = final_.find(block.height); there != final_.end()) {
     return there->second == block.hash ? Result<void>() : lied(Reject::mblock_below_root);
@@ -103,19 +108,36 @@ Result<void> AnchoredClient::prove_final(const Ask& ask, const Block& block) {
   return {};
 }
 
-Result<std::optional<Place>> AnchoredClient::find(const Ask& ask, const TransactionHash& htxm) {
-  TRY(Response response, ask(AskPlace{htxm}));
-  if (std::holds_alternative<Refusal>(response)) return std::nullopt;
-  auto* const place = std::get_if<Place>(&response);
-  if (place == nullptr) return lied(Reject::reply_kind);
-  const MblockHeader& header = place->header;
-  const Block block{mblock_hash(header), header.height};
-  if (header.target > trust_.parameters.easiest_target || !meets_target(block.hash, header.target)) return lied(Reject::mblock_work);
-  if (const auto holds = verify(header.transactions, htxm, place->proof); !holds) return lied(holds.error());
-  if (place->is_final && block.height > anchor_.height) TRY_VOID(advance(ask));
-  place->is_final = place->is_final && block.height <= anchor_.height;
-  if (place->is_final) TRY_VOID(prove_final(ask, block));
-  return std::move(*place);
+// At every level, all leaves under `anchored_branch` are final blocks. REQUIRES: the certificate was checked.
+Result<void> AnchoredClient::prove_final(const Ask& ask, const Block& block, const Places& shown) {
+  const auto path = std::ranges::find(shown.paths.items, block.height.value(), &MerkleProof::index);
+  if (path == shown.paths.items.end() || !shown.certificate || is_of_ended_committee(committees(), *shown.certificate)) {
+    return prove_by_headers(ask, block);
+  }
+  const auto holds = verify(shown.certificate->block.roots.anchored_branch, block.hash, *path);
+  return holds ? Result<void>() : lied(holds.error());
+}
+
+Result<std::vector<std::optional<Place>>> AnchoredClient::places(const Ask& ask, std::span<const TransactionHash> records, Places shown) {
+  std::vector<std::optional<Place>>& all = shown.places.items;
+  if (all.empty() || all.size() > records.size()) return lied(Reject::reply_kind);
+  if (shown.certificate && std::ranges::any_of(all, [](const std::optional<Place>& place) { return place && place->is_final; })) {
+    TRY_VOID(check_certificate(ask, *shown.certificate));
+    TRY_VOID(move_to(*shown.certificate));
+  }
+  std::map<Height, MblockHash> claimed;  // lowest first, since the headers above one block prove the next ones
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!all[i]) continue;
+    Place& place = *all[i];
+    const MblockHeader& header = place.header;
+    const MblockHash block = mblock_hash(header);
+    if (header.target > trust_.parameters.easiest_target || !meets_target(block, header.target)) return lied(Reject::mblock_work);
+    if (const auto holds = verify(header.transactions, records[i], place.proof); !holds) return lied(holds.error());
+    place.is_final = place.is_final && header.height <= anchor_.height;
+    if (place.is_final && claimed.try_emplace(header.height, block).first->second != block) return lied(Reject::mblock_below_root);
+  }
+  for (const auto& [height, block] : claimed) TRY_VOID(prove_final(ask, {block, height}, shown));
+  return std::move(all);
 }
 
 Result<void> AnchoredClient::fetch_anchor(const Ask& ask) {

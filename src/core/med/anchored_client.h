@@ -1,6 +1,6 @@
 // Reads MED from SUP's certified anchor backwards (docs/protocol.md §9, "A wallet's client"). It loads no history: a
-// block is final if hashes lead from it up to a certified anchor, and that takes two stretches of headers at most, however
-// long the chain is. It asks one node at a time, and believes none.
+// block is final if a Merkle path leads from it to a certified Sblock. Without a path, headers have to lead up to a
+// certified anchor, which takes two stretches of them at most. It asks one node at a time, and believes none.
 #pragma once
 
 #include <functional>
@@ -25,8 +25,9 @@ class AnchoredClient {
   [[nodiscard]] Result<void> advance(const Ask& ask);
   // Fetches the header of that anchor, which state() needs.
   [[nodiscard]] Result<void> fetch_anchor(const Ask& ask);
-  // Finds a record's block. Its `is_final` is proved; of another block only the work is. Nothing: the node shows none.
-  [[nodiscard]] Result<std::optional<Place>> find(const Ask& ask, const TransactionHash& htxm);
+  // Checks a node's answer about these records, and returns the places of the first ones, at least one. `is_final` is
+  // proved; of another block only the work is. The node is asked only for new committees, and about blocks without a path.
+  [[nodiscard]] Result<std::vector<std::optional<Place>>> places(const Ask& ask, std::span<const TransactionHash> records, Places shown);
   // Reads what stands under a key after the newest anchor.
   [[nodiscard]] Result<std::optional<Bytes>> state(const Ask& ask, const Bytes& key);
   // Checks a node's response to `asked`, moves on to its anchor, and returns what stands under the keys. Returns no values
@@ -52,7 +53,10 @@ class AnchoredClient {
  private:
   [[nodiscard]] Result<std::optional<CommitProof>> certificate(const Ask& ask, Height most);
   [[nodiscard]] Result<void> check_certificate(const Ask& ask, const CommitProof& proof);
-  [[nodiscard]] Result<void> prove_final(const Ask& ask, const Block& block);
+  // REQUIRES: the certificate was checked.
+  [[nodiscard]] Result<void> move_to(const CommitProof& proof);
+  [[nodiscard]] Result<void> prove_final(const Ask& ask, const Block& block, const Places& shown);
+  [[nodiscard]] Result<void> prove_by_headers(const Ask& ask, const Block& block);
 
   LightClient::Trust trust_;
   MblockHeader known_;

@@ -25,10 +25,18 @@ class anchored_client : public testing::Test {
     draft.transactions = transaction_tree(body).root();
     return MedMiner::work_on(draft);
   }
-  std::string found() {
-    const auto shown = client.find(ask, htxm);
+  // Returns an answer of level 4.
+  [[nodiscard]] Places with_path() const {
+    std::vector<MblockHash> hashes(6001);
+    for (std::size_t at = 0; at < hashes.size(); ++at) hashes[at] = mblock_hash(node.chain[at]);
+    const MerkleTree tree(hashes);
+    return {{{place}}, hospitals.anchor(net, node.chain[6000], Height(6000), tree.root()), {{tree.prove(5)}}};
+  }
+  std::string found() { return found({{{place}}, node.anchors.back()}); }
+  std::string found(const Places& answer) {
+    const auto shown = client.places(ask, std::vector(AskPlaces::most, htxm), answer);
     if (!shown) return shown.error().reason.empty() ? "not shown" : shown.error().reason;
-    return (*shown)->is_final ? "final" : "in a block";
+    return shown->front()->is_final ? "final" : "in a block";
   }
 
   static constexpr NetworkId net{7};
@@ -41,8 +49,9 @@ class anchored_client : public testing::Test {
   Place place;
   TransactionHash htxm{};
   std::size_t loaded = 0;  // headers
+  std::size_t questions = 0;
   const AnchoredClient::Ask ask = [this](const Request& request) -> Result<Response> {
-    if (std::holds_alternative<AskPlace>(request)) return place;
+    ++questions;
     const Reply reply = node.reply(std::get<Question>(request));
     if (const auto* const list = std::get_if<HeaderList>(&reply)) loaded += list->headers.items.size();
     return reply;
@@ -56,6 +65,30 @@ TEST_F(anchored_client, an_old_record_and_the_newest_state_take_one_list_of_head
   EXPECT_EQ(client.state(ask, {1}).value(), std::nullopt);
   EXPECT_EQ(client.known(), node.chain[6000]);
   EXPECT_EQ(loaded, HeaderList::most + 1003);
+}
+
+TEST_F(anchored_client, a_path_proves_an_old_record_in_4_kb_and_a_page_without_a_question) {
+  Places answer = with_path();
+  const std::size_t for_a_century = (26 - answer.paths.items[0].path.items.size()) * sizeof(Bytes32);
+  EXPECT_LE(encode(answer).size() + for_a_century, 4000U);
+  answer.places.items.resize(AskPlaces::most, place);
+  EXPECT_EQ(found(answer), "final");
+  EXPECT_EQ(questions, 0U);
+}
+
+TEST_F(anchored_client, a_path_proves_only_its_own_block_under_a_valid_certificate) {
+  const Places good = with_path();
+  const Place orphan{with_record(4, 2000), 0, true, place.proof};
+  EXPECT_EQ(found({good.places, std::nullopt, good.paths}), "in a block");
+  EXPECT_EQ(found({{{orphan}}, good.certificate, good.paths}), "merkle_root");
+  EXPECT_EQ(found({{{place, orphan}}, good.certificate, good.paths}), "mblock_below_root");
+  EXPECT_EQ(found({good.places, node.anchors.back(), good.paths}), "merkle_root");
+  const CommitProof foreign = TestCommittee(2).anchor(net, node.chain[6000], Height(6000), good.certificate->block.roots.anchored_branch);
+  EXPECT_EQ(found({good.places, foreign, good.paths}), "multi_signature_invalid");
+  EXPECT_EQ(found(Places()), "reply_kind");
+  EXPECT_EQ(client.places(ask, {&htxm, 1}, {{{place, place}}}).error().reason, "reply_kind");
+  htxm[0] ^= 1U;
+  EXPECT_EQ(found(good), "record_proof_other");
 }
 
 TEST_F(anchored_client, a_gap_in_a_nodes_certificates_costs_only_the_headers_across_it) {

@@ -11,13 +11,9 @@ namespace caduceus::med {
 namespace {
 
 Bytes32 climb(ByteView leaf, const WayUp& way) {
-  constexpr Byte node_tag = 1;
   Bytes32 hash = MerkleTree::hash_leaf(leaf);
   for (const Sibling& sibling : way) {
-    ByteArray<65> node{node_tag};
-    std::ranges::copy(sibling.is_left ? sibling.hash : hash, node.begin() + 1);
-    std::ranges::copy(sibling.is_left ? hash : sibling.hash, node.begin() + 33);
-    hash = sha256(node);
+    hash = sibling.is_left ? MerkleTree::hash_node(sibling.hash, hash) : MerkleTree::hash_node(hash, sibling.hash);
   }
   return hash;
 }
@@ -52,6 +48,11 @@ Checked<void> check_above(const LightClient::Trust& trust, const Receipt& receip
   if (height != roots.anchor_height) return reject(Reject::mblock_height);
   if (below && *below != roots.anchor) return reject(Reject::mblock_parent);
   return {};
+}
+
+Checked<void> check_in_chain(const Receipt& receipt) {
+  const bool holds = receipt.anchor && climb(mblock_hash(receipt.block), receipt.in_chain) == receipt.anchor->block.roots.anchored_branch;
+  return holds ? Checked<void>() : reject(Reject::merkle_root);
 }
 
 Checked<void> check_proof(const Receipt& receipt) {
@@ -113,11 +114,13 @@ tl::expected<ReceiptStanding, ReceiptFault> check(const LightClient::Trust& trus
     if (!is_signed) return fault(ReceiptPart::anchor, is_signed.error());
   }
   if (const auto block = check_work(trust, receipt.block); !block) return fault(ReceiptPart::block, block.error());
-  if (const auto above = check_above(trust, receipt); !above) return fault(ReceiptPart::above, above.error());
+  const bool is_short = !receipt.in_chain.empty();
+  const auto above = is_short ? check_in_chain(receipt) : check_above(trust, receipt);
+  if (!above) return fault(ReceiptPart::above, above.error());
   if (const auto proof = check_proof(receipt); !proof) return fault(ReceiptPart::proof, proof.error());
   if (record_hash(receipt.salt, receipt.record) != receipt.terms.record) return fault(ReceiptPart::record, Reject::record_hash);
   if (!receipt.anchor) return ReceiptStanding::open;
-  return final_block(receipt) == mblock_hash(receipt.block) ? ReceiptStanding::confirmed : ReceiptStanding::lost;
+  return is_short || final_block(receipt) == mblock_hash(receipt.block) ? ReceiptStanding::confirmed : ReceiptStanding::lost;
 }
 
 }  // namespace caduceus::med

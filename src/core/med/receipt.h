@@ -28,6 +28,7 @@ struct Receipt {
   std::vector<MblockHeader> above;
   std::optional<CommitProof> anchor;  // nothing: no hospital has confirmed a block as high
   std::vector<EpochEnd> epochs{};  // lead from genesis to the committee that signed the anchor
+  WayUp in_chain{};  // in a short receipt, in place of `above`: from the block's hash to the anchor's `anchored_branch`
 
   friend bool operator==(const Receipt&, const Receipt&) = default;
 };
@@ -59,7 +60,7 @@ enum class ReceiptStanding : std::uint8_t {
 
 // Checks a receipt against genesis alone, part by part, in the order of ReceiptPart: so of several faults the one is named on which the others
 // rest. Errors: of the epoch as CommitteeChain::add(); of the anchor as verify() of a CommitProof; of headers Reject::mblock_version, mblock_target,
-// mblock_work, mblock_height, mblock_parent; of the proof merkle_root and record_proof_other; of the record record_hash.
+// mblock_work, mblock_height, mblock_parent, merkle_root; of the proof merkle_root and record_proof_other; of the record record_hash.
 [[nodiscard]] tl::expected<ReceiptStanding, ReceiptFault> check(const LightClient::Trust& trust, const Receipt& receipt);
 
 }  // namespace caduceus::med

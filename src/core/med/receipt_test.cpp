@@ -71,6 +71,17 @@ class receipts : public testing::Test {
   Receipt receipt;
 };
 
+TEST_F(receipts, a_path_stands_in_for_the_headers) {
+  const MerkleTree tree(std::vector{mblock_hash(miner.genesis), mblock_hash(receipt.block), mblock_hash(receipt.above[0])});
+  receipt.anchor = hospitals().anchor(receipts_net, receipt.above[0], Height(9), tree.root());
+  receipt.above.clear();
+  receipt.in_chain = way_up(tree.prove(1));
+  EXPECT_EQ(checked(), ReceiptStanding::confirmed);
+  expect_that_bytes_count(receipt.in_chain.back().hash, ReceiptPart::above, 8);
+  receipt.anchor.reset();
+  EXPECT_EQ(checked().error(), (ReceiptFault{ReceiptPart::above, Reject::merkle_root}));
+}
+
 TEST_F(receipts, a_confirmed_record_is_unchanged) { EXPECT_EQ(checked(), ReceiptStanding::confirmed); }
 
 TEST_F(receipts, the_way_up_is_right_from_every_leaf) {

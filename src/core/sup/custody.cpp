@@ -367,6 +367,7 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   if (const auto* endings = std::get_if<AppendEndings>(&word)) return append_endings(state, terms.hospital, *endings);
   if (const auto* key = std::get_if<RegisterTlsKey>(&word)) return register_tls_key(state, terms.hospital, *key);
   if (const auto* vote = std::get_if<SettingVote>(&word)) return vote_on_setting(state, seated, terms.hospital, *vote, now);
+  if (const auto* earlier = std::get_if<EarlierBlocks>(&word)) return vote_on_earlier_blocks(state, seated, *seat, *earlier);
   Dealing dealing(state, rules, now);
   if (const auto* join = std::get_if<JoinRound>(&word)) return dealing.join(terms.hospital, *join);
   if (const auto* deals = std::get_if<Deals>(&word)) return dealing.deal(&terms.hospital, *deals);

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/sup/anchored_blocks.h"
 #include "core/sup/endings.h"
 #include "core/sup/seating.h"
 #include "core/sup/settings.h"
@@ -117,7 +118,7 @@ struct Admit {
 
 // CustodyWord is what a tx_custody can say.
 using CustodyWord = std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings,
-                                 RegisterTlsKey, SettingVote>;
+                                 RegisterTlsKey, SettingVote, EarlierBlocks>;
 
 enum class RoundPhase : Byte { keys, deals, verdicts, receipts, over };
 constexpr bool is_known(RoundPhase phase) { return phase <= RoundPhase::over; }

@@ -14,9 +14,10 @@ constexpr Level tls_keys_level = 3;  // tls_keys.h
 constexpr Level time_back_level = 3;  // a block may be earlier than its parent
 constexpr Level locks_level = 3;  // keyslots of version 4, and the lookup of patients
 constexpr Level settings_level = 3;  // settings.h
+constexpr Level accumulator_level = 4;  // anchored_blocks.h
 // This program announces the highest level of which it has a rule. Level 3 is released and frozen. New rules belong to
-// level 4, and the first of them raises this constant.
-constexpr Level newest_level = endings_level;
+// level 4.
+constexpr Level newest_level = accumulator_level;
 
 struct AnnounceLevel {
   Level level = newest_level;

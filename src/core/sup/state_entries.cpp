@@ -58,6 +58,7 @@ Bytes StateKey::setting_vote(Setting setting, const Identity& member) {
   return key(Table::setting, Byte{1}, static_cast<Byte>(setting), hashed(member));
 }
 Bytes StateKey::vote_routing(EpochNumber epoch) { return key(Table::setting, Byte{2}, epoch); }
+Bytes StateKey::anchored_vote(const EncodedG2& voter) { return key(Table::anchored, keccak256(encode(voter))); }
 
 Checked<void> check_named(const std::optional<SblockRecord>& named, const MblockHeader& header) {
   if (!named || named->hash != header.sblock) return reject(Reject::observed_sblock);

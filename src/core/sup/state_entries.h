@@ -134,6 +134,7 @@ enum class Table : Byte {
   tls_key = 21,
   expired = 22,
   setting = 23,
+  anchored = 24,
 };
 
 enum class Setting : Byte;
@@ -180,6 +181,9 @@ struct StateKey {
   static Bytes setting(Setting setting);
   static Bytes setting_vote(Setting setting, const Identity& member);
   static Bytes vote_routing(EpochNumber epoch);
+  // The next keys are those of the accumulator, and of the vote that a consensus key has cast (anchored_blocks.h).
+  static Bytes anchored() { return table(Table::anchored); }
+  static Bytes anchored_vote(const EncodedG2& voter);
 
   // Returns the byte with which all keys of a table begin.
   static Bytes table(Table table) { return {static_cast<Byte>(table)}; }

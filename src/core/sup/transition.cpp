@@ -6,7 +6,6 @@
 #include "core/base/check.h"
 #include "core/sup/custody.h"
 #include "core/sup/levels.h"
-#include "core/trie/merkle_tree.h"
 
 namespace caduceus::sup {
 
@@ -21,6 +20,7 @@ Transition::Transition(const SupState& parent, const BlockPlace& place, const An
       revocations_(parent.revocations()),
       tip_(parent.tip()),
       observed_(parent.observed()),
+      parent_anchor_(parent.anchor()),
       anchor_(parent.anchor()) {
   if (place_.time < tip_.time && parent.lets_time_go_back()) go_back();
   expire();
@@ -273,8 +273,9 @@ std::shared_ptr<const SupState> Transition::state() {
     page.items.assign(from, from + static_cast<std::ptrdiff_t>(std::min(most_in_page, emergencies_.size() - begin)));
     state_.put(StateKey::emergency_page(place_.height, static_cast<std::uint16_t>(begin / most_in_page)), encode(page));
   }
+  const Bytes32 branch = accumulate_anchored(state_, parent_anchor_, anchored_);
   PatriciaTrie state = state_.updated(), revocations = revocations_.updated();
-  const SupRoots roots{anchor_.block, anchor_.height, MerkleTree(anchored_).root(), revocations.root(), state.root()};
+  const SupRoots roots{anchor_.block, anchor_.height, branch, revocations.root(), state.root()};
   return std::make_shared<const SupState>(roots, std::move(state), std::move(revocations));
 }
 

@@ -80,6 +80,7 @@ class Transition {
   SblockTip tip_;                    // this block
   std::vector<ObservedBlock> observed_;  // blocks above the new anchor
   std::uint64_t next_observed_ = 0;      // number of the next observed block
+  Anchor parent_anchor_;
   Anchor anchor_;
   std::vector<MblockHash> anchored_;
   std::vector<TransactionHash> emergencies_;

@@ -1,14 +1,17 @@
 
 #include "host/hospital/hospital_node.h"
 
+#include <iostream>
+
 #include "core/med/emr_index.h"
+#include "core/sup/custody.h"
 #include "core/trie/trie_update.h"
 
 namespace caduceus {
 
 Result<std::unique_ptr<HospitalNode>> HospitalNode::open(boost::asio::io_context& loop, const sup::Genesis& genesis, SupMember member,
                                                          Stores stores, std::vector<Identity> med_peers, Options options) {
-  std::unique_ptr<HospitalNode> node(new HospitalNode());
+  std::unique_ptr<HospitalNode> node(new HospitalNode(loop));
   MedTerms terms = MedTerms::of(genesis);
   terms.committees = member.committees;
   terms.folder = options.folder;
@@ -35,6 +38,22 @@ void HospitalNode::start(Transport& sup, Transport& med) {
   std::vector<MblockHeader> held;
   for (const med::HeldHeader* one : tree.valid_bodies()) held.push_back(one->header);
   sup_->seen(held);
+  med_->tree().start();
+  complete_accumulator();
+}
+
+void HospitalNode::complete_accumulator() {
+  const auto anchored = sup::anchored_blocks(TrieDraft(sup_->state().state()));
+  const bool is_complete = anchored && anchored->begin == 0;
+  const auto own = anchored ? med_->tree().first(is_complete ? anchored->end : anchored->begin) : std::nullopt;
+  if (own && is_complete) {
+    std::clog << (own == anchored ? "final records have short proofs\n"
+                                  : "ALARM: the final blocks of MED here are not those that SUP has anchored: run caduceus chain verify\n");
+    return;
+  }
+  // SUP takes a repeated vote only if the hospital has a new key.
+  if (own) sup_->speak(encode(sup::CustodyWord(sup::EarlierBlocks{*own})), [](const sup::Reply& /*reply*/) {});
+  voting_.after(std::chrono::seconds(own ? 5 : 1), [this] { complete_accumulator(); });
 }
 
 void HospitalNode::executed(const std::vector<med::Chain::Executed>& blocks) {

@@ -39,11 +39,14 @@ class HospitalNode {
   void start(Transport& sup, Transport& med);
 
  private:
-  HospitalNode() = default;
+  explicit HospitalNode(boost::asio::io_context& loop) : voting_(loop) {}
+  // Votes on the blocks that SUP's accumulator lacks, until it has them (core/sup/anchored_blocks.h).
+  void complete_accumulator();
   void executed(const std::vector<med::Chain::Executed>& blocks);
 
   std::unique_ptr<SupServer> sup_;
   std::unique_ptr<MedServer> med_;
+  Timer voting_;
 };
 
 // Shows a hospital's record keeping both chains, by the hospital's own nodes.

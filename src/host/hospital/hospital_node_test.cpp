@@ -6,6 +6,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include "core/sup/custody.h"
 #include "host/net/loopback.h"
 #include "host/store/memory_store.h"
 #include "test/med_world.h"
@@ -147,6 +148,23 @@ TEST_F(hospital_node, one_that_was_away_comes_back_to_the_anchored_chain) {
   miner_.reset();
   start_miner();
   ASSERT_TRUE(run_until([&] { return all_have_anchored(before + 5); }));
+}
+
+TEST_F(hospital_node, level_4_gives_paths_to_earlier_blocks_even_at_one_that_was_away) {
+  ASSERT_TRUE(run_until([&] { return all_have_anchored(3); }));
+  for (const auto& one : hospitals_)
+    one->node->sup().speak(encode(sup::CustodyWord(sup::AnnounceLevel{})), [](const sup::Reply& /*reply*/) {});
+  ASSERT_TRUE(run_until([&] { return sup::anchored_blocks(TrieDraft(hospitals_[0]->node->sup().state().state())).has_value(); }));
+  const auto proves_first_block = [&](std::size_t i) {
+    HospitalNode& node = *hospitals_[i]->node;
+    const SupRoots& roots = node.sup().state().roots;
+    const auto paths = node.med().tree().paths({1}, roots);
+    return !paths.empty() && verify(roots.anchored_branch, mblock_hash(*node.med().node().store().header_at(Height(1))), paths[0]);
+  };
+  hospitals_[3].reset();
+  ASSERT_TRUE(run_until([&] { return proves_first_block(0); }));
+  start(3);
+  EXPECT_TRUE(run_until([&] { return proves_first_block(3); }));
 }
 
 TEST_F(hospital_node, med_goes_on_while_sup_is_silent) {

@@ -12,14 +12,6 @@ using Columns = MedStore::Columns;
 constexpr std::size_t most_step_bytes = 4U << 20U;
 constexpr std::uint64_t most_step_blocks = 256;
 
-// PrunedRecordKey points to a record whose htxM begins with these bytes.
-struct PrunedRecordKey {
-  ByteArray<8> start{};
-  Height height;
-  std::uint32_t number = 0;  // counts the block's records
-  static auto fields(auto& self, auto visit) { return visit(self.start, self.height, self.number); }
-};
-
 // DeflatedBody is a PrunedBody on disk. More than half of its encoding is names, times and counts, which repeat.
 struct DeflatedBody {
   static constexpr std::size_t most_bytes = 2 * MedBody::most_bytes;
@@ -159,7 +151,7 @@ Result<Height> last_final(const store::Store& store) {
   return last;
 }
 
-Result<std::vector<PrunedRecord>> find_pruned_record(const store::Store& store, const TransactionHash& htxm) {
+Result<std::vector<PrunedRecordKey>> pruned_record_keys(const store::Store& store, const TransactionHash& htxm) {
   constexpr std::size_t most = 16;  // a hospital can publish one record many times
   const ByteView start = ByteView(htxm).first(sizeof(PrunedRecordKey::start));
   std::vector<PrunedRecordKey> keys;
@@ -168,6 +160,11 @@ Result<std::vector<PrunedRecord>> find_pruned_record(const store::Store& store, 
     if (const auto one = decode<PrunedRecordKey>(key)) keys.push_back(*one);
     return keys.size() < most;
   }));
+  return keys;
+}
+
+Result<std::vector<PrunedRecord>> find_pruned_record(const store::Store& store, const TransactionHash& htxm) {
+  TRY(const auto keys, pruned_record_keys(store, htxm));
   std::vector<PrunedRecord> found;
   for (const PrunedRecordKey& key : keys) {
     TRY(const auto body, pruned_body(store, key.height));

@@ -41,6 +41,16 @@ void put_pruned_records(store::Batch& batch, Height height, const PrunedBody& bo
 // Returns the greatest height in the column `final`.
 [[nodiscard]] Result<Height> last_final(const store::Store& store);
 
+// PrunedRecordKey points to a record whose htxM begins with these bytes.
+struct PrunedRecordKey {
+  ByteArray<8> start{};
+  Height height;
+  std::uint32_t number = 0;  // counts the block's records
+  static auto fields(auto& self, auto visit) { return visit(self.start, self.height, self.number); }
+};
+// Returns where the pruned blocks may have a record, and reads none of them.
+[[nodiscard]] Result<std::vector<PrunedRecordKey>> pruned_record_keys(const store::Store& store, const TransactionHash& htxm);
+
 struct PrunedRecord {
   MblockHash block{};
   med::Archive::RecordPlace place;

@@ -89,13 +89,13 @@ Result<std::unique_ptr<MedServer>> MedServer::open(boost::asio::io_context& loop
 
 MedServer::MedServer(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers, std::unique_ptr<MedStore> med_store,
                      store::Store& store, const Options& options)
-    : terms_(terms), store_(std::move(med_store)), mining_(options.mining), renewal_(loop) {
+    : terms_(terms), store_(std::move(med_store)), tree_(loop, *store_), mining_(options.mining), renewal_(loop) {
   pool_.emplace(loop, options.threads);
   MedNode::Events events{[this](PeerId from, Bytes content) { service_->on_request(from, std::move(content)); }, [this] { mine(); },
                          options.on_executed};
   node_ = std::make_unique<MedNode>(loop, terms_, std::move(peers), store, *store_, *pool_, options.threads, std::move(events),
                                     options.kept_bodies);
-  service_.emplace(terms_, *node_);
+  service_.emplace(terms_, *node_, tree_);
   if (!mining_) return;
   miner_.emplace(loop, mining_->threads, mining_->share, [this](med::Candidate found) {
     const auto taken = node_->mined(std::move(found));

@@ -75,6 +75,8 @@ class MedServer {
   void start(Transport& transport);
 
   [[nodiscard]] MedNode& node() { return *node_; }
+  // A hospital starts the tree. A miner, whom no wallet asks, hashes it only as far as questions take it.
+  [[nodiscard]] FinalTree& tree() { return tree_; }
   // Do what MedService's functions of these names do.
   void submit(med::Item item, MedService::Then then) { service_->submit(std::move(item), std::move(then)); }
   void pass_on_to(MedService::SubmitToSup sup) { service_->pass_on_to(std::move(sup)); }
@@ -88,6 +90,7 @@ class MedServer {
 
   MedTerms terms_;
   std::unique_ptr<MedStore> store_;
+  FinalTree tree_;
   std::optional<Mining> mining_;
   std::unique_ptr<MedNode> node_;
   std::optional<MedService> service_;

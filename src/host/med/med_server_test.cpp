@@ -139,6 +139,33 @@ TEST_F(med_server, mines_what_a_client_submits_and_proves_it_from_everywhere) {
   EXPECT_EQ(std::get<med::Status>(status).net, terms_.net);
 }
 
+TEST_F(med_server, answers_a_page_with_paths_once_the_certificate_has_the_trees_root) {
+  EXPECT_TRUE(std::holds_alternative<med::Places>(ask(0, med::Question(med::AskPlaces::probe))));
+  nodes_[1].reset();  // one miner makes no forks
+  std::vector<TransactionHash> records{TransactionHash{1}};
+  const auto page = [&] { return std::get<med::Places>(ask(0, med::AskPlaces{{records}})); };
+  for (std::uint16_t slot = 1; slot <= 2; ++slot) {
+    const med::SignedBundle bundle = world_.round(0, now(), slot);
+    ASSERT_EQ(reason(ask(0, med::Submit{bundle})), "");
+    records.push_back(record_hashes(bundle.bundle).front());
+    ASSERT_TRUE(run_until([&] { return page().places.items.at(slot).has_value(); }));
+  }
+  const MblockHeader top = chain(0).best().header;
+  std::vector<MblockHash> hashes;
+  for (const med::HeldHeader* at = &chain(0).best(); at != nullptr; at = at->parent) hashes.insert(hashes.begin(), at->hash);
+  nodes_[0]->server->node().follow(committee_.anchor(terms_.net, top, Height(5)));
+  ASSERT_TRUE(run_until([&] { return page().certificate.has_value(); }));
+  EXPECT_TRUE(page().paths.items.empty());
+
+  nodes_[0]->server->node().follow(committee_.anchor(terms_.net, top, Height(6), MerkleTree(hashes).root()));
+  const med::Places shown = page();
+  EXPECT_EQ(shown.paths.items.size(), 2U);
+  med::AnchoredClient client({terms_.committees, terms_.parameters, terms_.genesis}, terms_.genesis);
+  const auto unasked = [](const med::Request& /*request*/) -> Result<med::Response> { return Refusal(); };
+  const auto places = client.places(unasked, records, shown).value();
+  EXPECT_TRUE(!places.at(0) && places.at(1).value().is_final && places.at(2).value().is_final);
+}
+
 TEST_F(med_server, goes_on_after_a_restart_and_catches_up) {
   ASSERT_TRUE(run_until([&] { return height(2) >= 5 && has_on_disk(2, MedStore::Columns::bodies, chain(2).best().hash); }));
   nodes_[2].reset();

@@ -32,10 +32,16 @@ void MedService::on_request(PeerId from, Bytes content) {
       return [this, answer, item = verified(std::move(submit->item), own)] { answer(take(std::move(*item))); };
     }
     return [this, from, answer, request = std::move(decoded->request)] {
-      node_.answer(from, [this, answer, request] {
+      node_.answer(from, [this, from, answer, request] {
         std::visit(
             [&](const auto& asked) {
-              if constexpr (!std::is_same_v<std::decay_t<decltype(asked)>, med::Submit>) answer(respond(asked));
+              using Asked = std::decay_t<decltype(asked)>;
+              if constexpr (std::is_same_v<Asked, med::AskPlaces>) {
+                const auto until = std::chrono::steady_clock::now() + longest_search;
+                go_on(from, std::make_shared<PlaceSearch>(search_for(asked.records.items)), until, answer);
+              } else if constexpr (!std::is_same_v<Asked, med::Submit>) {
+                answer(respond(asked));
+              }
             },
             request);
       });
@@ -140,24 +146,53 @@ RecordProver* MedService::prover_of(const MblockHash& block) const {
 med::Response MedService::respond(const med::Question& asked) const {
   const auto* const wanted = std::get_if<med::AskRecord>(&asked);
   if (wanted == nullptr) return node_.node().answer(asked);
+  if (*wanted == med::AskPlaces::probe) return med::Places{};
   const auto place = node_.store().place_of(wanted->block, wanted->htxm);
   RecordProver* const prover = place ? prover_of(wanted->block) : nullptr;
   return prover == nullptr ? med::Reply(med::NotHeld{}) : med::Reply(prover->prove(place->bundle, place->record));
 }
 
-med::Response MedService::respond(const med::AskPlace& asked) const {
-  const Height best = node_.node().chain().best().height();
-  for (const MblockHash& block : node_.store().blocks_with(asked.htxm)) {
-    const med::HeldHeader* held = node_.node().chain().headers().find(block);
+PlaceSearch MedService::search_for(std::span<const TransactionHash> records) const {
+  const auto open = [this](const MblockHash& block) -> std::optional<PlaceSearch::Block> {
+    const med::Chain& chain = node_.node().chain();
+    const med::HeldHeader* held = chain.headers().find(block);
     const auto height = held == nullptr ? node_.store().height_of(block) : held->height();
     const auto header = height ? header_at(*height) : std::nullopt;
-    const auto place = node_.store().place_of(block, asked.htxm);
-    RecordProver* const prover = header && mblock_hash(*header) == block && place ? prover_of(block) : nullptr;
-    if (prover == nullptr) continue;
-    return med::Place{*header, best.value() - height->value(), *height <= node_.node().chain().anchor().height(),
-                      prover->prove(place->bundle, place->record)};
-  }
+    RecordProver* const prover = header && mblock_hash(*header) == block ? prover_of(block) : nullptr;
+    if (prover == nullptr) return std::nullopt;
+    return PlaceSearch::Block{{*header, chain.best().height().value() - height->value(), *height <= chain.anchor().height(), {}}, prover};
+  };
+  return {node_.store(), records, open};
+}
+
+med::Response MedService::respond(const med::AskPlace& asked) const {
+  PlaceSearch search = search_for({&asked.htxm, 1});
+  search.step();
+  if (auto places = search.take(); places.front()) return *std::move(places.front());
   return refusal("record-not-here", "no block on this node's chain has this record");
+}
+
+void MedService::go_on(PeerId from, const std::shared_ptr<PlaceSearch>& search, std::chrono::steady_clock::time_point until,
+                       const Then& answer) {
+  search->step();
+  if (search->is_done() || std::chrono::steady_clock::now() >= until) return answer(certified(search->take()));
+  node_.answer(from, [this, from, search, until, answer] { go_on(from, search, until, answer); });
+}
+
+med::Places MedService::certified(std::vector<std::optional<med::Place>> places) {
+  med::Places shown{{std::move(places)}};
+  // The store, and with it the tree, may be a turn of the loop behind the chain.
+  med::Reply newest = node_.node().answer(med::AskAnchor{node_.store().root().height});
+  auto* const certificate = std::get_if<CommitProof>(&newest);
+  if (certificate == nullptr) return shown;
+  const SupRoots roots = certificate->block.roots;
+  std::set<std::uint64_t> heights;
+  for (const std::optional<med::Place>& place : shown.places.items) {
+    if (place && place->is_final && place->header.height <= roots.anchor_height) heights.insert(place->header.height.value());
+  }
+  shown.paths.items = tree_.paths(heights, roots);
+  shown.certificate = std::move(*certificate);
+  return shown;
 }
 
 }  // namespace caduceus

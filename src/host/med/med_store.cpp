@@ -280,16 +280,48 @@ std::optional<RecordProver> MedStore::prover(const MblockHash& block) const {
   return RecordProver(*std::move(rest));
 }
 
-std::vector<MblockHash> MedStore::blocks_with(const TransactionHash& htxm) const {
-  std::vector<MblockHash> blocks;
-  const auto read = store_.for_each_from(Columns::records, htxm, [&](ByteView key, ByteView) {
+std::vector<MedStore::Hint> MedStore::in_whole_blocks(const TransactionHash& htxm) const {
+  std::vector<Hint> hints;
+  const auto read = store_.for_each_from(Columns::records, htxm, [&](ByteView key, ByteView value) {
     if (!as_text(key).starts_with(as_text(htxm))) return false;
-    blocks.push_back(must_read(record<RecordKey>(key, "record's place")).block);
+    const auto at = must_read(record<RecordAt>(value, "record's place"));
+    hints.push_back({must_read(record<RecordKey>(key, "record's place")).block, {at.bundle, at.record}});
     return true;
   });
   if (!read) halt(read.error().message);
+  return hints;
+}
+
+std::vector<MblockHash> MedStore::blocks_with(const TransactionHash& htxm) const {
+  std::vector<MblockHash> blocks;
+  for (const Hint& one : in_whole_blocks(htxm)) blocks.push_back(one.block);
   for (const PrunedRecord& one : must_read(find_pruned_record(store_, htxm))) blocks.push_back(one.block);
   return blocks;
+}
+
+std::vector<MedStore::Hint> MedStore::hints_for(const TransactionHash& htxm) const {
+  std::vector<Hint> hints = in_whole_blocks(htxm);
+  for (const PrunedRecordKey& key : must_read(pruned_record_keys(store_, htxm))) {
+    if (const auto block = hash_at(key.height)) hints.push_back({*block, {0, key.number}});
+  }
+  return hints;
+}
+
+std::vector<MblockHash> MedStore::final_hashes(Height begin, Height end) const {
+  std::vector<MblockHash> hashes;
+  const auto next = [&] { return begin + hashes.size(); };
+  const auto read = store_.for_each_from(Columns::final_chain, encode(begin), [&](ByteView key, ByteView value) {
+    if (next() == end || must_read(record<Height>(key, "final chain")) != next()) return false;
+    hashes.push_back(must_read(record<MblockHash>(value, "final chain")));
+    return true;
+  });
+  if (!read) halt(read.error().message);
+  while (next() < end) {
+    const auto unwritten = hash_at(next());
+    if (!unwritten) halt("the store has lost the final block of height " + std::to_string(next().value()));
+    hashes.push_back(*unwritten);
+  }
+  return hashes;
 }
 
 }  // namespace caduceus

@@ -63,6 +63,15 @@ class MedStore final : public med::Archive {
   [[nodiscard]] std::optional<RecordPlace> place_of(const MblockHash& block, const TransactionHash& htxm) const override;
   // Returns the blocks that have this record. At most one of them is on any branch.
   [[nodiscard]] std::vector<MblockHash> blocks_with(const TransactionHash& htxm) const;
+  // Hint says where a record may be. RecordProver::prove_if() tells whether it is there.
+  struct Hint {
+    MblockHash block{};
+    RecordPlace place;
+  };
+  // Returns all hints for a record, and reads no body.
+  [[nodiscard]] std::vector<Hint> hints_for(const TransactionHash& htxm) const;
+  // Returns the hashes of the final blocks from `begin` to before `end`. REQUIRES: none of them is above root().
+  [[nodiscard]] std::vector<MblockHash> final_hashes(Height begin, Height end) const;
   // Returns what proves the records of a block, even of a pruned one.
   [[nodiscard]] std::optional<RecordProver> prover(const MblockHash& block) const;
 
@@ -90,6 +99,7 @@ class MedStore final : public med::Archive {
   void erase(const MblockHash& block);
   [[nodiscard]] std::optional<MblockHeader> header(const MblockHash& block) const;
   [[nodiscard]] std::optional<MblockHash> hash_at(Height height) const;
+  [[nodiscard]] std::vector<Hint> in_whole_blocks(const TransactionHash& htxm) const;
 
   store::Store& store_;
   TrieNodes nodes_;

@@ -6,6 +6,7 @@
 #include "core/med/pow.h"
 #include "host/med/med_check.h"
 #include "host/med/med_state_stream.h"
+#include "host/med/place_search.h"
 #include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/med_light.h"
@@ -428,6 +429,26 @@ class med_pruning : public med_store {
       const MblockHeader header = one.store->header_at(one.store->height_of(block).value()).value();
       EXPECT_TRUE(verify(header.transactions, htxm, one.store->prover(block).value().prove(place.bundle, place.record)));
     }
+    expect_page(one);
+    std::vector<MblockHash> hashes;
+    for (Height at; at <= one.store->root().height; ++at) hashes.push_back(mblock_hash(host.store->header_at(at).value()));
+    EXPECT_EQ(one.store->final_hashes({}, Height(hashes.size())), hashes);
+  }
+  // Searches for all records twice over, and for one whose hash only begins like a known one.
+  void expect_page(const Host& one) const {
+    std::vector<TransactionHash> page = records;
+    page.insert(page.end(), records.begin(), records.end());
+    page.emplace_back(records.front()).back() ^= 1U;
+    std::map<MblockHash, RecordProver> opened;
+    PlaceSearch search(*one.store, page, [&](const MblockHash& block) {
+      EXPECT_TRUE(opened.emplace(block, one.store->prover(block).value()).second) << "a block is read once";
+      return PlaceSearch::Block{{one.store->header_at(one.store->height_of(block).value()).value(), 0, true, {}}, &opened.at(block)};
+    });
+    while (!search.is_done()) search.step();
+    const auto places = search.take();
+    ASSERT_EQ(places.size(), page.size());
+    EXPECT_FALSE(places.back());
+    for (std::size_t i = 0; i + 1 < page.size(); ++i) EXPECT_TRUE(verify(places[i].value().header.transactions, page[i], places[i]->proof));
   }
   [[nodiscard]] MedStateReader reader_for(const Host& one) const {
     return {terms.committees, one.store->root(), *pruning_of(one.disk), {}};

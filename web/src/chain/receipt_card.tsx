@@ -166,7 +166,8 @@ function whatHolds(part: Shown, { block, above, signers, standing }: Outcome): s
   if (part === "block") return say("holds_block", { height });
   if (part === "anchor") return signers ? say("holds_anchor", { signers: formatList(signers) }) : say("no_anchor");
   if (standing === "lost") return say("other_above", { height });
-  return above?.length ? say("holds_above", { n: above.length }) : say("holds_above_0");
+  if (!above) return say("holds_among");
+  return above.length > 0 ? say("holds_above", { n: above.length }) : say("holds_above_0");
 }
 
 type Fact = [string, ComponentChildren];

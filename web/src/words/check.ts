@@ -33,6 +33,7 @@ export const { say, tell, table } = wordsOf({
   holds_block: ["Block {height} has its proof of work", "区块 {height} 的工作量证明有效"],
   holds_above: ["{n} more {n|block leads|blocks lead} from there to the confirmed one", "其后 {n} 个区块通向已确认的区块"],
   holds_above_0: ["It is the confirmed block itself", "它就是已确认的区块"],
+  holds_among: ["It is one of the confirmed blocks", "它是已确认的区块之一"],
   other_above: ["Another block {height} was confirmed", "得到确认的是另一个区块 {height}"],
   holds_anchor: ["{signers} confirmed it", "{signers} 已确认"],
   no_anchor: ["No hospital has confirmed it yet", "尚无医院确认"],

@@ -68,6 +68,7 @@ export interface SupHeader {
   isClosing: boolean; // it ends an epoch, and is no part of the chain
   anchor: Uint8Array; // the newest block of MED that is final
   anchorHeight: number;
+  anchored: Uint8Array; // a Merkle root over final blocks of MED
   hash: Uint8Array;
 }
 
@@ -83,8 +84,8 @@ function readHeader(from: Reader): SupHeader {
     const time = Number(from.u64());
     const [body, roots] = [from.take(32), from.take(closingRoots.length)];
     const first = new Reader(roots);
-    const [anchor, anchorHeight] = [first.take(32), Number(first.u64())];
-    header = { height, view, parent, time, body, isClosing: areEqual(roots, closingRoots), anchor, anchorHeight };
+    const [anchor, anchorHeight, anchored] = [first.take(32), Number(first.u64()), first.take(32)];
+    header = { height, view, parent, time, body, isClosing: areEqual(roots, closingRoots), anchor, anchorHeight, anchored };
   });
   return { ...header!, hash: H(textBytes("sblock"), bytes) };
 }

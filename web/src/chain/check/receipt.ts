@@ -35,7 +35,7 @@ export interface Outcome {
   signers?: string[];
   commit?: Commit;
   block?: MblockHeader;
-  above?: MblockHeader[];
+  above?: MblockHeader[]; // absent in a short receipt
   terms?: Terms;
   record?: Uint8Array;
 }
@@ -135,7 +135,8 @@ export function checkReceipt(text: string, genesis: Genesis): Outcome {
   };
   try {
     const file = step("file", () => parseFile(text));
-    step("version", () => expect(file.version === 1));
+    const isShort = Array.isArray(file.above) && file.above[0] instanceof Object;
+    step("version", () => expect(file.version === (isShort ? 2 : 1)));
     const ends = step("epoch", () => endsIn(file));
     step("network", () => expect(file.network === hexOf(genesis.network)));
     const commit = step("anchor", () => (file.anchor === undefined ? undefined : decode(bytesOf(file.anchor), readCommit)));
@@ -158,6 +159,10 @@ export function checkReceipt(text: string, genesis: Genesis): Outcome {
       return (found.block = header);
     });
     const final = step("above", () => {
+      if (isShort) {
+        expect(commit !== undefined && areEqual(climb(block.hash, file.above), commit.block.anchored));
+        return block.hash;
+      }
       const above = (file.above as unknown[]).map((one) => decode(bytesOf(one), readMblock));
       for (const one of above) checkWork(one, genesis);
       const lowest = finalBlock(block, above, found.commit);

@@ -1,0 +1,102 @@
+// Finds records on MED, a page at a time (MedReader of chain_reader.h).
+#include <algorithm>
+
+#include "client/network/chain_reader.h"
+
+namespace caduceus {
+namespace {
+
+// FoundPlaces combines what several hospitals show of the same records.
+class FoundPlaces {
+ public:
+  explicit FoundPlaces(std::span<const TransactionHash> records) : records_(records), places_(records.size()), witnesses_(records.size()) {}
+
+  [[nodiscard]] std::vector<TransactionHash> unproved() const {
+    std::vector<TransactionHash> open;
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+      if (!is_final(i)) open.push_back(records_[i]);
+    }
+    return open;
+  }
+  // Takes one hospital's checked places of unproved().
+  void add(std::vector<std::optional<med::Place>> shown) {
+    for (std::size_t i = 0, next = 0; i < places_.size(); ++i) {
+      if (is_final(i)) continue;
+      std::optional<med::Place>& place = shown[next++];
+      if (!place) continue;
+      witnesses_[i] = places_[i] && places_[i]->header == place->header ? witnesses_[i] + 1 : 1;
+      places_[i] = std::move(place);
+    }
+  }
+  // Returns the places that are final, or have this many witnesses.
+  [[nodiscard]] std::vector<std::optional<med::Place>> take(std::size_t witnesses) {
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+      if (!is_final(i) && witnesses_[i] < witnesses) places_[i].reset();
+    }
+    return std::move(places_);
+  }
+
+ private:
+  [[nodiscard]] bool is_final(std::size_t i) const { return places_[i] && places_[i]->is_final; }
+
+  std::span<const TransactionHash> records_;
+  std::vector<std::optional<med::Place>> places_;
+  std::vector<std::size_t> witnesses_;
+};
+
+}  // namespace
+
+Result<med::Places> MedReader::ask_places(Node& node, std::span<const TransactionHash> records) {
+  TRY(const unsigned protocol, protocol_of(node));
+  if (protocol < 4) return ask_places_singly(node, records);
+  const auto page = records.first(std::min(records.size(), med::AskPlaces::most));
+  TRY(med::Response response, ask(node, med::AskPlaces{{std::vector(page.begin(), page.end())}}));
+  if (auto* const shown = std::get_if<med::Places>(&response)) return std::move(*shown);
+  return tl::unexpected(Failure::of(Reject::reply_kind));
+}
+
+Result<std::vector<std::optional<med::Place>>> MedReader::places_at(const Asker& node, std::span<const TransactionHash> records) {
+  std::vector<std::optional<med::Place>> all;
+  while (all.size() < records.size()) {
+    const auto rest = records.subspan(all.size());
+    TRY(med::Places shown, ask_places(node.node, rest));
+    TRY(auto page, client_->places(node, rest, std::move(shown)));
+    std::ranges::move(page, std::back_inserter(all));
+  }
+  return all;
+}
+
+Result<std::vector<std::optional<med::Place>>> MedReader::find(std::span<const TransactionHash> records,
+                                                               const std::optional<Identity>& keeper) {
+  FoundPlaces found(records);
+  if (records.empty()) return found.take(0);
+  if (!client_) begin();
+  if (keeper) {
+    prefer(chains_.home());
+    prefer(keeper);
+  }
+  const Step step = [&](const Asker& node) -> Result<bool> {
+    TRY(auto shown, places_at(node, found.unproved()));
+    found.add(std::move(shown));
+    return !found.unproved().empty() && (!keeper || node.node.where.identity != chains_.home());
+  };
+  TRY_VOID(ask_around(step));
+  return found.take(keeper ? 1 : faults() + 1);
+}
+
+Result<med::Places> MedReader::short_proof(const TransactionHash& htxm) {
+  med::Places shown;
+  const Step step = [&](const Asker& node) -> Result<bool> {
+    TRY(shown, ask_places(node.node, {&htxm, 1}));
+    if (shown.certificate && shown.paths.items.size() == 1) {
+      TRY(const auto checked, client_->places(node, {&htxm, 1}, shown));
+      const std::optional<med::Place>& place = checked.front();
+      if (place && place->is_final && place->header.height.value() == shown.paths.items.front().index) return false;
+    }
+    return failure("it does not have that, or is withholding it");
+  };
+  TRY_VOID(ask_around(step));
+  return shown;
+}
+
+}  // namespace caduceus
