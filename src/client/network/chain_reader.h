@@ -130,6 +130,9 @@ class MedReader {
   // These two return a node's unchecked answer about the first records. REQUIRES: there is at least one.
   [[nodiscard]] Result<med::Places> ask_places(Node& node, std::span<const TransactionHash> records);
   [[nodiscard]] Result<med::Places> ask_places_singly(Node& node, std::span<const TransactionHash> records);
+  // Does AnchoredClient::places(). Without paths, the headers of different stretches are loaded together.
+  [[nodiscard]] Result<std::vector<std::optional<med::Place>>> check_places(const Asker& node, std::span<const TransactionHash> records,
+                                                                            med::Places shown);
   // Returns the checked places of all these records at one node.
   [[nodiscard]] Result<std::vector<std::optional<med::Place>>> places_at(const Asker& node, std::span<const TransactionHash> records);
   // Reads the state after the node's anchor in one round trip. Returns fewer values than keys if the node cannot do that.

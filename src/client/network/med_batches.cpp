@@ -12,7 +12,9 @@ class Wave {
   Result<med::Response> operator()(const med::Request& request) {
     const Bytes key = encode(request);
     if (const auto found = answers_.find(key); found != answers_.end()) return found->second;
-    gathered_.emplace(key, request);
+    const auto* const question = std::get_if<med::Question>(&request);
+    const bool is_large = question != nullptr && std::holds_alternative<med::AskHeaders>(*question);
+    if (!gathered_.contains(key) && (!is_large || large_++ < most_large)) gathered_.emplace(key, request);
     ++misses_;
     return tl::unexpected(Failure(std::string()));
   }
@@ -25,13 +27,17 @@ class Wave {
     std::vector<med::ClientRequest> all;
     for (auto& [key, request] : std::exchange(gathered_, {})) all.push_back({0, std::move(request)});
     all.push_back({0, newest_anchor});
+    large_ = 0;
     return all;
   }
   void add(const med::Request& request, med::Response response) { answers_.insert_or_assign(encode(request), std::move(response)); }
 
  private:
+  static constexpr std::size_t most_large = 12;  // lists of headers, which have to fit a node's queue for one client
+
   std::map<Bytes, med::Response> answers_;
   std::map<Bytes, med::Request> gathered_;
+  std::size_t large_ = 0;
   std::size_t misses_ = 0;
 };
 

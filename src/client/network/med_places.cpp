@@ -55,12 +55,38 @@ Result<med::Places> MedReader::ask_places(Node& node, std::span<const Transactio
   return tl::unexpected(Failure::of(Reject::reply_kind));
 }
 
+Result<std::vector<std::optional<med::Place>>> MedReader::check_places(const Asker& node, std::span<const TransactionHash> records,
+                                                                       med::Places shown) {
+  const auto stretch_of = [](const med::Place& place) { return place.header.height.value() / med::AnchoredClient::stretch; };
+  std::vector<std::uint64_t> stretches;
+  for (const std::optional<med::Place>& place : shown.places.items) {
+    if (place && std::ranges::count(stretches, stretch_of(*place)) == 0) stretches.push_back(stretch_of(*place));
+  }
+  if (!shown.paths.items.empty() || stretches.size() < 2) return client_->places(node, records, std::move(shown));
+  std::vector<std::optional<med::Place>> all(shown.places.items.size());
+  const Task check_stretch = [&](std::size_t which, const med::AnchoredClient::Ask& ask) -> Result<void> {
+    med::Places part{{}, shown.certificate};
+    for (const std::optional<med::Place>& place : shown.places.items) {
+      part.places.items.push_back(place && stretch_of(*place) == stretches[which] ? place : std::nullopt);
+    }
+    TRY(auto checked, client_->places(ask, records, std::move(part)));
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (checked[i]) all[i] = std::move(checked[i]);
+    }
+    return {};
+  };
+  TRY_VOID(run_together(node.node, stretches.size(), check_stretch));
+  return all;
+}
+
 Result<std::vector<std::optional<med::Place>>> MedReader::places_at(const Asker& node, std::span<const TransactionHash> records) {
   std::vector<std::optional<med::Place>> all;
-  while (all.size() < records.size()) {
+  constexpr std::size_t most_answers = 16;  // for one page, so that a node cannot stall the client by a place at a time
+  for (std::size_t answers = 0; all.size() < records.size(); ++answers) {
+    if (answers >= most_answers * (all.size() / med::AskPlaces::most + 1)) return failure("no answer in time");
     const auto rest = records.subspan(all.size());
     TRY(med::Places shown, ask_places(node.node, rest));
-    TRY(auto page, client_->places(node, rest, std::move(shown)));
+    TRY(auto page, check_places(node, rest, std::move(shown)));
     std::ranges::move(page, std::back_inserter(all));
   }
   return all;
