@@ -1,7 +1,5 @@
 #include "core/crypto/catalogue_grant.h"
 
-#include <set>
-
 #include "core/crypto/hash.h"
 
 namespace caduceus {
@@ -28,14 +26,13 @@ std::optional<std::size_t> position_among_chosen(const GrantTerms& terms, const 
 
 RecordDigest record_digest(ByteView record) { return first_half(sha256(record)); }
 
-std::vector<std::uint32_t> GrantTerms::runs_spent(std::span<const RecordPlace> records) const {
+std::vector<std::uint32_t> GrantTerms::positions_spent(std::span<const RecordPlace> records) const {
   if (!spends_uses()) return {};
-  std::set<std::uint32_t> runs;
+  std::vector<std::uint32_t> positions;
   for (const RecordPlace& place : records) {
-    if (const auto position = position_among_chosen(*this, place))
-      runs.insert(static_cast<std::uint32_t>(*position / most_records_at_once));
+    if (const auto position = position_among_chosen(*this, place)) positions.push_back(static_cast<std::uint32_t>(*position));
   }
-  return {runs.begin(), runs.end()};
+  return positions;
 }
 
 Checked<void> GrantTerms::check() const {

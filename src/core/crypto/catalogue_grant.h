@@ -42,8 +42,8 @@ struct GrantTerms {
   [[nodiscard]] bool follows() const { return topics != 0; }
   [[nodiscard]] bool spends_uses() const { return !follows() && !team; }
   [[nodiscard]] bool is_chosen(const RecordPlace& place) const { return std::ranges::binary_search(chosen.items, place); }
-  // Returns the runs of 256 chosen records, ascending and from 0, of which a request for these records spends a use.
-  [[nodiscard]] std::vector<std::uint32_t> runs_spent(std::span<const RecordPlace> records) const;
+  // Returns the positions in `chosen` of those of these records whose reading spends a use.
+  [[nodiscard]] std::vector<std::uint32_t> positions_spent(std::span<const RecordPlace> records) const;
 
   static auto fields(auto& self, auto visit) { return visit(self.salt, self.chosen, self.topics, self.team, self.withheld); }
   // Errors: policy_records, policy_parties.

@@ -87,15 +87,16 @@ Checked<void> CataloguePage::check() const {
 }
 
 Checked<CatalogueRequester> CatalogueRequester::begin(const G1& ppub, const SigningKey& reader, const SignedLicence& licence,
-                                                      const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng) {
-  if (queries.empty()) return reject(Reject::too_short);
+                                                      const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng,
+                                                      bool wants_stamps) {
+  if (queries.empty() && !wants_stamps) return reject(Reject::too_short);
   if (queries_that_fit(queries) < queries.size()) return reject(Reject::too_long);
   if (licence.licence.doctor != reader.identity) return reject(Reject::request_licence);
   CatalogueRequester requester;
   requester.hospital_ = hospital.key;
   requester.reply_ = SealingKey::random(reader.identity, rng);
   CatalogueRequest& request = requester.request_;
-  request = {hospital.key.identity, now, licence, normalised(requester.reply_.public_key), {std::move(queries)}, {}};
+  request = {hospital.key.identity, now, licence, normalised(requester.reply_.public_key), {std::move(queries)}, wants_stamps, {}};
   TRY_VOID(request.check());
   request.signature = sign(ppub, reader, catalogue_purpose, signed_part(request), rng);
   requester.sealed_ = seal_to(request.hospital, hospital.sealing, catalogue_purpose, encode(request), rng);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "core/base/refusal.h"
+#include "core/clinical/rank.h"
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
 #include "core/roles/letter.h"
@@ -48,8 +49,9 @@ struct CatalogueQuery {
   CatalogueCursor cursor{};
   std::optional<ShownRight> shown{};
   List<TransactionHash, most_missing> missing{};  // that a catalogue from the beginning lacked
+  std::uint16_t page_size = UINT16_MAX;  // the most items that the reader wants
 
-  static auto fields(auto& self, auto visit) { return visit(self.right, self.cursor, self.shown, self.missing); }
+  static auto fields(auto& self, auto visit) { return visit(self.right, self.cursor, self.shown, self.missing, self.page_size); }
 };
 
 // Limits the encoded queries of a request together, and likewise the results of an answer. Any one query fits.
@@ -63,12 +65,13 @@ struct CatalogueRequest {
   Time time{};
   SignedLicence licence{};
   G1 reply_key{};
-  List<CatalogueQuery, most_queries, 1> queries{};
+  List<CatalogueQuery, most_queries> queries{};
+  bool wants_stamps = false;
   Signature signature{};
 
   [[nodiscard]] const Identity& reader() const { return licence.licence.doctor; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.hospital, self.time, self.licence, self.reply_key, self.queries, self.signature);
+    return visit(self.hospital, self.time, self.licence, self.reply_key, self.queries, self.wants_stamps, self.signature);
   }
   // Errors: too_long above most_shown; right_unknown if a shown right has another id, request_licence if it has another licence.
   [[nodiscard]] Checked<void> check() const;
@@ -93,7 +96,7 @@ struct CatalogueItem {
   Text<0, 256> title{};
   Text<0, 128> media_type{};
   std::uint64_t size = 0;
-  std::uint8_t rank = 0;
+  clinical::Rank rank = clinical::Rank::other;
   List<std::uint32_t, most_outdated> outdated{};  // clinical::Entry::position
   List<Text<1, 64>, 64> keywords{};  // in an emergency
 
@@ -109,6 +112,9 @@ struct CatalogueItem {
 // Returns the tag of an entry that a record outside the catalogue may have ended. `policy` is H(policy).
 [[nodiscard]] std::uint16_t outdated_tag(const Bytes32& policy, std::string_view handle);
 
+// Names a right together with all that its catalogue says.
+using CatalogueStamp = std::uint64_t;
+
 // A page may be empty although more follow, if other queries have used up the answer.
 struct CataloguePage {
   static constexpr std::size_t most_items = 4096, most_tags = 65'536;
@@ -119,13 +125,15 @@ struct CataloguePage {
   CatalogueCursor cursor{};
   bool has_more = false;
   List<TransactionHash, CatalogueQuery::most_missing> lost{};  // among the query's missing ones; the others are gone
-  // Only the last page has these.
-  List<std::uint16_t, most_tags> outdated_tags{};
+  List<std::uint16_t, most_tags> outdated_tags{};  // missing only from a page that is empty although more follow
   std::uint32_t unreadable = 0;  // records that are held back only because they cannot be parsed
+  std::uint32_t waiting = 0;  // the records of later pages
+  std::uint32_t urgent_waiting = 0;  // those of them with an urgent rank
+  CatalogueStamp stamp = 0;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,
-                 self.unreadable);
+                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;
@@ -133,18 +141,23 @@ struct CataloguePage {
 using CatalogueResult = std::variant<Refusal, CataloguePage>;
 
 struct CatalogueAnswer {
+  static constexpr std::size_t most_stamps = 65'536;
+
   Time time{};  // the hospital's
   List<CatalogueResult, CatalogueRequest::most_queries> results{};  // in the order of the queries
+  // If they were wanted: those of the reader's rights in force, ascending. A right whose last page had none of them needs a query.
+  List<CatalogueStamp, most_stamps> stamps{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.time, self.results); }
+  static auto fields(auto& self, auto visit) { return visit(self.time, self.results, self.stamps); }
 };
 
 // Keeps the reader's side of one request, in memory only. Its secret goes with it (R14).
 class CatalogueRequester {
  public:
-  // Errors: too_short, too_long unless all queries fit; those of CatalogueRequest::check().
+  // Errors: too_short if nothing is asked; too_long unless all queries fit; those of CatalogueRequest::check().
   [[nodiscard]] static Checked<CatalogueRequester> begin(const G1& ppub, const SigningKey& reader, const SignedLicence& licence,
-                                                         const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng);
+                                                         const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng,
+                                                         bool wants_stamps = false);
 
   [[nodiscard]] const CatalogueRequest& request() const { return request_; }
   [[nodiscard]] const SealedTo& sealed() const { return sealed_; }
@@ -162,7 +175,7 @@ class CatalogueRequester {
 [[nodiscard]] Checked<CatalogueRequest> open_catalogue_request(const SealingKey& hospital, const SealedTo& sealed);
 // Verifies all but the queries. Errors: grant_not_for_us, signature_…, and those of check_standing().
 [[nodiscard]] Checked<void> verify(const G1& ppub, const Identity& self, const CatalogueRequest& request, const HospitalView& view);
-// Signs the answer together with H(request). REQUIRES: the results have at most most_catalogue_bytes.
+// Signs the answer together with H(request). REQUIRES: results and stamps have at most most_catalogue_bytes.
 [[nodiscard]] SealedTo seal_catalogue_answer(const G1& ppub, const SigningKey& hospital, const CatalogueRequest& request,
                                              const CatalogueAnswer& answer, Rng& rng);
 
