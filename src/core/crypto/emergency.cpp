@@ -8,6 +8,8 @@
 namespace caduceus {
 namespace {
 
+constexpr std::string_view list_mark_prefix = "CADUCEUS-V1-LIST";
+
 RequestStatement statement_of(const EmergencyRequest& request, const Identity& doctor) {
   return {"emergency",
           {encode(request.kind), encode(request.scope), encode(doctor), Bytes(request.htxu.begin(), request.htxu.end()),
@@ -30,6 +32,22 @@ Bytes32 emergency_hash(EmergencyKind kind, const EmergencyScope& scope) {
 }
 
 Bytes32 emergency_mark(const SecretKey& token, const Identity& doctor, Time ts3) { return mac(token, {encode(doctor), encode(ts3)}); }
+
+Bytes32 list_mark(const SecretKey& list_token, const Bytes32& first_mark) {
+  Bytes32 mark = mac(list_token, {as_bytes("list-mark"), first_mark});
+  std::ranges::copy(as_bytes(list_mark_prefix), mark.begin());
+  return mark;
+}
+
+void add_list_mark(std::vector<Bytes32>& marks, const SecretKey& list_token) {
+  if (!marks.empty() && marks.size() <= most_marked_records) marks.push_back(list_mark(list_token, marks.front()));
+}
+
+std::size_t count_record_marks(std::span<const Bytes32> marks) {
+  if (marks.size() < 2) return marks.size();
+  const bool is_list_mark = equal_in_constant_time(ByteView(marks.back()).first(list_mark_prefix.size()), as_bytes(list_mark_prefix));
+  return declassify(is_list_mark) != 0 ? marks.size() - 1 : marks.size();
+}
 
 Checked<void> EmergencyRequest::check() const {
   if ((kind == EmergencyKind::read) == scope.records.items.empty()) return reject(Reject::emergency_kind);
@@ -143,7 +161,7 @@ Checked<AcceptedEmergency> AcceptedEmergency::check(const G1& ppub, const Identi
   if (repeated == answered.end() && answered.size() >= most) return reject(Reject::emergency_used);
 
   // R15: τ_j, which only the opened index gives, stands behind the marks on SUP and behind this T_b.
-  if (committed.marks.size() != tokens.size()) return reject(Reject::emergency_marks);
+  if (count_record_marks(committed.marks) != tokens.size()) return reject(Reject::emergency_marks);
   if (!tokens.empty() && std::ranges::count(tokens, nullptr) == std::ssize(tokens)) return reject(Reject::emergency_marks);
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     if (tokens[i] == nullptr) continue;

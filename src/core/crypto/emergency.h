@@ -34,6 +34,14 @@ Bytes32 emergency_hash(EmergencyKind kind, const EmergencyScope& scope);
 // Returns mark_j = MAC(τ_j, ID_B, ts3). With it the patient finds every read of hers by reading SUP.
 Bytes32 emergency_mark(const SecretKey& token, const Identity& doctor, Time ts3);
 
+// A read request may end with a list mark, by which a wallet tells whose it is without trying each record's token (§7).
+constexpr std::size_t most_marked_records = most_records_at_once - 1;
+[[nodiscard]] Bytes32 list_mark(const SecretKey& list_token, const Bytes32& first_mark);
+// Appends it to the marks of 1 to most_marked_records records. Leaves any other list as it is.
+void add_list_mark(std::vector<Bytes32>& marks, const SecretKey& list_token);
+// Counts the marks that stand for records.
+[[nodiscard]] std::size_t count_record_marks(std::span<const Bytes32> marks);
+
 // Goes from the doctor to the hospital, sealed to its key.
 struct EmergencyRequest {
   EmergencyKind kind = EmergencyKind::open;

@@ -15,8 +15,8 @@ void RecordBackings::on(RecordCall call, const roles::BeginBacking& begin) {
   if (licence.doctor != call.caller) return context_.refuse(call, Reject::request_licence);
   const Time now = context_.now();
   if (distance(now, terms.ts3) > life) return context_.refuse(call, Reject::request_time);
-  const roles::WriteSet step = context_.step();
-  if (const auto left = roles::check_backing_limit(step, call.caller, now); !left) return context_.refuse(call, left.error());
+  roles::WriteSet step = context_.step();  // is dropped: only a completed request counts
+  if (const auto left = roles::count_backing(step, call.caller, terms.kind, now); !left) return context_.refuse(call, left.error());
   const std::optional<G2> pin_key = roles::pin_key_of(step, call.caller);
   const bool is_required = roles::are_confirmations_required(step);
   context_.work(
@@ -46,7 +46,7 @@ void RecordBackings::on(RecordCall call, const roles::CompleteBacking& complete)
   const auto found = begun_.find(complete.htxu);
   if (found == begun_.end() || found->second.terms.doctor != call.caller) return context_.refuse(call, Reject::backing_unknown);
   roles::WriteSet step = context_.step();
-  const auto today = roles::count_backing(step, call.caller, context_.now());
+  const auto today = roles::count_backing(step, call.caller, found->second.terms.kind, context_.now());
   if (!today) return context_.refuse(call, today.error());
   if (*today == roles::alarming_backings) {
     std::clog << "ALARM: " << to_string(call.caller) << " has asked for " << *today

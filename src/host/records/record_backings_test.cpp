@@ -16,7 +16,8 @@ class record_backings : public RecordsWorld {
   void count(std::uint32_t backings) {
     stop();
     change_tables([&](roles::WriteSet& step) {
-      for (std::uint32_t i = 0; i < backings; ++i) ASSERT_TRUE(roles::count_backing(step, doctor().identity(), NodeClock::wall()));
+      for (std::uint32_t i = 0; i < backings; ++i)
+        ASSERT_TRUE(roles::count_backing(step, doctor().identity(), EmergencyKind::open, NodeClock::wall()));
     });
     start();
   }

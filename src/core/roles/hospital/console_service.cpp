@@ -113,7 +113,7 @@ class ConsoleService {
       progress_.next_block = record.committed.height + 1;
       if (record.terms.hospital != hospital_) return true;
       EmergencyAct act{htxu, record.committed.time, record.terms.kind == EmergencyKind::open ? AuditKind::opened : AuditKind::read};
-      act.records_elsewhere = static_cast<std::uint32_t>(record.terms.marks.items.size());
+      act.records_elsewhere = static_cast<std::uint32_t>(count_record_marks(record.terms.marks.items));
       note(record.terms.doctor, hospital_, act);
       return true;
     });

@@ -107,9 +107,11 @@ void merge_act(EmergencyAct& known, const EmergencyAct& told) {
 // Adds titles and reviews. Returns how many rows that took.
 std::size_t describe_episode(const WriteSet& step, EmergencyEpisode& episode) {
   std::map<std::uint64_t, EmergencyReview> reviews;
-  std::size_t rows = 0;
+  constexpr std::size_t most_title_bytes = 2U << 20U;  // further records are listed by number, so that the answer fits
+  std::size_t rows = 0, title_bytes = 0;
   for (EmergencyAct& act : episode.acts.items) {
-    if (!act.patients.items.empty()) describe_records(step, act.patients.items.front(), act.records);
+    if (!act.patients.items.empty() && title_bytes < most_title_bytes) describe_records(step, act.patients.items.front(), act.records);
+    for (const AuditedRecord& one : act.records.items) title_bytes += one.title.value.size();
     rows += 1 + act.records.items.size();
     step.for_each_under(emergency_reviews, act.htxu, [&](const auto& key, EmergencyReview review) {
       reviews.emplace(key.second, std::move(review));

@@ -40,7 +40,7 @@ struct EmergencyReview {
 };
 
 struct EmergencyEpisode {
-  static constexpr std::size_t most_acts = 48, most_reviews = 64;  // so that one fits into an answer
+  static constexpr std::size_t most_acts = 256, most_reviews = 64;  // so that one fits into an answer
 
   Identity doctor;
   Identity hospital;  // the doctor's

@@ -20,6 +20,7 @@ Checked<AskMarks::Answer> marks_for(const WriteSet& step, const AskMarks& ask, c
                                        : derive_key(KeyHash::hsk, "void-mark", {encode_secret(link).expose(), slot, encode(place)});
     marks.items.push_back(emergency_mark(token, emergency.reader, ask.ts3));
   }
+  add_list_mark(marks.items, list_token(link, slot));
   return marks;
 }
 

@@ -77,18 +77,20 @@ Checked<void> check_confirmation(const std::optional<G2>& key, bool is_required,
   return {};
 }
 
-Checked<void> check_backing_limit(const WriteSet& step, const Identity& doctor, Time now) {
-  if (backings_today(backings_of(step, doctor), now) >= most_backings_a_day) return reject(Reject::backing_limit);
-  return {};
-}
-
-Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, Time now) {
-  TRY_VOID(check_backing_limit(step, doctor, now));
+Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, EmergencyKind kind, Time now) {
   DoctorBackings kept = backings_of(step, doctor);
-  kept.backings = backings_today(kept, now) + 1;
-  kept.day = now.value() / day_length;
+  std::optional<ReadAllowance>& allowance = kept.allowance.value;
+  const bool is_covered = kind == EmergencyKind::read && allowance && allowance->reads > 0 && now < allowance->until;
+  if (is_covered) {
+    --allowance->reads;
+  } else {
+    kept.backings = backings_today(kept, now) + 1;
+    if (kept.backings > most_backings_a_day) return reject(Reject::backing_limit);
+    kept.day = now.value() / day_length;
+    allowance = ReadAllowance{now + day_length, reads_of_unlock};
+  }
   step.put(doctor_backings, doctor, kept);
-  return kept.backings;
+  return is_covered ? 0U : kept.backings;
 }
 
 Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const DisputeWords& said,

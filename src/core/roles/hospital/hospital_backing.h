@@ -1,7 +1,7 @@
 // Holds a hospital's rules for standing for its own doctors in an emergency, before a request and after it.
 //
 // Before, it asks for a PIN that opens a key of the doctor's, whose signature confirms each request, and takes no more
-// than so many requests a day (docs/protocol.md R23).
+// than so many unlocks a day (docs/protocol.md R23).
 //
 // Afterwards it keeps disputes of the requests that it backed (§7). SUP has the hash of a dispute's words and of its
 // answer's; the words themselves go between patient and hospital.
@@ -19,14 +19,24 @@ namespace caduceus::roles {
 
 constexpr std::uint32_t most_backings_a_day = 50;  // of a doctor
 constexpr std::uint32_t alarming_backings = 10;  // of a doctor, a day: the operator is told
+constexpr std::uint32_t reads_of_unlock = 255;  // of up to 256 records each
+
+// Says how many read requests a doctor's last unlock still covers.
+struct ReadAllowance {
+  Time until;
+  std::uint32_t reads = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.until, self.reads); }
+};
 
 // What a hospital keeps of a doctor of its own.
 struct DoctorBackings {
   std::optional<G2> key;  // The public half of the key that his PIN opens.
   std::uint64_t day = 0;  // The day since 1970 on which the hospital last stood for him.
-  std::uint32_t backings = 0;  // How many requests it signed on that day.
+  std::uint32_t backings = 0;  // How many unlocks it counted on that day.
+  Tail<ReadAllowance> allowance{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.key, self.day, self.backings); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.day, self.backings, self.allowance); }
 };
 
 // Table 35: a doctor's entry under his identity. Under 0, which no identity begins with, stands whether emergencies
@@ -51,12 +61,9 @@ void reset_pin_key(WriteSet& step, const Identity& doctor);
 [[nodiscard]] Checked<void> check_confirmation(const std::optional<G2>& key, bool is_required, const TransactionHash& htxu,
                                                const std::optional<G1>& confirmation);
 
-// Refuses a doctor who has had his requests of the day.
-// Errors: Reject::backing_limit.
-[[nodiscard]] Checked<void> check_backing_limit(const WriteSet& step, const Identity& doctor, Time now);
-// Counts a request that the hospital is about to sign, and returns how many it is today.
-// Errors: Reject::backing_limit.
-[[nodiscard]] Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, Time now);
+// Counts a request that the hospital is about to sign. A read beyond the allowance counts as another unlock. Returns the
+// unlock's number of the day, or 0 for a read within the allowance. Errors: Reject::backing_limit.
+[[nodiscard]] Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, EmergencyKind kind, Time now);
 
 struct HeldDispute {
   DisputeWords said;

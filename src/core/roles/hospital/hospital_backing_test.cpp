@@ -53,13 +53,33 @@ TEST_F(hospital_pins, a_hospital_of_an_earlier_release_does_not_ask_for_them) {
 
 TEST_F(hospital_pins, a_doctor_has_fifty_emergencies_a_day) {
   const Time evening(20'000 * 86'400'000ULL - 1), morning = evening + 1;
-  for (std::uint32_t i = 1; i <= most_backings_a_day; ++i) EXPECT_EQ(count_backing(step, lee, evening), i);
-  EXPECT_EQ(check_backing_limit(step, lee, evening).error(), Reject::backing_limit);
-  EXPECT_EQ(count_backing(step, lee, evening).error(), Reject::backing_limit);
+  for (std::uint32_t i = 1; i <= most_backings_a_day; ++i) EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, evening), i);
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, evening).error(), Reject::backing_limit);
   reset_pin_key(step, lee);
-  EXPECT_EQ(count_backing(step, lee, evening).error(), Reject::backing_limit) << "another PIN gives him no more of them";
-  EXPECT_TRUE(check_backing_limit(step, {Role::doctor, {"dr-chen.h1"}, 1}, evening));
-  EXPECT_EQ(count_backing(step, lee, morning), 1U);
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, evening).error(), Reject::backing_limit)
+      << "another PIN gives him no more of them";
+  EXPECT_TRUE(count_backing(step, {Role::doctor, {"dr-chen.h1"}, 1}, EmergencyKind::open, evening));
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, morning), 1U);
+}
+
+TEST_F(hospital_pins, reads_are_free_within_the_allowance_of_an_unlock) {
+  const Time now(20'000 * 86'400'000ULL);
+  const auto use_allowance = [&] {
+    for (std::uint32_t i = 0; i < reads_of_unlock; ++i) EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, now), 0U);
+  };
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, now), 1U);
+  use_allowance();
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, now), 2U);
+  for (std::uint32_t i = 3; i <= most_backings_a_day; ++i) EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, now), i);
+  use_allowance();  // The day's last patient can be read, and unused allowances do not add up.
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, now).error(), Reject::backing_limit);
+}
+
+TEST_F(hospital_pins, an_allowance_lasts_over_midnight_for_a_day) {
+  const Time evening((20'000 * 86'400'000ULL) - 1);
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::open, evening), 1U);
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, evening + 86'399'999), 0U);
+  EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, evening + 86'400'000), 1U);
 }
 
 struct dispute_context : testing::Test, HospitalTables {

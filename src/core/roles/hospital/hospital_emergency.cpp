@@ -71,11 +71,22 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   }
   TRY_VOID(check_any_is_here(read.records));
   read.forms.takes_unbound = !step.get(retired_tokens, patient);
+  if (view.committed->marks.size() > read.records.size()) {
+    if (const auto link = active_visit_of(step, patient)) read.list_factor = catalogue_factor(link->agreement.factors());
+  }
   return read;
 }
 
 Checked<std::vector<std::optional<SecretKey>>> find_tokens(const EmergencyRead& read, const CommittedEmergency& committed) {
-  if (committed.marks.size() != read.records.size()) return reject(Reject::emergency_marks);
+  const std::vector<Bytes32>& marks = committed.marks;
+  if (count_record_marks(marks) != read.records.size()) return reject(Reject::emergency_marks);
+  // A false list mark would hide the request from the wallet's scan.
+  const auto gives_list_mark = [&](const Bytes32& slot) {
+    return read.list_factor &&
+           declassify(equal_in_constant_time(marks.back(), list_mark(emergency_token(*read.list_factor, slot), marks.front()))) != 0;
+  };
+  if (marks.size() > read.records.size() && std::ranges::none_of(read.forms.keyslots, gives_list_mark))
+    return reject(Reject::emergency_marks);
   std::vector<std::optional<SecretKey>> tokens(read.records.size());
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     const HeldRecord& record = read.records[i].second;

@@ -130,6 +130,18 @@ TEST_F(hospital_emergency, a_token_counts_under_its_keyslot_alone) {
   EXPECT_TRUE(find_tokens(asked, old)) << "no final block has the new keyslot yet";
   EXPECT_EQ(find_tokens(asked, unbound).error(), Reject::emergency_marks) << "she retired them";
 
+  asked.list_factor = catalogue_factor(hospital_side.factors());
+  const auto with_list_mark = [&](const Bytes32& slot, std::size_t records) {
+    CommittedEmergency marked = fresh;
+    marked.marks.resize(records);
+    add_list_mark(marked.marks, list_token(hospital_side.factors(), slot));
+    return find_tokens(asked, marked);
+  };
+  EXPECT_TRUE(with_list_mark(now_on_med, 3));
+  EXPECT_EQ(with_list_mark({3}, 3).error(), Reject::emergency_marks);
+  asked.records[2].second.is_erased = true;
+  EXPECT_EQ(with_list_mark({3}, 2).error(), Reject::emergency_marks) << "it cannot pass as the unchecked mark of a missing record";
+
   // An erased record has no factor: the marks of the others are checked.
   const TransactionHash htxm = asked.records[1].first;
   step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, employer.signing, htxm, now, "order", rng)); });

@@ -55,16 +55,45 @@ SoughtRequests sought_requests(const WriteSet& step) {
   return sought;
 }
 
-// Finds the records whose marks the request has.
-std::vector<RecordName> marked_records(const EmergencyTerms& terms, std::span<const RecordToken> tokens) {
-  const std::set<Bytes32> marks(terms.marks.items.begin(), terms.marks.items.end());
-  std::vector<RecordName> found;
-  if (marks.empty()) return found;
-  for (const auto& [name, token] : tokens) {
-    if (marks.contains(emergency_mark(token, terms.doctor, terms.ts3))) found.push_back(name);
+// Finds the records whose marks a request has. It derives the records' tokens only once a request needs them.
+class MarkFinder {
+ public:
+  MarkFinder(const WriteSet& step, std::span<const Bytes32> keyslots) : step_(step), keyslots_(keyslots) {
+    step.for_each_under(visits, {}, [&](const Identity& /*hospital*/, const Initiator& link) {
+      if (link.state() == AgreementState::waiting) return true;
+      for (const Bytes32& slot : keyslots) list_tokens_.push_back(list_token(link.factors(), slot));
+      return true;
+    });
   }
-  return found;
-}
+
+  // `logged` is what a hospital's log says was asked for, if any does.
+  std::vector<RecordName> find(const EmergencyTerms& terms, const EmergencyScope* logged) {
+    const std::vector<Bytes32>& marks = terms.marks.items;
+    const std::size_t count = count_record_marks(marks);
+    const auto is_own = [&](const SecretKey& token) { return list_mark(token, marks.front()) == marks.back(); };
+    if (count == 0 || (logged == nullptr && count < marks.size() && std::ranges::none_of(list_tokens_, is_own))) return {};
+    if (!tokens_) tokens_ = tokens_of(step_, keyslots_);
+    std::vector<RecordName> found = marked(terms, logged);
+    if (logged != nullptr && found.size() < count) found = marked(terms, nullptr);
+    return found;
+  }
+
+ private:
+  [[nodiscard]] std::vector<RecordName> marked(const EmergencyTerms& terms, const EmergencyScope* among) const {
+    const std::set<Bytes32> marks(terms.marks.items.begin(), terms.marks.items.end());
+    std::vector<RecordName> found;
+    for (const auto& [name, token] : *tokens_) {
+      if (among != nullptr && !std::ranges::binary_search(among->records.items, name.place)) continue;
+      if (marks.contains(emergency_mark(token, terms.doctor, terms.ts3))) found.push_back(name);
+    }
+    return found;
+  }
+
+  const WriteSet& step_;
+  std::span<const Bytes32> keyslots_;
+  std::vector<SecretKey> list_tokens_;
+  std::optional<std::vector<RecordToken>> tokens_;
+};
 
 bool is_logged_by(const LoggedAccess& entry, const Emergency& emergency) {
   if (entry.consented() != nullptr || entry.emergency().htxu != emergency.first) return false;
@@ -97,14 +126,14 @@ std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height 
   step.put(scanned_up_to, only, next);
   if (emergencies.empty()) return 0;
   ScanState state = scan_state_of(step);
-  const std::vector<RecordToken> tokens = tokens_of(step, state.keyslots.items);
+  MarkFinder finder(step, state.keyslots.items);
   const std::vector<LoggedAccess> logged = logged_accesses(step);
   const std::set<TransactionHash> earlier = earlier_requests(step);
   std::size_t count = 0;
   for (const Emergency& one : emergencies) {
-    std::vector<RecordName> marked = marked_records(one.second.terms, tokens);
-    const auto tells_of_it = [&](const LoggedAccess& entry) { return is_logged_by(entry, one); };
-    if (marked.empty() && !earlier.contains(one.first) && std::ranges::none_of(logged, tells_of_it)) continue;
+    const auto told = std::ranges::find_if(logged, [&](const LoggedAccess& entry) { return is_logged_by(entry, one); });
+    std::vector<RecordName> marked = finder.find(one.second.terms, told == logged.end() ? nullptr : &told->emergency().scope);
+    if (marked.empty() && !earlier.contains(one.first) && told == logged.end()) continue;
     const auto known = step.get(found_emergencies, one.first);  // with its block's time, if no range brought it
     step.put(found_emergencies, one.first, FoundEmergency{known ? known->record : one.second, {std::move(marked)}});
     ++count;

@@ -61,6 +61,29 @@ TEST_F(EmergencyScanTest, begins_at_the_account_and_goes_on_where_it_broke_off) 
   EXPECT_EQ(run(), 0U);
 }
 
+TEST_F(EmergencyScanTest, records_are_tried_only_under_the_patients_list_mark_or_for_a_logged_request) {
+  take_all();
+  const Emergency plain = on_sup(EmergencyKind::read);
+  const Bytes32 slot{7};
+  change([&](WriteSet& one) { remember_token_slot(one, slot); });
+  const auto commit_under = [&](const SecretKey& token) {
+    EmergencyTerms terms = plain.second.terms;
+    add_list_mark(terms.marks.items, token);
+    return commit(terms);
+  };
+  const TransactionHash own = commit_under(list_token(must(visit_at(view(), hospital_id)).factors(), slot));
+  const TransactionHash other = commit_under(SecretKey(Bytes32{1}));
+  run();
+  const std::vector marked{RecordName{hospital_id, {1, 2}}};
+  EXPECT_EQ(view().get(found_emergencies, own).value().records.items, marked);
+  EXPECT_FALSE(is_found(other));
+
+  change([](WriteSet& one) { one.erase(token_slots, std::uint32_t{0}); });
+  ASSERT_EQ(take(log(emergency_request(EmergencyKind::read, other))), true);
+  run();
+  EXPECT_EQ(view().get(found_emergencies, other).value().records.items, marked);
+}
+
 TEST_F(EmergencyScanTest, a_new_record_costs_the_same_after_ten_times_the_history) {
   for (const std::uint32_t count : {10U, 100U}) {
     strangers(count);
