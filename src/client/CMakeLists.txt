@@ -68,6 +68,7 @@ caduceus_library(doctor_client
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_chart.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
+          doctor/page_input.h doctor/index_reader.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/catalogue_client.h
           doctor/hospital_watch.h doctor/doctor_renewals.h doctor/stored_copies.h doctor/record_copies.h doctor/reason_input.h
           doctor/grant_givers.h doctor/chart_coverage.h doctor/chart_refresh.h
@@ -78,6 +79,7 @@ caduceus_library(doctor_client
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
+          doctor/index_reader.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/catalogue_client.cpp doctor/chart_coverage.cpp doctor/chart_refresh.cpp
           doctor/care_team.cpp doctor/older_hospital_client.cpp

@@ -3,6 +3,7 @@
 
 #include <fstream>
 
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"

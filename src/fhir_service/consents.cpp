@@ -61,15 +61,15 @@ std::string_view status_of_grant(const AgentView& view, const Policy& policy, co
   return is_over ? "inactive" : "active";
 }
 
-ServedResource granted(const AgentView& view, const roles::ReceivedGrant& grant, const std::string& id) {
-  const Policy& policy = grant.content.grant.policy;
+ServedResource granted(const AgentView& view, const roles::GrantOutline& grant, const std::string& id) {
+  const Policy& policy = grant.policy;
   const roles::GrantStanding standing = roles::standing_of(view.tables, policy, view.now);
   FhirJson data = FhirJson::array();
   std::map<RecordPlace, std::string> readable;
   for (const ReadableRecord& one : view.records) {
     if (one.patient == policy.patient && one.hospital == policy.hospital && one.place) readable.emplace(*one.place, one.id);
   }
-  for (const roles::agent::GrantedRecord& one : roles::agent::granted_records(view.tables, grant)) {
+  for (const roles::agent::GrantedRecord& one : roles::agent::granted_records(view.tables, policy.id)) {
     const bool is_readable = readable.contains(one.place);
     const std::string record = is_readable ? readable.at(one.place) : roles::served_record_id(policy.patient, policy.hospital, one.place);
     // A title can name a diagnosis.
@@ -168,11 +168,11 @@ std::vector<ServedResource> consents(const AgentView& view) {
   const auto questions = roles::requests_to(view.tables, view.token.patients.items);
   std::map<roles::QuestionId, bool> is_open;  // whether no grant has a question's id yet
   for (const auto& [id, question] : questions) is_open[id] = true;
-  for (const roles::ReceivedGrant& grant : roles::grants_from(view.tables, view.token.patients.items)) {
-    const Policy& policy = grant.content.grant.policy;
-    const auto question = is_open.find(grant.content.question);
+  for (const roles::GrantOutline& grant : roles::grants_from(view.tables, view.token.patients.items)) {
+    const Policy& policy = grant.policy;
+    const auto question = is_open.find(grant.question);
     const bool answers = question != is_open.end() && std::exchange(question->second, false);
-    all.push_back(granted(view, grant, to_hex(answers ? grant.content.question : policy.id)));
+    all.push_back(granted(view, grant, to_hex(answers ? grant.question : policy.id)));
   }
   for (const auto& [id, question] : questions) {
     if (is_open[id]) all.push_back(asked(view, id, question));
@@ -195,13 +195,18 @@ FhirJson narrative_of(std::string_view text) {
 
 std::vector<ServedResource> audit_events(const AgentView& view) {
   std::vector<ServedResource> all;
+  std::map<std::string, std::string> own;  // The doctor's own records are served under their htxM.
+  for (const ReadableRecord& one : view.records) {
+    if (one.is_own && one.place) own.emplace(roles::served_record_id(one.patient, one.hospital, *one.place), one.id);
+  }
   for (const auto& [when, access] : roles::accesses_to(view.tables, view.token.patients.items, Time(0))) {
     const std::string patient = patient_id(access.patient), id = std::to_string(when.value());
     // Opening an index reads none of her records.
     if (access.records.items.empty()) all.push_back(served(event_of(view, when, access, id), patient, when));
     for (const RecordPlace& place : access.records.items) {
       FhirJson event = event_of(view, when, access, id + "-" + std::to_string(place.batch) + "." + std::to_string(place.index));
-      const std::string record = record_id(view.records, access.patient, access.hospital, place);
+      std::string record = roles::served_record_id(access.patient, access.hospital, place);
+      if (own.contains(record)) record = own.at(record);
       event["entity"].push_back({{"what", reference_to("DocumentReference", record)},
                                  {"type", coding_of(entity_types, "2", "System Object")},
                                  {"role", coding_of(object_roles, "4", "Domain Resource")}});

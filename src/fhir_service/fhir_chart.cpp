@@ -121,8 +121,9 @@ bool awaits_listing(const AgentView& view, const Identity& patient) {
   if (!has_team && !is_home_silent && view.tables.get(roles::care_team_patients, patient)) return true;
   const bool is_restored = view.tables.get(roles::restore_time, Byte{0}).has_value();
   return std::ranges::any_of(rights, [&](const roles::agent::Right& one) {
+    if (one.listing.is_loading()) return true;
     if (one.kind == roles::agent::RightKind::authorship) return is_restored && one.listing.contact == roles::agent::Contact::none;
-    return !has_failed(one) && !one.listing.is_older && distance(one.listing.as_of, view.now) > lately;
+    return !has_failed(one) && !one.listing.is_older && distance(roles::agent::confirmed_at(view.tables, one), view.now) > lately;
   });
 }
 

@@ -25,8 +25,8 @@ PatientScope scope_of_identifier(const AgentView& view, const SearchValue& wante
   if (!named.empty()) return std::set(named.begin(), named.end());
   // The tables do not have the numbers in other authors' records.
   std::set<Identity> all;
-  for (const roles::ReceivedGrant& grant : roles::grants_from(view.tables, view.token.patients.items)) {
-    if (view.now < grant.content.grant.policy.expires) all.insert(grant.content.grant.policy.patient);
+  for (const roles::GrantOutline& grant : roles::grants_from(view.tables, view.token.patients.items)) {
+    if (view.now < grant.policy.expires) all.insert(grant.policy.patient);
   }
   all.merge(emergency_patients(view));
   return all;

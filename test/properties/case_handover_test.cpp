@@ -1,6 +1,7 @@
 // Follows a hand-over from the doctor who unlocked the index, through the colleague, to a read at the storing hospital.
 #include "core/roles/doctor/case_handover.h"
 
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/catalogue_refresh.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/hospital/handed_reads.h"
@@ -32,6 +33,7 @@ struct CaseHandoverTest : testing::Test, HospitalTables {
     linked.hospital = storing;
     linked.token = list_token(hospital_side.factors(), slot);
     original.entries.items.push_back({{}, {1}, ward, {1, 1}, SecretKey(rng.bytes<32>())});
+    agent::add_emergency(sending, original);
   }
   Letter send() {
     EXPECT_TRUE(hand_over(sending, sender, original, to, now, rng));
@@ -63,7 +65,7 @@ struct CaseHandoverTest : testing::Test, HospitalTables {
 
 TEST_F(CaseHandoverTest, TheColleagueReadsUnderThePatientsMarksUntilTheOriginalEnds) {
   deliver(7);
-  EmergencyCase opened = accept();
+  const EmergencyCase opened = accept();
   const AskMarks ask{licence, opened.patient, opened.htxu(), {{{1, 1}}}, now};
   EXPECT_EQ(marks_for(read(), ask, at(now), hospital_side.factors()).error(), Reject::right_unknown);
   show(opened);
@@ -72,9 +74,9 @@ TEST_F(CaseHandoverTest, TheColleagueReadsUnderThePatientsMarksUntilTheOriginalE
   const SecretKey token = emergency_token(factor({1, 1}), slot);
   EXPECT_EQ(marks.items.at(0), emergency_mark(token, colleague.identity(), now));
 
-  std::vector<ListedRecord> listed;
-  listed.push_back({{{}, {2}, storing, {1, 1}, {}}, true});
-  take_list(receiving, opened, storing, std::move(listed), true, now);
+  CataloguePage page;
+  page.items.items.push_back({.place = {1, 1}, .terms = RecordTerms{colleague.identity(), storing, {}, now}});
+  EXPECT_FALSE(agent::take_result(receiving, agent::key_of(opened, storing), {}, std::move(page), now));
   const auto reading = must(begin_reading(receiving, colleague, opened.htxu(), storing, {{1, 1}}, now, rng, marks.items));
   ASSERT_TRUE(ask_reading(receiving, colleague, reading.htxu(), own.public_key, now, rng));
   const EmergencyRequest request = receiving.get(doctor_asked_readings, reading.htxu()).value().requester.request();

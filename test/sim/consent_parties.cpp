@@ -4,6 +4,7 @@
 
 #include "core/clinical/stops.h"
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/catalogue_refresh.h"
 #include "core/roles/doctor/doctor_cases.h"

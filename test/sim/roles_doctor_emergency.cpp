@@ -1,6 +1,7 @@
 // Does what a doctor does for a patient who cannot consent, as client/doctor/doctor_emergency.cpp does it.
 #include <algorithm>
 
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/vault_request.h"
 #include "test/sim/roles_cluster.h"
 #include "test/sim/roles_doctor.h"
@@ -81,6 +82,7 @@ void DoctorNode::open_entries(const EmergencyCase& begun, const VaultKey& vault)
   }
   WriteSet change = step();
   change.put(doctor_cases, opened.htxu(), opened);
+  agent::add_emergency(change, opened);
   write(change, [this] { end(); });
 }
 

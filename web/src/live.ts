@@ -147,6 +147,9 @@ async function askOnce(key: string, what: string, ask: () => Promise<Answer<obje
   }
 }
 
+// The reports whose input has one of these texts ignore the program's news, since a long load redraws them when it sees fit.
+export const heldReports = new Set<string>();
+
 const busy = 429;
 
 // Returns a hook that asks for a report now, and again whenever there is news:
@@ -180,7 +183,9 @@ export function reports<All extends Operations>(party: Party) {
 
     useEffect(() => {
       void look();
-      const stop = onNews(() => void look());
+      const stop = onEvent(({ news }) => {
+        if (news === 0 || (news && ![...heldReports].some((one) => what.includes(one)))) void look();
+      });
       return () => {
         stop();
         shown.current = undefined;

@@ -12,8 +12,8 @@ globalThis.File ??= File; // of Node 18
 const { cardInText, ownerOf, plainName, shortId } = await load("doctor/identity.ts");
 const { titled } = await load("doctor/title.ts");
 const { newAnswers } = await load("doctor/home.tsx");
-const { join } = await load("doctor/reading.tsx");
-const { found, keywordsOf, unreadForSummary } = await load("doctor/emergency_case.tsx");
+const { join, loadPages } = await load("doctor/reading.tsx");
+const { found, keywordsOf } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
 const { searchFor } = await load("desk/patient_search.ts");
 const { nameIn } = await load("desk/people.ts");
@@ -95,11 +95,14 @@ const entry = (place, title, ...keywords) => {
   return { hospital: "h1", place, title, date, keywords: date ? [title, ...keywords] : keywords };
 };
 
-test("the summary needs every record that the program marks, with or without keywords", () => {
-  const marked = (place, for_summary) => ({ ...entry(place, "2026-03-14 Check-up"), for_summary });
-  const entries = [marked("1.1", true), marked("1.2", false), marked("1.3", true)];
-  assert.deepEqual(unreadForSummary(entries), ["h1:1.1", "h1:1.3"]);
-  assert.deepEqual(unreadForSummary(entries, ["h1:1.1"]), ["h1:1.3"]);
+test("every hospital's first page comes before any second one", async () => {
+  const asked = [];
+  const source = (name, pages) => async () => {
+    asked.push(name);
+    return { has_more: asked.filter((one) => one === name).length < pages, loaded: 1, waiting: 1 };
+  };
+  await loadPages("ann", [source("h1", 3), source("h2", 1), source("h3", 2)]);
+  assert.deepEqual(asked, ["h1", "h2", "h3", "h1", "h3", "h1"]);
 });
 
 test("an emergency's records are found by their keywords", () => {

@@ -54,7 +54,7 @@ Result<Cheat> prepare(const AttackOptions& options) {
   auto grant = cheat.owner().step().get(roles::doctor_grants, cheat.id);
   if (!grant) return cheat.self->refused(options.grant, Reject::grant_unknown);
   cheat.grant = *std::move(grant);
-  const auto granted = roles::agent::granted_records(cheat.owner().step(), cheat.grant);
+  const auto granted = roles::agent::granted_records(cheat.owner().step(), cheat.id);
   cheat.records.items.push_back(granted.empty() ? RecordPlace{1, 1} : granted.front().place);
   return cheat;
 }

@@ -4,7 +4,7 @@
 #include "client/doctor/catalogue_client.h"
 #include "client/doctor/doctor_session.h"
 #include "core/clinical/chart.h"
-#include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/case_records.h"
 
 namespace caduceus {
 
@@ -12,13 +12,21 @@ namespace caduceus {
 [[nodiscard]] Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened,
                                                          const ListingOptions& options);
 
-using CaseStatuses = std::map<std::pair<Identity, TransactionHash>, clinical::RecordStatus>;
-// Returns the status of each record that the case covers now, by its hospital and htxM.
-[[nodiscard]] CaseStatuses statuses_in_case(const DoctorSession& session, const roles::EmergencyCase& opened);
-// Returns the entries of those that were neither corrected nor withdrawn, the most urgent first.
-[[nodiscard]] std::vector<const IndexEntry*> live_entries(const DoctorSession& session, const roles::EmergencyCase& opened);
-// Says whether a record may be FHIR. Without a list, only a title that ends like a file's name says that it is not.
-[[nodiscard]] bool is_for_summary(const roles::EmergencyCase& opened, const IndexEntry& entry);
+struct CaseEntry : roles::agent::CaseRecord {
+  clinical::RecordStatus status = clinical::RecordStatus::unknown;
+  roles::agent::LoadOrder order{};
+  bool is_here = false;  // by any right
+  bool is_read = false;  // by this case
+  bool was_missed = false;
+
+  [[nodiscard]] bool has_ended() const {
+    return status == clinical::RecordStatus::corrected || status == clinical::RecordStatus::withdrawn;
+  }
+  // Says whether it may be FHIR. Without a list, only a title that ends like a file's name says that it is not.
+  [[nodiscard]] bool is_for_summary() const;
+};
+// Returns the records that the case covers now, the most urgent first.
+[[nodiscard]] std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::EmergencyCase& opened);
 
 using ListStateName = OneOf<"answered", "no_answer", "older_release", "not_asked">;
 struct HospitalStanding {
@@ -28,7 +36,7 @@ struct HospitalStanding {
   clinical::Coverage coverage;
 };
 // Says of each hospital that the index names whether it has answered, and when. Without `names` the texts have short names.
-[[nodiscard]] std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, Language language,
+[[nodiscard]] std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, Language language,
                                                          const Session* names = nullptr);
 
 }  // namespace caduceus

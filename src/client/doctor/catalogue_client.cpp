@@ -20,6 +20,7 @@ class CatalogueLister {
     constexpr int most_rounds = 256;  // The next refresh goes on.
     std::ranges::stable_partition(rights, [](const Right& one) { return one.kind == roles::agent::RightKind::emergency; });
     for (Right& right : rights) waiting_[right.key.hospital].push_back(std::move(right));
+    for (const Identity& hospital : stamps_from_) waiting_.try_emplace(hospital);
     for (int round = 0; round < most_rounds && (!waiting_.empty() || !beside_.empty()); ++round) TRY_VOID(make_round());
     for (const auto& [hospital, some] : older_) {
       roles::WriteSet step = session_.step();
@@ -68,7 +69,7 @@ class CatalogueLister {
     for (std::size_t shown = 0; shown < roles::CatalogueRequest::most_shown;) {
       if (queries.size() == std::min(rights.size(), roles::CatalogueRequest::most_queries)) break;
       const auto right = rights.begin() + std::ssize(queries);
-      roles::CatalogueQuery query = roles::agent::next_query(*right);
+      roles::CatalogueQuery query = roles::agent::next_query(*right, options_.extent);
       if (!query.shown && !right->listing.is_shown) {
         auto proof = roles::agent::show_right(view, session_.self(), *right, session_.now(), session_.random());
         if (!proof) {
@@ -91,13 +92,14 @@ class CatalogueLister {
     RecordsClient& client = session_.hospitals();
     if (client.is_reached(hospital) && !client.has_protocol_4(hospital).value_or(true)) leave_to_older(hospital, rights);
     std::vector<roles::CatalogueQuery> queries = queries_for(rights);
-    if (queries.empty()) return {};
+    const bool wants_stamps = stamps_from_.erase(hospital) > 0;
+    if (queries.empty() && !wants_stamps) return {};
     const auto end = rights.begin() + std::ssize(queries);
     TRY(const MemberAccount account, session_.account_of(hospital));
     const roles::DoctorSelf& self = session_.self();
     auto requester =
         roles::CatalogueRequester::begin(self.ppub, self.keys.signing, self.licence, {account.key, account.sealing_key, hospital},
-                                         std::move(queries), session_.now(), session_.random());
+                                         std::move(queries), session_.now(), session_.random(), wants_stamps);
     if (!requester) return session_.refused(Phrase::the_request, requester.error());
     batches.push_back({{rights.begin(), end}, *std::move(requester)});
     rights.erase(rights.begin(), end);
@@ -147,7 +149,9 @@ class CatalogueLister {
     if (options_.is_background && distance(right.listing.as_of, as_of) < stored_every && roles::agent::is_no_news(right, result)) return;
     const bool has_more = roles::agent::take_result(step, right.key, query, std::move(result), as_of);
     Right taken = step.get(roles::agent::reader_rights, right.key).value();
-    if (has_more) return waiting_[hospital].push_back(std::move(taken));
+    const bool has_page =
+        options_.extent == roles::agent::Extent::page && taken.listing.is_loading() && taken.listing.items > right.listing.items;
+    if (has_more && !has_page) return waiting_[hospital].push_back(std::move(taken));
     if (taken.listing.refusal) refused_.emplace_back(right.key, *taken.listing.refusal);
   }
 
@@ -170,6 +174,7 @@ class CatalogueLister {
       return fail(step, batch.rights, answer.error(), refusal != nullptr ? std::optional(*refusal) : std::nullopt);
     }
     outcome_.answered.insert(call.hospital);
+    if (batch.requester.request().wants_stamps) outcome_.stamps[call.hospital] = std::move(answer->stamps.items);
     session_.silent_since.erase(call.hospital);
     const Time as_of = std::min(answer->time, session_.now());
     for (std::size_t i = 0; i < batch.rights.size(); ++i)
@@ -194,6 +199,7 @@ class CatalogueLister {
   DoctorSession& session_;
   const ListingOptions& options_;
   std::span<Call> beside_;
+  std::set<Identity> stamps_from_ = options_.stamps_from;
   std::map<Identity, std::vector<Right>> waiting_, older_;
   std::vector<std::pair<roles::agent::RightKey, Refusal>> refused_;
   ListingOutcome outcome_;
@@ -210,7 +216,7 @@ Result<void> note_successors(DoctorSession& session, std::span<roles::agent::Rig
     for (const SeatChange* gone = committees.departure_of(right.key.hospital); gone != nullptr && gone->successor;
          gone = committees.departure_of(*gone->successor))
       last = gone->successor;
-    if (std::exchange(right.successor, last) != last) step.put(roles::agent::reader_rights, right.key, right);
+    if (std::exchange(right.successor, last) != last) roles::agent::put_right(step, right);
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }

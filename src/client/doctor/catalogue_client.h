@@ -12,11 +12,14 @@ struct ListingOptions {
   std::set<Identity> unreachable{};  // these count as silent without being asked
   HospitalWatch* watch = nullptr;  // has the connections of an emergency that the doctor opens or refreshes
   std::span<RecordsClient::Call> beside{};  // are made in the first round trip; REQUIRES: no watch
+  roles::agent::Extent extent = roles::agent::Extent::everything;
+  std::set<Identity> stamps_from{};
 };
 
 struct ListingOutcome {
   std::set<Identity> answered{};  // with a catalogue, so they have accepted the doctor's licence
   std::map<Identity, Failure> failures{};
+  std::map<Identity, std::vector<roles::CatalogueStamp>> stamps{};
 
   void add_troubles(const Session& session, std::vector<std::string>& troubles) const;
 };

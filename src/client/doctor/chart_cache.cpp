@@ -4,17 +4,23 @@
 
 namespace caduceus {
 
-std::shared_ptr<const DoctorChart> ChartCache::get(const std::string& scope, std::string key, Time now,
-                                                   const std::function<DoctorChart(const DoctorChart* earlier)>& make) {
+std::shared_ptr<const DoctorChart> ChartCache::get(const std::string& scope, std::string key, std::size_t records, Time now,
+                                                   const Make& make) {
   expire(now);
   const std::scoped_lock lock(mutex_);
   const auto found = std::ranges::find(kept_, scope, &Kept::scope);
   if (found != kept_.end() && found->key == key) return found->chart;
-  const bool is_first = found == kept_.end();
-  kept_.push_front({scope, std::move(key), is_first ? now : found->made,
-                    std::make_shared<const DoctorChart>(make(is_first ? nullptr : found->chart.get()))});
-  if (!is_first) kept_.erase(found);
-  if (kept_.size() > most_charts) kept_.pop_back();
+  Kept earlier{{}, {}, now, 0, {}};
+  if (found != kept_.end()) {
+    earlier = std::move(*found);
+    kept_.erase(found);
+  }
+  std::size_t charts = 1, total = records;
+  kept_.remove_if([&](const Kept& one) {
+    total += one.records;
+    return ++charts > most_charts || total > most_records;
+  });
+  kept_.push_front({scope, std::move(key), earlier.made, records, std::make_shared<DoctorChart>(make(std::move(earlier.chart)))});
   return kept_.front().chart;
 }
 

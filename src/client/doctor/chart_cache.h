@@ -23,18 +23,22 @@ struct DoctorChart;
 class ChartCache {
  public:
   static constexpr std::size_t most_charts = 4;
+  static constexpr std::size_t most_records = 22'000;  // of all charts together; the newest is kept whatever its size
   static constexpr std::uint64_t life = 600'000;  // ms; medicines also end by their dates
 
   // Returns the kept chart, or else makes it. One that is made from an earlier one of its scope expires when that would have.
-  [[nodiscard]] std::shared_ptr<const DoctorChart> get(const std::string& scope, std::string key, Time now,
-                                                       const std::function<DoctorChart(const DoctorChart* earlier)>& make);
+  // The cache has let go of `earlier`, so `make` may take it apart if nobody else holds it.
+  using Make = std::function<DoctorChart(std::shared_ptr<DoctorChart> earlier)>;
+  [[nodiscard]] std::shared_ptr<const DoctorChart> get(const std::string& scope, std::string key, std::size_t records, Time now,
+                                                       const Make& make);
   void expire(Time now);
 
  private:
   struct Kept {
     std::string scope, key;
     Time made;
-    std::shared_ptr<const DoctorChart> chart;
+    std::size_t records = 0;
+    std::shared_ptr<DoctorChart> chart;
   };
   std::mutex mutex_;
   std::list<Kept> kept_;  // the newest first

@@ -10,9 +10,9 @@ namespace {
 
 TEST(chart_cache, makes_a_chart_again_only_when_it_has_changed_aged_or_given_way) {
   ChartCache cache;
-  const auto is_made = [&](const std::string& scope, const std::string& key, std::uint64_t now) {
+  const auto is_made = [&](const std::string& scope, const std::string& key, std::uint64_t now, std::size_t records = 2) {
     bool was_asked = false;
-    EXPECT_TRUE(cache.get(scope, key, Time(now), [&](const DoctorChart* /*earlier*/) {
+    EXPECT_TRUE(cache.get(scope, key, records, Time(now), [&](const std::shared_ptr<DoctorChart>& /*earlier*/) {
       was_asked = true;
       return DoctorChart{};
     }));
@@ -25,6 +25,9 @@ TEST(chart_cache, makes_a_chart_again_only_when_it_has_changed_aged_or_given_way
   EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
   for (std::size_t i = 0; i < ChartCache::most_charts; ++i) EXPECT_TRUE(is_made(std::to_string(i), "", ChartCache::life));
   EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
+  for (const char* const large : {"cy", "di", "cy"}) EXPECT_TRUE(is_made(large, "", ChartCache::life, 20'000));
+  EXPECT_TRUE(is_made("ed", "", ChartCache::life));
+  EXPECT_FALSE(is_made("cy", "", ChartCache::life, 20'000));
 }
 
 TEST(chart_cache, one_more_record_is_all_that_is_read_and_one_less_is_forgotten) {
@@ -36,7 +39,7 @@ TEST(chart_cache, one_more_record_is_all_that_is_read_and_one_less_is_forgotten)
       std::ofstream(records[i].file) << R"({"resourceType":"Bundle","entry":[{"resource":{"resourceType":"CarePlan"}}]})";
     }
     const DoctorChart first = chart_of({records.begin(), records.end() - 1}, Language::english, Time(0));
-    const DoctorChart next = chart_of({records.begin() + 1, records.end()}, Language::english, Time(0), {}, &first);
+    const DoctorChart next = chart_of({records.begin() + 1, records.end()}, Language::english, Time(0), {}, first.read);
     EXPECT_EQ(next.chart.entries.size(), size);
     EXPECT_EQ(next.read.size(), size);
     EXPECT_EQ(std::ranges::count_if(next.read, [](const auto& one) { return one.second.use_count() == 1; }), 1);

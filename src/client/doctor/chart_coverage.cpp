@@ -62,6 +62,8 @@ std::string following_in_words(const roles::agent::ChartBasis& basis, Language l
 std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
   std::vector<clinical::Coverage> all;
   if (auto cutoff = earliest_cutoff(basis, language, name)) all.push_back(*std::move(cutoff));
+  if (basis.waiting.is_urgent) all.push_back({say(language, Phrase::chart_urgent_waiting), true});
+  if (basis.waiting.unlisted > 0) all.push_back({say(language, Phrase::chart_waiting, {std::to_string(basis.waiting.unlisted)}), true});
   if (std::string text = following_in_words(basis, language, name); !text.empty()) all.push_back({std::move(text), true});
   for (const auto& [hospital, one] : basis.hospitals) {
     add_hospital_coverage(all, one, name(hospital), basis.emergency.has_value(), language);
@@ -81,6 +83,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
 }
 
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
+  if (basis.waiting.is_urgent) chart.patient_warnings.push_back(say(chart.language, Phrase::chart_urgent_waiting));
   std::set<std::string> names;
   for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) {
     chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));

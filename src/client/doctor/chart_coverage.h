@@ -14,7 +14,8 @@ using HospitalNames = std::function<std::string(const Identity& hospital)>;
                                                           const HospitalNames& name);
 // Says which topics and hospitals the chart follows; empty if it follows none.
 [[nodiscard]] std::string following_in_words(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name);
-// Labels the entries that may be outdated, and names them in a gap. REQUIRES: as roles::agent::outdated_entries().
+// Labels the entries that may be outdated, and names them in a gap. Any may be while urgent records wait.
+// REQUIRES: as roles::agent::outdated_entries().
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
 
 [[nodiscard]] std::vector<std::string> followed_topics(std::uint16_t topics);

@@ -8,6 +8,7 @@
 #include "client/doctor/stored_copies.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_rights.h"
+#include "core/roles/doctor/rights_overview.h"
 
 namespace caduceus {
 namespace {
@@ -15,14 +16,15 @@ namespace {
 class ChartRefresh {
  public:
   using Right = roles::agent::Right;
+  using RightKey = roles::agent::RightKey;
+  using Extent = roles::agent::Extent;
 
-  ChartRefresh(DoctorSession& session, std::vector<std::string>& troubles) : session_(session), troubles_(troubles) {
-    // An emergency would have to wait behind each attempt to reach a hospital that hangs.
-    constexpr std::uint64_t pause_after_silence = 120'000;  // ms
-    for (const auto& [hospital, since] : session.silent_since) {
-      if (distance(since, session.now()) < pause_after_silence) options_.unreachable.insert(hospital);
-    }
+  ChartRefresh(DoctorSession& session, std::vector<std::string>& troubles, Extent extent)
+      : session_(session), troubles_(troubles), options_{.extent = extent} {
+    spare_silent_hospitals();
   }
+
+  [[nodiscard]] const PageProgress& progress() const { return progress_; }
 
   Result<void> one(const Identity& patient, RefreshDepth depth) {
     // A failure shows as the expired licence.
@@ -40,36 +42,85 @@ class ChartRefresh {
 
   Result<void> all(bool is_thorough) {
     options_.is_background = true;
-    must_tidy_ = is_thorough;
     std::vector<Identity> open = session_.open_charts.within(stays_open, session_.now());
     roles::WriteSet step = session_.step();
-    std::set<roles::agent::RightKey> authored;
-    for (const Identity& patient : open) authored.insert(roles::agent::add_authorship(step, session_.self().licence.licence, patient));
+    for (const Identity& patient : open) {
+      roles::agent::add_authorship(step, session_.self().licence.licence, patient);
+      for (const Right& right : roles::agent::rights_of(step, patient)) concerned_.insert(right.key);
+    }
+    const roles::agent::RightsOverview overview = roles::agent::overview_of(step, session_.now());
     if (!step.writes().empty()) TRY_VOID(session_.write(step));
-    std::vector<Right> rights = roles::agent::rights_of(session_.step(), std::nullopt);
-    std::erase_if(rights, [&](const Right& right) { return !is_thorough && is_listed_seldom(right) && !authored.contains(right.key); });
-    // Showing a team's grant is logged as a look. One that has brought copies is shown anyway, to learn of its end.
-    std::erase_if(rights, [&](const Right& right) {
-      return right.grant.is_team && !right.listing.is_shown && !right.is_used && std::ranges::count(open, right.key.patient) == 0;
-    });
+    must_tidy_ = is_thorough && (overview.has_expired || is_tidying_due(session_));
+    concerned_.insert(overview.due.items.begin(), overview.due.items.end());
+    if (is_thorough) concerned_.insert(overview.due_seldom.items.begin(), overview.due_seldom.items.end());
+    for (const auto& [hospital, some] : overview.stamps.items) stamps_.emplace(hospital, some.items);
+    std::vector<Right> rights = concerned_rights();
+    std::erase_if(rights, [&](const Right& right) { return right.is_settled() || (!is_thorough && is_refused_as_forged(right)); });
     std::erase_if(open, [&](const Identity& patient) { return !is_team_patient(patient); });
     TRY_VOID(list(std::move(rights), open));
-    std::set<Identity> changed;
-    for (const Right& right : roles::agent::rights_of(session_.step(), std::nullopt)) {
-      if (right.has_news && right.listing.contact != roles::agent::Contact::failed) changed.insert(right.key.patient);
-    }
-    for (const Identity& patient : changed) TRY_VOID(update_copies(patient, false));
-    if (is_thorough) TRY_VOID(verify_stored_copies(session_));
-    return ask_grant_givers(session_);
+    return finish_round(is_thorough);
   }
 
  private:
   static constexpr std::uint64_t stays_open = 600'000;  // ms after a chart was last opened
 
-  // Showing a grant that the hospital does not accept costs it a pairing each time.
-  static bool is_listed_seldom(const Right& right) {
-    const auto& refusal = right.listing.refusal;
-    return right.kind == roles::agent::RightKind::authorship || (refusal && refusal->reason.value == name(Reject::grant_forged));
+  // Holds one hospital's part of a chart.
+  struct Share {
+    std::vector<ReadableRecord> wanted{};
+    std::uint64_t loaded = 0;
+    std::uint64_t coming = 0;
+  };
+
+  // An emergency would have to wait behind each attempt to reach a hospital that hangs.
+  void spare_silent_hospitals() {
+    constexpr std::uint64_t pause_after_silence = 120'000;  // ms
+    for (const auto& [hospital, since] : session_.silent_since) {
+      if (distance(since, session_.now()) < pause_after_silence) options_.unreachable.insert(hospital);
+    }
+  }
+
+  [[nodiscard]] std::vector<Right> concerned_rights() const {
+    std::vector<Right> rights;
+    for (const RightKey& key : concerned_) {
+      if (auto right = session_.step().get(roles::agent::reader_rights, key)) rights.push_back(*std::move(right));
+    }
+    return rights;
+  }
+
+  Result<void> finish_round(bool is_thorough) {
+    std::set<Identity> changed;
+    std::set<RightKey> unverified;
+    for (const Right& right : concerned_rights()) {
+      if (right.listing.contact == roles::agent::Contact::failed) continue;
+      if (right.has_news) changed.insert(right.key.patient);
+      if (is_thorough && right.has_unverified) unverified.insert({right.key.patient, right.key.hospital});
+    }
+    for (const Identity& patient : changed) TRY_VOID(update_copies(patient, false));
+    for (const RightKey& where : unverified) TRY_VOID(verify_copies(session_, where));
+    return ask_grant_givers(session_, concerned_rights(), options_.extent);
+  }
+
+  // A hospital that has sent no stamps has confirmed no right.
+  [[nodiscard]] std::vector<Right> changed_rights(const ListingOutcome& outcome) const {
+    std::vector<Right> all;
+    for (const auto& [hospital, known] : stamps_) {
+      std::span<const roles::CatalogueStamp> stated;
+      if (outcome.stamps.contains(hospital)) stated = outcome.stamps.at(hospital);
+      if (!std::ranges::includes(stated, known))
+        std::ranges::move(roles::agent::changed_rights(session_.step(), hospital, stated, session_.now()), std::back_inserter(all));
+    }
+    return all;
+  }
+
+  // REQUIRES: the changed rights have been listed.
+  Result<void> note_confirmed(const ListingOutcome& outcome, Time asked) {
+    constexpr std::uint64_t stored_every = 60'000;  // ms
+    roles::WriteSet step = session_.step();
+    for (const auto& [hospital, stamps] : outcome.stamps) {
+      if (distance(step.get(roles::agent::confirmed_stamps, hospital).value_or(Time(0)), asked) >= stored_every)
+        step.put(roles::agent::confirmed_stamps, hospital, asked);
+    }
+    return step.writes().empty() ? Result<void>() : session_.write(step);
   }
 
   // A record that did not arrive is asked for once at each opening, if that spends no use.
@@ -78,7 +129,7 @@ class ChartRefresh {
       if (right.kind == roles::agent::RightKind::emergency) continue;
       for (roles::agent::Row& row : roles::agent::rows_beside(step, right.key)) {
         roles::agent::Cover& cover = row.cover(right.key.id);
-        if (!cover.run && std::exchange(cover.was_missed, false)) roles::agent::put_row(step, std::move(row));
+        if (!cover.position && std::exchange(cover.was_missed, false)) roles::agent::put_row(step, std::move(row));
       }
     }
   }
@@ -111,6 +162,8 @@ class ChartRefresh {
     if (peeks) calls.push_back({home, roles::Collect{}});
     ListingOptions first = options_;
     first.beside = calls;
+    for (const auto& [hospital, known] : stamps_) first.stamps_from.insert(hospital);
+    const Time asked = session_.now();
     TRY(ListingOutcome outcome, list_rights(session_, std::move(rights), first));
     TRY(const bool had_mail, peeks ? collect_if_any(calls.back()) : Result<bool>(false));
     std::vector<Right> added;
@@ -124,7 +177,11 @@ class ChartRefresh {
     // The round reports a hospital that does not give the doctor's mail.
     if (options_.is_background && is_home_there) static_cast<void>(take_team_patients(session_, std::move(calls.back())));
     if (!added.empty()) session_.directory().keep_current(session_.hospitals(), session_.chains().sup(), home);
+    std::ranges::move(changed_rights(outcome), std::back_inserter(added));
+    for (const Right& right : added) concerned_.insert(right.key);
+    spare_silent_hospitals();
     TRY(ListingOutcome further, list_rights(session_, std::move(added), options_));
+    TRY_VOID(note_confirmed(outcome, asked));
     outcome.failures.merge(further.failures);
     outcome.add_troubles(session_, troubles_);
     return apply_endings(outcome.answered.contains(home));
@@ -149,36 +206,54 @@ class ChartRefresh {
     constexpr std::uint64_t final_within = 600'000;  // ms
     std::set<roles::agent::RightKey> due;
     for (const ReadableRecord& one : records) {
-      const bool is_open = one.fetched && !(one.fetched->on_chain && one.fetched->on_chain->is_final);
+      const bool is_open = one.fetched && !one.fetched->is_final();
       if (is_open && !one.source.is_unconfirmed && one.since + final_within < session_.now()) due.insert({one.patient, one.hospital});
     }
     for (const roles::agent::RightKey& where : due) TRY_VOID(verify_copies(session_, where));
     return {};
   }
 
-  Result<void> update_copies(const Identity& patient, bool with_documents) {
-    using roles::agent::FetchCost;
-    const FetchCost most = session_.open_charts.is_within(patient, stays_open, session_.now()) ? FetchCost::look : FetchCost::none;
-    std::set<roles::agent::RightKey> silent;
-    for (const Right& right : roles::agent::rights_of(session_.step(), patient)) {
-      if (right.listing.contact == roles::agent::Contact::failed) silent.insert(right.key);
-    }
-    std::vector<ReadableRecord> wanted = readable_records(session_, patient);
-    if (!options_.is_background && silent.empty()) TRY_VOID(verify_overdue(wanted));
-    std::erase_if(wanted, [&](const ReadableRecord& one) {
-      return !one.is_fetchable(most) || silent.contains(one.fetch_by->right) || !(one.is_fhir || with_documents);
-    });
-    const FetchedCopies fetched = fetch_copies(session_, wanted);
+  // Fetches the wanted records of one hospital, or their next page. Returns the rights that have more to bring.
+  std::set<RightKey> fetch_share(Share share) {
+    const std::uint64_t wanted = share.wanted.size();
+    std::set<RightKey> suppliers;
+    for (const ReadableRecord& one : share.wanted) suppliers.insert(one.fetch_by->right);
+    if (options_.extent == Extent::page) roles::agent::keep_next_page(share.wanted, share.loaded);
+    const FetchedCopies fetched = fetch_copies(session_, share.wanted);
     std::set<std::string> reasons;
     for (const auto& [id, missing] : fetched.missing) {
       if (reasons.insert(missing.why).second) troubles_.push_back(missing.why);
     }
+    const std::uint64_t asked = share.wanted.size(), arrived = asked - fetched.missing.size();
+    progress_.add(share.loaded, wanted + share.coming, asked, arrived);
+    return wanted > asked && arrived > 0 ? suppliers : fetched.postponed;
+  }
+
+  Result<void> update_copies(const Identity& patient, bool with_documents) {
+    using roles::agent::FetchCost;
+    const FetchCost most = session_.open_charts.is_within(patient, stays_open, session_.now()) ? FetchCost::look : FetchCost::none;
+    std::set<RightKey> unfinished;
+    std::map<Identity, Share> shares;
+    for (const Right& right : roles::agent::rights_of(session_.step(), patient)) {
+      if (right.listing.contact == roles::agent::Contact::failed) unfinished.insert(right.key);
+      std::uint64_t& coming = shares[right.key.hospital].coming;
+      if (!right.has_cost() && right.is_in_force(session_.now())) coming = std::max(coming, right.listing.coming());
+    }
+    std::vector<ReadableRecord> records = readable_records(session_, patient);
+    if (!options_.is_background && unfinished.empty()) TRY_VOID(verify_overdue(records));
+    for (ReadableRecord& one : std::exchange(records, {})) {
+      Share& share = shares[one.hospital];
+      if (!one.file.empty()) ++share.loaded;
+      if (one.is_fetchable(most) && !unfinished.contains(one.fetch_by->right) && (one.is_fhir || with_documents))
+        share.wanted.push_back(std::move(one));
+    }
+    for (auto& [hospital, share] : shares) unfinished.merge(fetch_share(std::move(share)));
     roles::WriteSet step = session_.step();
     for (Right& right : roles::agent::rights_of(step, patient)) {
       if (!right.has_news) continue;
       TRY_VOID(remove_erased_written(session_, right.key));
-      right.has_news = silent.contains(right.key) || fetched.postponed.contains(right.key);
-      step.put(roles::agent::reader_rights, right.key, right);
+      right.has_news = unfinished.contains(right.key);
+      roles::agent::put_right(step, right);
     }
     return step.writes().empty() ? Result<void>() : session_.write(step);
   }
@@ -186,21 +261,32 @@ class ChartRefresh {
   DoctorSession& session_;
   std::vector<std::string>& troubles_;
   ListingOptions options_;
+  std::set<RightKey> concerned_;  // a round reads no other right
+  std::map<Identity, std::vector<roles::CatalogueStamp>> stamps_;
+  PageProgress progress_;
   bool must_tidy_ = false;
 };
 
 }  // namespace
 
 void refresh_chart(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles, RefreshDepth depth) {
-  if (const auto done = ChartRefresh(session, troubles).one(patient, depth); !done) troubles.push_back(session.say(done.error()));
+  if (const auto done = ChartRefresh(session, troubles, roles::agent::Extent::everything).one(patient, depth); !done)
+    troubles.push_back(session.say(done.error()));
 }
 
-void refresh_all(DoctorSession& session, std::vector<std::string>& troubles) {
-  if (const auto done = ChartRefresh(session, troubles).all(false); !done) troubles.push_back(session.say(done.error()));
+PageProgress refresh_page(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles, RefreshDepth depth) {
+  ChartRefresh refresh(session, troubles, roles::agent::Extent::page);
+  const auto done = refresh.one(patient, depth);
+  if (!done) troubles.push_back(session.say(done.error()));
+  return done ? refresh.progress() : PageProgress{};
 }
 
-void refresh_thoroughly(DoctorSession& session, std::vector<std::string>& troubles) {
-  if (const auto done = ChartRefresh(session, troubles).all(true); !done) troubles.push_back(session.say(done.error()));
+void refresh_all(DoctorSession& session, std::vector<std::string>& troubles, roles::agent::Extent extent) {
+  if (const auto done = ChartRefresh(session, troubles, extent).all(false); !done) troubles.push_back(session.say(done.error()));
+}
+
+void refresh_thoroughly(DoctorSession& session, std::vector<std::string>& troubles, roles::agent::Extent extent) {
+  if (const auto done = ChartRefresh(session, troubles, extent).all(true); !done) troubles.push_back(session.say(done.error()));
 }
 
 }  // namespace caduceus

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/page_input.h"
 
 namespace caduceus {
 
@@ -13,11 +14,14 @@ enum class RefreshDepth : std::uint8_t {
 };
 void refresh_chart(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles,
                    RefreshDepth depth = RefreshDepth::summary);
+// Loads one page from each hospital.
+[[nodiscard]] PageProgress refresh_page(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles,
+                                        RefreshDepth depth);
 
-// Refreshes all grants and emergencies, and the care team's list of patients.
-void refresh_all(DoctorSession& session, std::vector<std::string>& troubles);
-// Also lists all that the doctor wrote, deletes what has expired, and compares the copies with MED that were not final.
-// The work grows with the doctor's patients and grants, so it is for now and then.
-void refresh_thoroughly(DoctorSession& session, std::vector<std::string>& troubles);
+// Refreshes the rights that have news, and the care team's list of patients.
+void refresh_all(DoctorSession& session, std::vector<std::string>& troubles,
+                 roles::agent::Extent extent = roles::agent::Extent::everything);
+// Also lists what the doctor has written since, deletes what has expired, and compares the copies with MED that were not final.
+void refresh_thoroughly(DoctorSession& session, std::vector<std::string>& troubles, roles::agent::Extent extent);
 
 }  // namespace caduceus

@@ -11,6 +11,7 @@
 #include "core/base/shown_text.h"
 #include "core/roles/consent_request.h"
 #include "core/roles/doctor/doctor_referrals.h"
+#include "core/roles/doctor/patient_index.h"
 
 namespace caduceus {
 namespace {
@@ -33,9 +34,8 @@ struct SentRequest {
 PatientsAnswer answer_to(const DoctorSession& session, const roles::QuestionId& id, const roles::AskedQuestion& asked) {
   PatientsAnswer answer{asked.state, asked.words.value, {}, {}};
   if (asked.state != roles::AnswerState::granted) return answer;
-  for (const roles::ReceivedGrant& grant : roles::received_grants(session.step())) {
-    const Policy& policy = grant.content.grant.policy;
-    if (grant.content.question == id && policy.patient == asked.patient) answer.grants.push_back(policy.id);
+  for (const roles::GrantOutline& grant : roles::grants_from(session.step(), {&asked.patient, 1})) {
+    if (grant.question == id) answer.grants.push_back(grant.policy.id);
   }
   answer.gap = gap_in_answer(session, asked, answer.grants.size());
   return answer;

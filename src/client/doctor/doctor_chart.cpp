@@ -38,6 +38,7 @@ clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir =
 }
 
 std::string file_key(const ReadableRecord& record) {
+  if (record.file.empty()) return {};
   std::error_code gone;
   return record.file.string() + " " + std::to_string(std::filesystem::last_write_time(record.file, gone).time_since_epoch().count());
 }
@@ -51,14 +52,17 @@ bool is_plain_file(const ReadableRecord& record, const clinical::Source& source)
          formats::may_be_plain_file(media_type_of_record(record.file, record.key), std::filesystem::file_size(record.file, gone));
 }
 
-// Reads the sources that feed the chart and have no entries yet, on a few threads.
+// Reads the sources that feed the chart and have no entries yet, on a few threads, as far as their entries can be kept.
 void read_missing(const DoctorChart& made, const clinical::ChartInput& input, ReadEntries& all) {
   constexpr std::size_t most_threads = 4, records_for_a_thread = 32;
-  std::atomic<std::size_t> next = 0;
+  std::atomic<std::size_t> next = 0, kept = 0;
+  for (const auto& one : all) kept += one ? one->entries.size() : 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < all.size(); i = next++) {
-      if (all[i] || (!input.sources[i].is_parsed() && !is_plain_file(made.records[i], input.sources[i]))) continue;
+      const bool is_parsed = input.sources[i].is_parsed();
+      if (all[i] || (is_parsed ? kept >= DoctorChart::most_kept_entries : !is_plain_file(made.records[i], input.sources[i]))) continue;
       all[i] = std::make_shared<const clinical::RecordEntries>(clinical::record_entries(made.json_of(i), input.language, input.now));
+      kept += all[i]->entries.size();
     }
   };
   const auto threads = std::min<std::size_t>({most_threads, std::thread::hardware_concurrency(), all.size() / records_for_a_thread});
@@ -77,7 +81,8 @@ Result<void> note_look(DoctorSession& session, const DoctorChart& chart, std::ui
   roles::WriteSet step = session.step();
   // A page may report a version from the middle of the first fetch, whose rest is no news.
   const bool is_first = !step.get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{}).had_records;
-  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records && (!is_first || version >= chart.basis.version)});
+  const bool is_whole = version >= chart.basis.version && chart.basis.waiting.unlisted == 0;
+  roles::agent::note_look(step, chart.patient, {version, session.now(), has_records && (!is_first || is_whole)});
   return session.write(step);
 }
 
@@ -113,10 +118,12 @@ void say_withdrawals(const DoctorChart& chart, const roles::agent::ChartLook& lo
 struct RefreshChartInput {
   CardInput patient;
   bool with_documents = false;
+  PageInput page;
 
   void declare(const Command& command) {
     patient.declare(command);
     command.add_flag("--documents", with_documents, "Also fetch the reports and pictures that cost no use of a grant");
+    page.declare(command);
   }
 };
 struct SeenChartInput : OfflineInput {
@@ -140,12 +147,27 @@ Reported<ChartState> chart_state(const DoctorSession& session, const Identity& p
   return report;
 }
 
-Result<Reported<ChartState>> refresh_one_chart(DoctorSession& session, const RefreshChartInput& input) {
+struct RefreshedChart {
+  Flattened<ChartState> state;
+  Flattened<PageProgress> progress;
+  CADUCEUS_KEYS(RefreshedChart, state, progress);
+};
+
+Result<Reported<RefreshedChart>> refresh_one_chart(DoctorSession& session, const RefreshChartInput& input) {
   TRY(const Identity patient, input.patient.read_identity(session));
   std::vector<std::string> troubles;
-  refresh_chart(session, patient, troubles, input.with_documents ? RefreshDepth::documents : RefreshDepth::summary);
+  const RefreshDepth depth = input.with_documents ? RefreshDepth::documents : RefreshDepth::summary;
+  PageProgress progress;
+  if (input.page.is_set) {
+    progress = refresh_page(session, patient, troubles, depth);
+  } else {
+    refresh_chart(session, patient, troubles, depth);
+  }
   TRY_VOID(check_may_read(session));
-  Reported<ChartState> report = chart_state(session, patient);
+  const Reported<ChartState> state = chart_state(session, patient);
+  Reported report(RefreshedChart{{state.output}, {progress}});
+  report.shown = state.shown;
+  progress.say(session, report);
   report.troubles = std::move(troubles);
   return report;
 }
@@ -218,6 +240,13 @@ void label_unsent(DoctorChart& made, Language language) {
   }
 }
 
+// A hospital's "as of" moves every minute, which is no reason to merge all entries again.
+void replace_coverage(DoctorChart& made, const std::vector<clinical::Coverage>& given) {
+  std::vector<clinical::Coverage>& all = made.chart.coverage;
+  all.erase(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::exchange(made.given_coverage, given.size())));
+  all.insert(all.begin(), given.begin(), given.end());
+}
+
 }  // namespace
 
 std::string cache_key(const ReadableRecord& one) {
@@ -235,33 +264,39 @@ std::string DoctorChart::json_of(std::size_t source) const {
 }
 
 DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now, std::vector<clinical::Coverage> coverage,
-                     const DoctorChart* earlier) {
+                     const ParsedRecords& earlier) {
   DoctorChart made{std::move(records), {}};
+  made.given_coverage = coverage.size();
   std::set<TransactionHash> unfetched;
   std::size_t unverified = 0;
   for (const ReadableRecord& one : made.records) {
     if (one.htxm && one.file.empty()) unfetched.insert(*one.htxm);
-    if (one.fetched && !(one.fetched->on_chain && one.fetched->on_chain->is_final)) ++unverified;
+    if (one.fetched && !one.fetched->is_final()) ++unverified;
   }
   if (unverified > 0) coverage.push_back({say(language, Phrase::chart_unverified, {std::to_string(unverified)}), false});
   clinical::ChartInput input{{}, {}, std::move(coverage), language, seconds_at(now)};
   std::vector<std::string> keys;
   ReadEntries entries;
+  input.sources.reserve(made.records.size());
   for (const ReadableRecord& one : made.records) {
-    const std::string& key = keys.emplace_back(file_key(one));
-    const bool is_read = earlier != nullptr && earlier->chart.language == language && earlier->read.contains(key);
-    entries.push_back(is_read ? earlier->read.at(key) : nullptr);
+    const std::string& key = keys.emplace_back(std::to_string(static_cast<int>(language)) + file_key(one));
+    const bool is_read = earlier.contains(key);
+    entries.push_back(is_read ? earlier.at(key) : nullptr);
     input.sources.push_back(source_of(one, is_read && entries.back()->is_fhir));
     if (!one.file.empty() && one.corrected_by && unfetched.contains(*one.corrected_by)) input.sources.back().lacks_correction = true;
   }
   read_missing(made, input, entries);
   for (std::size_t i = 0; i < entries.size(); ++i) {
+    constexpr std::size_t ample = 12;  // entries of a result; memory that stays unused costs nothing
+    input.expected_entries += entries[i] ? entries[i]->entries.size() : ample;
     if (!entries[i]) continue;
     made.read[keys[i]] = entries[i];
     clinical::Content& content = input.sources[i].content;
     if (content == clinical::Content::document && entries[i]->is_fhir) content = clinical::Content::fhir;
   }
-  input.read = [&](std::size_t source) { return *entries[source]; };
+  input.read = [&](std::size_t source) {
+    return entries[source] ? *entries[source] : clinical::record_entries(made.json_of(source), language, seconds_at(now));
+  };
   made.chart = clinical::chart_of(std::move(input));
   label_unsent(made, language);
   return made;
@@ -283,12 +318,13 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   }
   std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
   if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
-    for (const HospitalStanding& one : standings_of(*opened, language, &session)) {
+    for (const HospitalStanding& one : standings_of(view, *opened, language, &session)) {
       if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
     }
   }
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
-  std::string key = std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + " ";
+  std::string key =
+      std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + (basis.waiting.is_urgent ? "!" : " ");
   if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;
   std::map<Identity, std::string> names;
   for (ReadableRecord& one : records) {
@@ -297,12 +333,24 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     one.source.hospital_name = name;
     key += cache_key(one);
   }
+  for (const auto& [policy, tags] : basis.outdated_tags) key += to_hex(policy);
+  key = to_hex(sha256(as_bytes(key)));
+  const std::string entries_key = key;
   for (const clinical::Coverage& one : coverage) key += one.text;
-  return session.charts.get(to_string(patient), std::move(key), terms.now, [&](const DoctorChart* earlier) {
-    DoctorChart made = chart_of(std::move(records), language, terms.now, std::move(coverage), earlier);
-    warn_of_outdated(made.chart, basis);
-    label_by_chart(session, patient, made.chart);
-    if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
+  return session.charts.get(to_string(patient), std::move(key), records.size(), terms.now, [&](std::shared_ptr<DoctorChart> earlier) {
+    DoctorChart made;
+    if (earlier.use_count() == 1 && earlier->entries_key == entries_key) {
+      made = std::move(*earlier);
+      replace_coverage(made, coverage);
+    } else {
+      const ParsedRecords parsed = earlier ? earlier->read : ParsedRecords();
+      earlier.reset();
+      made = chart_of(std::move(records), language, terms.now, std::move(coverage), parsed);
+      warn_of_outdated(made.chart, basis);
+      label_by_chart(session, patient, made.chart);
+      if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
+    }
+    made.entries_key = entries_key;
     basis.records = std::vector<roles::agent::ReadableRow>();
     made.basis = std::move(basis);
     made.patient = patient;
@@ -341,6 +389,7 @@ DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, 
                                  one.is_behind || one.lacks_grant, followed_topics(one.topics), one.cutoff});
   }
   summary.following = following_in_words(chart.basis, chart.chart.language, hospital_names(session));
+  summary.waiting = chart.basis.waiting.records;
   summary.version = chart.basis.version;
   const auto look = session.step().get(roles::agent::chart_looks, chart.patient).value_or(roles::agent::ChartLook{});
   for (const ReadableRecord& one : chart.records) {

@@ -10,12 +10,20 @@
 
 namespace caduceus {
 
+// Holds the entries of records, by language, file and its time of change.
+using ParsedRecords = std::map<std::string, std::shared_ptr<const clinical::RecordEntries>>;
+
 struct DoctorChart {
+  // A large chart parses its further records again at each change, since their entries would double its memory.
+  static constexpr std::size_t most_kept_entries = 16'384;
+
   std::vector<ReadableRecord> records;  // the chart's sources, in their order
   clinical::Chart chart;
-  std::map<std::string, std::shared_ptr<const clinical::RecordEntries>> read{};  // by file and its time of change
+  ParsedRecords read{};
   Identity patient{};
   roles::agent::ChartBasis basis{};  // without its records
+  std::string entries_key{};  // describes all that its entries were made of
+  std::size_t given_coverage = 0;  // the first sentences of its coverage, on which no entry depends
 
   // Returns a record's JSON; empty if its file is gone or was changed.
   [[nodiscard]] std::string json_of(std::size_t source) const;
@@ -26,7 +34,7 @@ struct DoctorChart {
 
 // Files that an `earlier` chart has read are not read again. REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
-                                   std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);
+                                   std::vector<clinical::Coverage> coverage = {}, const ParsedRecords& earlier = {});
 // Covers all that the doctor may read of a patient now, for commands, pages and FHIR. It says what the hospitals of this
 // emergency have listed, or else those of the newest one. By default it has the session's language, which another thread may change.
 [[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient,
@@ -62,7 +70,8 @@ struct DoctorSummary {
   std::uint64_t version = 0;  // for `doctor seen`
   std::vector<std::string> new_records{};  // that came or changed since the last look
   std::vector<std::string> corrections{};  // the records that correct an earlier one
-  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own, hospitals, following, retrievable, version, new_records, corrections);
+  std::uint64_t waiting = 0;  // records that further pages would add
+  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own, hospitals, following, retrievable, version, new_records, corrections, waiting);
 };
 // Returns the chart for programs, and adds it to the report for people.
 [[nodiscard]] DoctorSummary add_chart(const DoctorSession& session, const DoctorChart& chart, Report& report,

@@ -52,7 +52,8 @@ struct CaseLists {
   std::vector<CaseEntryRow> entries;
   std::vector<CaseEndedRow> ended;
   std::vector<CaseHospitalRow> hospitals;
-  CADUCEUS_KEYS(CaseLists, case_, entries, ended, hospitals);
+  std::uint64_t unlisted = 0;  // the records of pages that have not been loaded
+  CADUCEUS_KEYS(CaseLists, case_, entries, ended, hospitals, unlisted);
 };
 struct ScanComparison {
   std::vector<std::string> holders;
@@ -84,8 +85,9 @@ struct CaseReading {
   Flattened<ReceivedRows> received;
   std::vector<CaseHospitalRow> hospitals;
   std::vector<std::string> htxu;
-  DoctorSummary summary;
-  CADUCEUS_KEYS(CaseReading, received, hospitals, htxu, summary);
+  Omittable<DoctorSummary> summary{};  // not with --page
+  Flattened<PageProgress> progress{};
+  CADUCEUS_KEYS(CaseReading, received, hospitals, htxu, summary, progress);
 };
 
 struct OpenInput {
@@ -94,6 +96,7 @@ struct OpenInput {
   std::filesystem::path card;
   ReasonInput reason;
   TypedPin pin;
+  PageInput page;
 
   void declare(const Command& command) {
     patient.declare(command);
@@ -103,6 +106,7 @@ struct OpenInput {
         .is_secret();
     reason.declare(command);
     pin.declare(command);
+    page.declare(command);
   }
 };
 struct ReadInput {
@@ -112,13 +116,15 @@ struct ReadInput {
   bool all = false;
   std::filesystem::path out;
   TypedPin pin;
+  PageInput page;
 
   void declare(const Command& command) {
     command.add_option("--case", of_case, "The id from caduceus doctor emergency open, or its prefix").required();
     const auto which = command.add_option("--records", records, "The records to fetch, such as h2:1.1,h3:2.4");
     const auto words =
         command.add_option("--keyword", keywords, "Fetch all records with a keyword that contains this text").excludes(which);
-    command.add_flag("--all", all, "Fetch all records in the index").excludes(which).excludes(words);
+    const auto every = command.add_flag("--all", all, "Fetch all records in the index").excludes(which).excludes(words);
+    page.declare(command).excludes(which).excludes(words).excludes(every);
     command.add_option("--out", out, "The directory in which to save the records").required().makes_file();
     pin.declare(command);
   }
@@ -130,76 +136,61 @@ std::string day_in(const std::string& title) {
   return is_date(first) ? first : "";
 }
 
-bool is_newer(const roles::EmergencyCase& opened, const IndexEntry& entry) {
-  const roles::CaseHospital* const hospital = opened.find(entry.hospital);
-  return hospital != nullptr && std::ranges::count(hospital->newer.items, entry.place) > 0;
-}
-
 std::vector<CaseHospitalRow> hospitals_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
   std::vector<CaseHospitalRow> all;
-  for (const HospitalStanding& one : standings_of(opened, session.language(), &session)) {
+  for (const HospitalStanding& one : standings_of(session.step(), opened, session.language(), &session)) {
     all.push_back({one.hospital, one.state, one.as_of == Time(0) ? std::nullopt : std::optional(one.as_of), one.coverage.text});
   }
   return all;
 }
 
-// Names the records of the index that were corrected or withdrawn since. Their titles may be another patient's, and stay out.
-std::vector<CaseEndedRow> ended_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  using enum clinical::RecordStatus;
-  const CaseStatuses statuses = statuses_in_case(session, opened);
-  std::vector<CaseEndedRow> all;
-  for (const IndexEntry& entry : opened.entries.items) {
-    const auto known = statuses.find({entry.hospital, entry.htxm});
-    if (known == statuses.end() || (known->second != corrected && known->second != withdrawn)) continue;
-    all.push_back({entry.hospital.name.value, to_text(entry.place), known->second});
-  }
-  return all;
-}
-
-std::vector<CaseEntryRow> entries_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  std::vector<CaseEntryRow> all;
-  for (const IndexEntry* entry : live_entries(session, opened)) {
-    std::vector<std::string> keywords;
-    for (const auto& keyword : entry->keywords.items) keywords.push_back(keyword.value);
-    const std::string title = roles::title_of(*entry);
-    all.push_back({entry->hospital.name.value, to_text(entry->place), to_hex(entry->htxm), title, day_in(title), std::move(keywords),
-                   is_for_summary(opened, *entry), is_newer(opened, *entry)});
-  }
-  return all;
-}
-
-CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  return {to_hex(opened.htxu()), entries_of(session, opened), ended_of(session, opened), hospitals_of(session, opened)};
-}
-
-void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, Report& report) {
-  for (const HospitalStanding& one : standings_of(opened, session.language())) report.say(one.coverage.text);
-  const std::vector<const IndexEntry*> live = live_entries(session, opened);
-  if (const std::size_t ended = ended_of(session, opened).size(); ended > 0)
-    report.say(session.say(Phrase::entries_ended, {std::to_string(ended)}));
-  for (const IndexEntry* entry : live) {
-    std::string others;
-    for (const auto& keyword : entry->keywords.items) {
-      if (&keyword != &entry->keywords.items.front()) others += (others.empty() ? "" : "; ") + one_line(keyword.value);
+CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& opened, std::span<const CaseEntry> entries) {
+  CaseLists lists{to_hex(opened.htxu()), {}, {}, hospitals_of(session, opened)};
+  for (const roles::agent::Right& right : roles::agent::rights_of_case(session.step(), opened)) lists.unlisted += right.listing.coming();
+  for (const CaseEntry& one : entries) {
+    const IndexEntry& entry = one.entry;
+    // The title of a record that was corrected or withdrawn may be another patient's, and stays out.
+    if (one.has_ended()) {
+      lists.ended.push_back({entry.hospital.name.value, to_text(entry.place), one.status});
+      continue;
     }
-    const std::string first = entry->keywords.items.empty() ? "" : one_line(entry->keywords.items.front().value);
-    report.say("  " + entry->hospital.name.value + ":" + to_text(entry->place) + "  " + first +
-               (is_newer(opened, *entry) ? "  (" + session.say(Phrase::entry_is_newer) + ")" : ""));
+    std::vector<std::string> keywords;
+    for (const auto& keyword : entry.keywords.items) keywords.push_back(keyword.value);
+    const std::string title = roles::title_of(entry);
+    lists.entries.push_back({entry.hospital.name.value, to_text(entry.place), to_hex(entry.htxm), title, day_in(title), std::move(keywords),
+                             one.is_for_summary(), one.is_newer});
+  }
+  return lists;
+}
+
+void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, const CaseLists& lists, Report& report) {
+  for (const HospitalStanding& one : standings_of(session.step(), opened, session.language())) report.say(one.coverage.text);
+  if (lists.unlisted > 0) report.say(session.say(Phrase::chart_waiting, {std::to_string(lists.unlisted)}));
+  if (!lists.ended.empty()) report.say(session.say(Phrase::entries_ended, {std::to_string(lists.ended.size())}));
+  for (const CaseEntryRow& entry : lists.entries) {
+    std::string others;
+    for (std::size_t i = 1; i < entry.keywords.size(); ++i) others += (others.empty() ? "" : "; ") + one_line(entry.keywords[i]);
+    const std::string first = entry.keywords.empty() ? "" : one_line(entry.keywords.front());
+    report.say("  " + entry.hospital + ":" + entry.place + "  " + first +
+               (entry.is_newer ? "  (" + session.say(Phrase::entry_is_newer) + ")" : ""));
     if (!others.empty()) report.say("      " + others);
   }
 }
 
-// Asks the hospitals for their lists, and reports the case with them.
-Result<Reported<OpenedCase>> listed_case(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
-                                         const std::set<Identity>& unreachable = {}) {
-  TRY(std::vector<std::string> troubles, list_case(session, opened, {.unreachable = unreachable, .watch = &watch}));
+Reported<OpenedCase> case_report(const DoctorSession& session, const roles::EmergencyCase& opened, std::vector<std::string> troubles) {
   const std::string id = to_hex(opened.htxu());
-  Reported report(OpenedCase{lists_of(session, opened), id});
+  Reported report(OpenedCase{lists_of(session, opened, case_entries(session, opened)), id});
   report.troubles = std::move(troubles);
   report.say(session.say(Phrase::case_line, {id}));
-  say_entries(session, opened, report);
+  say_entries(session, opened, report.output.lists, report);
   report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
   return report;
+}
+
+// Asks the hospitals for their lists, and reports the case with them.
+Result<Reported<OpenedCase>> listed_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
+  TRY(std::vector<std::string> troubles, list_case(session, opened, options));
+  return case_report(session, opened, std::move(troubles));
 }
 
 ScanComparison comparison_of(const MatchingReport& matching) {
@@ -231,8 +222,9 @@ Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput&
   TRY(const PinOptions pin, input.pin.confirming(session));
   HospitalWatch watch(session.chains());
   MatchingReport matching;
-  TRY(roles::EmergencyCase opened, open_case(session, {shown.first, shown.second, reason, pin, watch}, matching));
-  TRY(auto report, listed_case(session, opened, watch, watch.unreachable(opened.committed.value())));
+  TRY(const roles::EmergencyCase opened,
+      open_case(session, {shown.first, shown.second, reason, pin, watch, input.page.extent()}, matching));
+  auto report = case_report(session, opened, matching.unlisted);
   if (!matching.quorum.empty()) report.output.comparison = comparison_of(matching);
   report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
   return report;
@@ -241,24 +233,40 @@ Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput&
 Result<Reported<OpenedCase>> accept_case(DoctorSession& session, const AcceptHandoverInput& input) {
   HospitalWatch watch(session.chains());
   TRY(roles::EmergencyCase opened, accept_handover(session, input, watch));
-  return listed_case(session, opened, watch, watch.unreachable(opened.committed.value()));
+  return listed_case(session, opened,
+                     {.unreachable = watch.unreachable(opened.committed.value()), .watch = &watch, .extent = input.page.extent()});
 }
 
 struct RefreshInput {
   std::string of_case;
+  PageInput page;
 
   void declare(const Command& command) {
     command.add_option("--case", of_case, "The id from caduceus doctor emergency open, or its prefix").required();
+    page.declare(command);
   }
 };
 Result<Reported<OpenedCase>> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY_VOID(check_may_read(session));
   HospitalWatch none(session.chains(), {});
-  return listed_case(session, opened, none);
+  return listed_case(session, opened, {.watch = &none, .extent = input.page.extent()});
 }
 
-Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*input*/) {
+struct CaseListInput : OfflineInput {
+  std::string of_case;
+  bool is_brief = false;
+  bool is_unread = false;
+
+  void declare(const Command& command) {
+    command.add_option("--case", of_case, "Only the emergency access with this id");
+    command.add_flag("--brief", is_brief, "Leave out the lists of records");
+    command.add_flag("--unread", is_unread, "List only the records that have not been fetched");
+    OfflineInput::declare(command);
+  }
+};
+
+Result<Reported<CaseRows>> cases(DoctorSession& session, const CaseListInput& input) {
   const roles::WriteSet view = session.step();
   Reported<CaseRows> report;
   const auto may_read = check_may_read(session);
@@ -267,10 +275,13 @@ Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*i
     const auto name = shown_name(view, one.patient);
     const Time opened = one.terms.ts3, until = one.until();
     const std::string id = to_hex(one.htxu());
-    report.output.cases.push_back({lists_of(session, one), to_string(one.patient), name, one.terms.reason, opened, until});
+    if (!id.starts_with(trimmed_id(input.of_case))) continue;
+    std::vector<CaseEntry> entries = input.is_brief ? std::vector<CaseEntry>() : case_entries(session, one);
+    if (input.is_unread) std::erase_if(entries, [](const CaseEntry& entry) { return entry.is_here; });
+    report.output.cases.push_back({lists_of(session, one, entries), to_string(one.patient), name, one.terms.reason, opened, until});
     const std::string whose = name ? one_line(*name) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
     report.say(session.say(Phrase::open_case_line, {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
-    say_entries(session, one, report);
+    say_entries(session, one, report.output.cases.back().lists, report);
   }
   if (report.output.cases.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
@@ -301,17 +312,18 @@ bool has(std::string_view text, std::string_view part) {
 Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
   PlacesByHospital wanted;
   for (const std::string& text : input.records) TRY_VOID(add_named(session, trimmed_id(text) + ",", wanted));
-  for (const IndexEntry* const live : live_entries(session, opened)) {
-    const IndexEntry& entry = *live;
+  for (auto& [hospital, places] : wanted) {
+    std::ranges::sort(places);
+    places.erase(std::ranges::unique(places).begin(), places.end());
+  }
+  if (!wanted.empty()) return wanted;
+  for (const CaseEntry& known : case_entries(session, opened)) {
+    const IndexEntry& entry = known.entry;
     const bool is_meant =
         input.all || std::ranges::any_of(input.keywords, [&](const std::string& word) {
           return !word.empty() && std::ranges::any_of(entry.keywords.items, [&](const auto& one) { return has(one.value, word); });
         });
-    if (is_meant) wanted[entry.hospital].push_back(entry.place);
-  }
-  for (auto& [hospital, places] : wanted) {
-    std::ranges::sort(places);
-    places.erase(std::ranges::unique(places).begin(), places.end());
+    if (is_meant && !known.has_ended()) wanted[entry.hospital].push_back(entry.place);
   }
   if (!wanted.empty()) return wanted;
   if (input.all) return session.fail(Phrase::index_is_empty);
@@ -322,14 +334,19 @@ Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, 
 
 Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
+  const bool is_loading =
+      std::ranges::any_of(roles::agent::rights_of_case(session.step(), opened), [](const auto& one) { return one.listing.waiting > 0; });
   // A hospital gives marks only under a hand-over that it remembers, and a restore may have lost that.
-  if (opened.origin.value) TRY_VOID(list_case(session, opened, {}));
-  TRY(const PlacesByHospital wanted, choose(session, input, opened));
+  if (opened.origin.value || (is_loading && !input.page.is_set)) TRY_VOID(list_case(session, opened, {.extent = input.page.extent()}));
+  TRY(const PlacesByHospital wanted, input.page.is_set ? Result<PlacesByHospital>() : choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
-  TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));
-  Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}});
+  PageProgress progress;
+  TRY(const Reading reading,
+      input.page.is_set ? read_case_page(session, opened, input.out, pin, progress) : read_case(session, opened, wanted, input.out, pin));
+  Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}, {progress}});
   for (const TransactionHash& htxu : reading.htxus) report.output.htxu.push_back(to_hex(htxu));
-  report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);
+  if (!input.page.is_set) report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);
+  progress.say(session, report);
   report.say("");
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);

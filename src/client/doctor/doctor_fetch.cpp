@@ -22,6 +22,7 @@ struct UsedGrant : roles::ReceivedGrant {
   std::optional<CatalogueGrant> catalogue;
   roles::agent::RightKey right;
   bool is_listed = true;  // otherwise its catalogue is read while MED is asked
+  roles::agent::Extent extent = roles::agent::Extent::everything;  // of a listing
 
   [[nodiscard]] roles::agent::Listing listing(const DoctorSession& session) const {
     return session.step().get(roles::agent::reader_rights, right).value_or(roles::agent::Right{}).listing;
@@ -53,7 +54,7 @@ Result<UsedGrant> grant_of(DoctorSession& session, const roles::GrantId& id) {
 Result<ListingOutcome> list_grant(DoctorSession& session, UsedGrant& grant) {
   grant.is_listed = true;
   const auto right = session.step().get(roles::agent::reader_rights, grant.right);
-  return right ? list_rights(session, {*right}) : ListingOutcome{};
+  return right ? list_rights(session, {*right}, {.extent = grant.extent}) : ListingOutcome{};
 }
 
 // Reads the states of records that have arrived.
@@ -170,7 +171,7 @@ std::vector<RecordPlace> covered_places(const DoctorSession& session, const Used
   using roles::agent::Standing;
   const roles::WriteSet view = session.step();
   if (places.empty()) {
-    for (const auto& one : roles::agent::granted_records(view, grant)) places.push_back(one.place);
+    for (const auto& one : roles::agent::granted_records(view, grant.content.grant.policy.id)) places.push_back(one.place);
   }
   if (grant.listing(session).is_older) return places;
   std::erase_if(places, [&](const RecordPlace& place) {
@@ -180,6 +181,15 @@ std::vector<RecordPlace> covered_places(const DoctorSession& session, const Used
         refused_record(session, grant, place, standing == Standing::gone ? Reject::grant_records : Reject::record_unknown));
     return true;
   });
+  return places;
+}
+
+std::vector<RecordPlace> best_first(const DoctorSession& session, const UsedGrant& grant, std::vector<RecordPlace> places) {
+  if (places.size() <= most_records_at_once) return places;
+  std::map<RecordPlace, roles::agent::LoadOrder> orders;
+  for (const RecordPlace& place : places)
+    orders[place] = roles::agent::row_at(session.step(), grant.right, place, {}).cover(grant.right.id).order;
+  std::ranges::stable_sort(places, {}, [&](const RecordPlace& place) { return orders.at(place); });
   return places;
 }
 
@@ -216,14 +226,17 @@ struct FetchInput {
   std::filesystem::path out;
   bool again = false;
   bool is_new = false;
+  PageInput page;
 
   void declare(const Command& command) {
     command.add_option("--grant", grant, "The grant's id or its prefix").required();
     const Option which = command.add_option("--records", records, "Only these records of the grant: 1.1,1.3");
     command.add_option("--out", out, "The directory in which to save the records").required().makes_file();
     const Option repeats = command.add_flag("--again", again, "Resend this grant's latest request unchanged").excludes(which);
-    command.add_flag("--new", is_new, "Fetch the records even if they are already in the directory; this counts as a use")
-        .excludes(repeats);
+    const Option anew =
+        command.add_flag("--new", is_new, "Fetch the records even if they are already in the directory; this counts as a use")
+            .excludes(repeats);
+    page.declare(command).excludes(which).excludes(repeats).excludes(anew);
   }
 };
 
@@ -238,7 +251,7 @@ Result<roles::GrantId> grant_named(const DoctorSession& session, const std::stri
 // Reads "1.1, 1.3" and "h2:1.1". None: all of the grant's are meant.
 Result<std::vector<RecordPlace>> places_of(const DoctorSession& session, const FetchInput& input, const roles::GrantId& id) {
   if (input.records.empty()) return std::vector<RecordPlace>();
-  const std::string hospital = session.step().get(roles::doctor_grants, id)->content.grant.policy.hospital.name.value;
+  const std::string hospital = session.step().get(roles::grant_outlines, id)->policy.hospital.name.value;
   std::string text;
   for (const std::string& one : input.records) text += trimmed_id(one) + ",";
   std::vector<RecordPlace> places;
@@ -263,7 +276,8 @@ struct FetchOutput {
   Flattened<ReceivedRows> received;
   Omittable<bool> kept{};
   Omittable<bool> repeated{};
-  CADUCEUS_KEYS(FetchOutput, received, kept, repeated);
+  Flattened<PageProgress> progress{};
+  CADUCEUS_KEYS(FetchOutput, received, kept, repeated, progress);
 };
 
 // Ends a report with what was read. `is_kept`: it lay in the folder already.
@@ -284,15 +298,48 @@ Result<Reported<FetchOutput>> repeat(DoctorSession& session, const FetchInput& i
   return report;
 }
 
-Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& input) {
-  Reported<FetchOutput> report;
-  deliver_first(session, report);
-  TRY(const roles::GrantId id, grant_named(session, input.grant));
-  if (input.again) return repeat(session, input, id, std::move(report));
+// Returns nothing if no page is left, and for a list grant, of which every request spends a use.
+Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::GrantId& id, const std::filesystem::path& out,
+                                          PageProgress& progress) {
+  using roles::agent::Standing;
+  TRY(UsedGrant grant, grant_of(session, id));
+  if (!grant.catalogue) return std::nullopt;
+  const Policy& policy = grant.content.grant.policy;
+  connect_for_fetch(session, policy);
+  grant.extent = roles::agent::Extent::page;
+  TRY_VOID(list_grant(session, grant));
+  const std::uint64_t coming = session.now() < policy.expires ? grant.listing(session).coming() : 0;
+  const auto history = session.step().get(roles::doctor_grant_histories, id).value_or(roles::GrantHistory{});
+  std::vector<roles::agent::GrantedRecord> page;
+  std::vector<RecordPlace> lost;
+  std::uint64_t loaded = 0;
+  for (roles::agent::GrantedRecord& one : roles::agent::granted_records(session.step(), id)) {
+    const roles::agent::Cover& cover = one.cover;
+    const bool may_come = !cover.was_missed && (!cover.position || history.has_use(*cover.position, policy.uses));
+    if (has_file(one.copies, &grant.right.id)) {
+      ++loaded;
+    } else if (cover.standing > Standing::listed) {
+      lost.push_back(one.place);
+    } else if (may_come && (coming == 0 || cover.standing == Standing::listed)) {
+      page.push_back(std::move(one));
+    }
+  }
+  const std::uint64_t wanted = page.size() + coming;
+  if (wanted == 0) return std::nullopt;
+  roles::agent::keep_next_page(page, loaded);
+  std::vector<RecordPlace> places = wanted == page.size() ? lost : std::vector<RecordPlace>();  // The last page names them as missing.
+  for (const roles::agent::GrantedRecord& one : page) places.push_back(one.place);
+  TRY(Reading reading, places.empty() ? Result<Reading>() : fetch_granted(session, id, places, out, GrantListing::fresh));
+  progress.add(loaded, wanted, page.size(), reading.records.size());
+  return reading;
+}
+
+Result<Reported<FetchOutput>> fetch_whole(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
+                                          Reported<FetchOutput> report) {
   TRY(const auto places, places_of(session, input, id));
   const bool may_be_here = !input.is_new && session.step().get(roles::doctor_grant_histories, id);
   if (may_be_here) {
-    const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
+    const Policy policy = session.step().get(roles::grant_outlines, id)->policy;
     connect_for_fetch(session, policy);
     refresh_chart(session, policy.patient, report.troubles, RefreshDepth::rights);
     TRY(auto before, fetched_before(session, id, places, input.out));
@@ -305,6 +352,20 @@ Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& in
   }
   TRY(const Reading reading, fetch_granted(session, id, places, input.out, may_be_here ? GrantListing::fresh : GrantListing::stale));
   return with_reading(session, reading, false, std::move(report));
+}
+
+Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& input) {
+  Reported<FetchOutput> report;
+  deliver_first(session, report);
+  TRY(const roles::GrantId id, grant_named(session, input.grant));
+  if (input.again) return repeat(session, input, id, std::move(report));
+  PageProgress progress;
+  TRY(const auto page, input.page.is_set ? fetch_page(session, id, input.out, progress) : Result<std::optional<Reading>>());
+  if (!page) return fetch_whole(session, input, id, std::move(report));
+  report = with_reading(session, *page, false, std::move(report));
+  report.output.progress = {progress};
+  progress.say(session, report);
+  return report;
 }
 
 }  // namespace
@@ -327,9 +388,9 @@ Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, 
   Reading reading;
   const std::vector<RecordPlace> wanted = grant.is_listed || places.empty() ? covered_places(session, grant, places, reading) : places;
   if (wanted.empty()) TRY_VOID(explain_empty_grant(session, grant, outcome));
-  const GrantTerms of_list_grant;
   std::optional<MissingRecord> silence;  // A hospital that has not answered is not waited for again.
-  for (const RecordPlaces& some : roles::agent::requests_for(grant.catalogue ? grant.catalogue->terms : of_list_grant, wanted)) {
+  for (const RecordPlaces& some :
+       roles::agent::requests_for(session.step(), grant.content.grant.policy, best_first(session, grant, wanted))) {
     if (silence) {
       for (const RecordPlace& place : some.items)
         reading.missing.push_back({silence->hospital, place, wanted_at(session, grant, place).title, silence->why, silence->reason});
@@ -341,6 +402,7 @@ Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, 
     if (!received.missing.empty() && received.missing.back().reason == MissingRecord::no_answer) silence = received.missing.back();
     reading.add(std::move(received));
   }
+  std::ranges::sort(reading.records, {}, [](const FetchedRecord& one) { return one.file.place; });
   return reading;
 }
 

@@ -240,6 +240,14 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY_VOID(check_may_read(session));
   auto chart = chart_of(session, patient);
+  // An ending names every entry of its line, and those of later pages would stay in force.
+  if (const std::uint64_t waiting = chart->basis.waiting.records; waiting > 0) {
+    chart.reset();
+    std::vector<std::string> unanswered;  // The chart names these hospitals.
+    refresh_chart(session, patient, unanswered);
+    chart = chart_of(session, patient);
+    if (kind == clinical::Kind::allergy && chart->basis.waiting.records < waiting) return session.fail(Phrase::form_allergy_changed);
+  }
   TRY(const clinical::Line* line, line_to_end(session, chart->chart, kind, entry));
   if (line == nullptr) {
     chart = chart_without_lost(session, patient);

@@ -14,6 +14,7 @@
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/doctor_referrals.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus {
@@ -60,8 +61,9 @@ struct DoctorGrantRow {
   std::optional<std::string> team{};  // the hospital to whose care team it was given
   bool spends_uses = true;
   bool seen = false;  // the doctor has looked at the chart since it came
+  std::uint64_t chosen = 0;  // the records that the patient named in it
   CADUCEUS_KEYS(DoctorGrantRow, grant, patient, patient_name, hospital, records, titles, purpose, expires, uses, uses_left, state, question,
-                sentence, given_by, follows, team, spends_uses, seen);
+                sentence, given_by, follows, team, spends_uses, seen, chosen);
 };
 struct DoctorRequestRow {
   std::string question;
@@ -108,9 +110,18 @@ std::string asked_in_words(Language language, const roles::RequestScope& scope) 
   return scope_in_words(clinical::Formatter(language), clinical_scope(scope));
 }
 
-void add_grants(const DoctorSession& session, const roles::WriteSet& view, Reported<DoctorGrants>& report) {
-  for (const roles::ReceivedGrant& grant : roles::received_grants(view)) {
-    const Policy& policy = grant.content.grant.policy;
+struct GrantListInput : OfflineInput {
+  bool is_brief = false;
+
+  void declare(const Command& command) {
+    command.add_flag("--brief", is_brief, "Leave out the lists of records");
+    OfflineInput::declare(command);
+  }
+};
+
+void add_grants(const DoctorSession& session, const roles::WriteSet& view, bool is_brief, Reported<DoctorGrants>& report) {
+  for (const roles::GrantOutline& grant : roles::grants_from(view, {})) {
+    const Policy& policy = grant.policy;
     const roles::GrantStanding standing = roles::standing_of(view, policy, session.now());
     DoctorGrantRow row{to_hex(policy.id),
                        to_string(policy.patient),
@@ -123,12 +134,14 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
                        policy.uses,
                        standing.uses_left,
                        standing.state,
-                       to_hex(grant.content.question),
+                       to_hex(grant.question),
                        sentence_of(session.language(), view, policy, standing)};
     report.say(row.grant.substr(0, 8) + "  " + row.sentence);
     row.given_by = known_giver(view, policy);
     if (row.given_by) report.say("    " + session.say(Phrase::grant_given_by, {in_words(session.language(), *row.given_by)}));
+    row.chosen = policy.records.items.size();
     if (const auto held = view.get(roles::catalogue_grants, policy.id)) {
+      row.chosen = held->terms.chosen.items.size();
       row.follows = followed_topics(held->terms.topics);
       if (held->terms.team) row.team = held->terms.team->name.value;
       row.spends_uses = held->terms.spends_uses();
@@ -138,7 +151,8 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
       if (row.team) report.say("    " + session.say(Phrase::team_patient_until, {to_text(policy.expires)}));
     }
     row.seen = view.get(roles::agent::chart_looks, policy.patient).value_or(roles::agent::ChartLook{}).time >= grant.received;
-    for (const roles::agent::GrantedRecord& one : roles::agent::granted_records(view, grant)) {
+    for (const roles::agent::GrantedRecord& one :
+         is_brief ? std::vector<roles::agent::GrantedRecord>() : roles::agent::granted_records(view, policy.id)) {
       row.records.push_back(to_text(one.place));
       row.titles.push_back(one.title);
       report.say("    " + row.records.back() + "  " + one_line(row.titles.back()));
@@ -205,7 +219,7 @@ void add_referrals(const DoctorSession& session, const roles::WriteSet& view, Re
   }
 }
 
-Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput& input) {
+Result<Reported<DoctorGrants>> grants(DoctorSession& session, const GrantListInput& input) {
   Reported<DoctorGrants> report;
   input.deliver_first(session, report);
   if (!input.is_offline) {
@@ -217,7 +231,7 @@ Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput
     if (mail) TRY_VOID(check_notifications(session));
   }
   const roles::WriteSet view = session.step();
-  add_grants(session, view, report);
+  add_grants(session, view, input.is_brief, report);
   add_questions(session, view, report);
   add_referrals(session, view, report);
   const bool is_empty = std::ranges::none_of(report.shown, &Shown::is_for_people);

@@ -6,6 +6,7 @@
 
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/fetched_records.h"
+#include "client/doctor/page_input.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/threshold/scan_kind.h"
@@ -24,7 +25,7 @@ struct Reading {
 // Says whether the grant's catalogue has just been read.
 enum class GrantListing : std::uint8_t { stale, fresh };
 
-// Fetches a grant's records at these ascending places, or else all of them, into files as ask_hospitals() says. A hospital that
+// Fetches a grant's records at these places, or else all of them, into files as ask_hospitals() says. A hospital that
 // refuses all because one of them was erased is asked for the others; a use is counted only when it answers.
 // Failure: no such grant, the places are not the grant's, SUP does not say the hospital's key.
 [[nodiscard]] Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, const std::vector<RecordPlace>& places,
@@ -46,6 +47,7 @@ struct MatchingReport {
   std::size_t sent = 0;           // bytes of the messages to holders
   std::size_t received = 0;
   std::chrono::milliseconds took{};  // from the first question about the custody to VK
+  std::vector<std::string> unlisted;  // for people: why a hospital has not listed its records
 };
 
 // WantedVault is whose index a doctor wants to open, by what, and why.
@@ -55,9 +57,10 @@ struct WantedVault {
   std::uint16_t reason = 0;
   const PinOptions& pin;
   HospitalWatch& watch;
+  roles::agent::Extent extent = roles::agent::Extent::everything;  // of the hospitals' lists
 };
 
-// Opens a patient's index: the hospital's backing, SUP, the keyslot, the entries. The case is kept for a day.
+// Opens a patient's index: the hospital's backing, SUP, the keyslot, the entries, the lists. The case is kept for a day.
 // Failure: nobody has this identity, the patient has no lock for the scan, the hospital or SUP refuses, no holder gives the
 // keyslot, the scan does not fit.
 [[nodiscard]] Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report);
@@ -66,9 +69,12 @@ struct WantedVault {
 [[nodiscard]] Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text);
 
 using PlacesByHospital = std::map<Identity, std::vector<RecordPlace>>;
-// Reads records of a case. All requests are backed first; then all hospitals are asked at once.
+// Reads records of a case, in their order. A page's requests are backed first; then all hospitals are asked at once.
 // Failure: the folder cannot be made, the disk fails.
 [[nodiscard]] Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& opened, const PlacesByHospital& wanted,
                                         const std::filesystem::path& out, const PinOptions& pin = {});
+// Does that for the best of the summary's records that the case has not read.
+[[nodiscard]] Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out,
+                                             const PinOptions& pin, PageProgress& progress);
 
 }  // namespace caduceus

@@ -15,7 +15,8 @@
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
-#include "core/roles/doctor/record_catalogue.h"
+#include "core/roles/doctor/patient_index.h"
+#include "core/roles/doctor/rights_overview.h"
 
 namespace caduceus {
 namespace {
@@ -52,17 +53,14 @@ std::size_t count(const roles::WriteSet& view, const roles::Table<K, V>& table, 
 }
 
 // A page asks again when a round has another report than the one before.
-std::size_t count_ended(const roles::WriteSet& view) {
-  const auto any = [](Byte /*value*/) { return true; };
-  const auto is_revoked = [](const roles::GrantHistory& one) { return one.end == roles::GrantEnd::revoked; };
-  return roles::agent::progress_of(view).erased + count(view, roles::known_dismissal, any) +
-         count(view, roles::doctor_grant_histories, is_revoked);
+std::size_t count_ended(const roles::WriteSet& view, const roles::agent::RightsOverview& overview) {
+  return roles::agent::progress_of(view).erased + (view.has_under(roles::known_dismissal, {}) ? 1U : 0U) + overview.revoked;
 }
 
 void add_counts(const DoctorSession& session, const roles::WriteSet& view, const DoctorStanding& standing, Reported<DoctorStatus>& report) {
   const auto waits = [](const roles::AskedQuestion& asked) { return asked.state == roles::AnswerState::waits; };
   const auto any = [](const auto& /*value*/) { return true; };
-  report.output.patients = count(view, roles::doctor_patients, any);
+  report.output.patients = roles::met_among(view, {}).size();
   report.output.questions = count(view, roles::doctor_questions, waits);
   report.output.grants = roles::grants_in_force(view, session.now());
   report.output.cases = count(view, roles::doctor_cases, any);
@@ -123,7 +121,7 @@ Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput
 }
 
 // Mail only prompts a refresh, and may be lost.
-std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_there) {
+std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_there, roles::agent::Extent extent) {
   constexpr std::uint64_t short_pause = 10'000, long_pause = 600'000;  // ms
   const Time now = session.now();
   if (distance(session.rights_asked, now) < short_pause) return {};
@@ -131,10 +129,10 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
   if (const auto renewed = is_hospital_there ? take_renewals(session) : Result<void>(); !renewed)
     troubles.push_back(session.say(renewed.error()));
   if (distance(session.thoroughly_asked, now) < long_pause) {
-    refresh_all(session, troubles);
+    refresh_all(session, troubles, extent);
   } else {
     session.thoroughly_asked = now;
-    refresh_thoroughly(session, troubles);
+    refresh_thoroughly(session, troubles, extent);
   }
   session.rights_asked = session.now();
   return troubles;
@@ -143,7 +141,7 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
 Result<Reported<DoctorRound>> sync(DoctorSession& session, const NoInput& /*input*/) {
   session.rights_asked = {};
   session.silent_since.clear();
-  return sync_round(session);
+  return sync_round(session, roles::agent::Extent::everything);
 }
 
 }  // namespace
@@ -172,20 +170,22 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   return all;
 }
 
-Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
+Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent) {
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());
   if (collected.value_or(0) > 0) session.rights_asked = {};
-  const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
+  const std::vector<std::string> troubles = ask_for_news(session, collected.has_value(), extent);
   TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
   TRY(const std::size_t notifications, check_notifications(session));
-  const roles::WriteSet view = session.step();
-  Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
-                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires,
-                              session.directory().names()->version(), notifications, roles::agent::progress_of(view).version});
+  roles::WriteSet view = session.step();
+  const roles::agent::RightsOverview overview = roles::agent::overview_of(view, session.now());
+  if (!view.writes().empty()) TRY_VOID(session.write(view));
+  Reported report(DoctorRound{letters, overview.grants, roles::pending_deliveries(view).size(), roles::doctor_letters(view).size(),
+                              count_ended(view, overview), session.self().licence.licence.expires, session.directory().names()->version(),
+                              notifications, roles::agent::progress_of(view).version});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {

@@ -5,6 +5,7 @@
 #include "client/operation/report.h"
 #include "client/words/phrases.h"
 #include "core/crypto/registration.h"
+#include "core/roles/doctor/paging.h"
 
 namespace caduceus {
 
@@ -38,6 +39,6 @@ struct DoctorRound {
 // Reads the mail, and sends what waits: letters, and records that were signed. What cannot be sent keeps nothing else
 // from it, and is in the report's `missing`: the next round tries again.
 // Failure: the doctor's hospital, which keeps his mail, does not answer; the disk fails.
-[[nodiscard]] Result<Reported<DoctorRound>> sync_round(DoctorSession& session);
+[[nodiscard]] Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent = roles::agent::Extent::page);
 
 }  // namespace caduceus

@@ -3,9 +3,9 @@
 #include "client/doctor/doctor_matching.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emergency_handover.h"
+#include "client/doctor/index_reader.h"
 #include "core/crypto/vault.h"
-#include "core/med/emr_index.h"
-#include "core/med/state.h"
+#include "core/roles/doctor/chart_basis.h"
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/vault_request.h"
 
@@ -47,72 +47,28 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   return failure(troubles);
 }
 
-// Reads an index into a case, mostly in one round trip. The ids of its entries follow from the vault key.
-class IndexReader {
- public:
-  IndexReader(DoctorSession& session, const VaultKey& vault, roles::EmergencyCase& opened)
-      : session_(session), vault_(vault), opened_(opened), index_(decode<Bytes32>(from_hex(opened.account.name.value).value()).value()) {}
+bool has_listed(const roles::EmergencyCase& opened, const Identity& hospital) {
+  const roles::CaseHospital* const linked = opened.find(hospital);
+  return linked != nullptr && linked->state == roles::ListState::answered && linked->is_all;
+}
 
-  // Looks up the entry of each hospital that is or was a member, and those of records until there are `count` in all. Gaps
-  // are entries that the patient deleted.
-  Result<void> read(std::uint32_t count) {
-    constexpr std::uint32_t spare = 16, at_once = 128;
-    std::vector<Identity> hospitals = members_ever();
-    std::vector<roles::CaseHospital>& linked = opened_.hospitals.value.emplace().items;
-    static_assert(roles::most_entries >= med::IndexLimits::extended_entries);
-    // Entries under an earlier vault key count too, and are never found.
-    const std::uint32_t end = std::max(med::IndexLimits::entries, 4 * count);
-    for (std::uint32_t next = 0, found = 0; found < count && next < end; hospitals.clear()) {
-      const std::uint32_t first = next;
-      std::vector<Bytes> keys;
-      for (const Identity& hospital : hospitals) keys.push_back(key_of(roles::hospital_entry_id(vault_, hospital)));
-      while (keys.size() < at_once && next < 2 * first + count + spare) keys.push_back(key_of(roles::entry_id(vault_, next++)));
-      TRY(const auto values, session_.med().states(keys));
-      for (std::size_t i = 0; i < values.size(); ++i) {
-        const auto& value = values[i];
-        if (!value) continue;
-        ++found;
-        auto entry = decode<SealedEntry>(*value).and_then([&](const SealedEntry& sealed) { return open_entry(vault_, index_, sealed); });
-        if (i >= hospitals.size()) {
-          add_record(first + i - hospitals.size(), std::move(entry));
-        } else if (entry) {
-          linked.emplace_back().hospital = hospitals[i];
-          linked.back().token = std::move(entry->token);
-        }
-      }
-    }
+// The rest of the index stands in for the hospitals that have given no list, so it is not read if all have.
+Result<void> add_rest_of_index(DoctorSession& session, IndexReader& index, const roles::EmergencyCase& opened, MatchingReport& report) {
+  const auto rights = roles::agent::rights_of_case(session.step(), opened);
+  if (index.names_all_hospitals() && std::ranges::all_of(rights, [&](const auto& one) { return has_listed(opened, one.key.hospital); }))
     return {};
-  }
-
- private:
-  [[nodiscard]] Bytes key_of(const roles::EntryId& id) const {
-    return med::StateKey::storage(med::emr_index_name, med::index_entry_key(opened_.account.name.value, id));
-  }
-
-  // The proof of the patient's account has brought the committees up to date.
-  [[nodiscard]] std::vector<Identity> members_ever() const {
-    const CommitteeChain committees = session_.chains().committees();
-    std::set<Identity> members;
-    for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
-      for (const Seat& seat : committees.at(epoch).seats) members.insert(seat.hospital);
+  roles::WriteSet step = session.step();
+  while (!index.is_at_end()) {
+    auto entries = index.read_next();
+    if (!entries) {
+      report.unlisted.push_back(session.say(entries.error()));
+      break;
     }
-    return {members.begin(), members.end()};
+    std::erase_if(*entries, [&](const IndexEntry& one) { return has_listed(opened, one.hospital); });
+    roles::agent::add_indexed(step, opened, *entries);
   }
-
-  void add_record(std::size_t number, Checked<IndexEntry> entry) {
-    // The others are worth having without it.
-    if (!entry)
-      return session_.tell(session_.refused(session_.say(Phrase::the_entry, {std::to_string(number)}), entry.error()).value().message);
-    // Two devices of one patient may each have added the record.
-    if (seen_.emplace(entry->hospital, entry->place).second) opened_.entries.items.push_back(*std::move(entry));
-  }
-
-  DoctorSession& session_;
-  const VaultKey& vault_;
-  roles::EmergencyCase& opened_;
-  Bytes32 index_;
-  std::set<std::pair<Identity, RecordPlace>> seen_;
-};
+  return step.writes().empty() ? Result<void>() : session.write(step);
+}
 
 // Records of one hospital that are asked for together.
 struct Group {
@@ -125,28 +81,35 @@ class CaseReader {
   CaseReader(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out, const PinOptions& pin)
       : session_(session), opened_(opened), out_(out), pin_(pin) {}
 
-  // Takes over only what the case has: nothing else can be asked for.
-  std::vector<Group> grouped(const PlacesByHospital& wanted) {
-    CaseStatuses statuses = statuses_in_case(session_, opened_);
-    std::vector<Group> groups;
+  // Takes over only what the case has: nothing else can be asked for. Returns the groups of each page.
+  std::vector<std::vector<Group>> paged(const PlacesByHospital& wanted) {
+    static_assert(roles::agent::largest_page % most_marked_records == 0);
+    std::vector<std::vector<Group>> pages;
     for (const auto& [hospital, places] : wanted) {
-      Group group{hospital, {}};
+      std::size_t taken = 0;
       for (const RecordPlace& place : places) {
-        if (entry_at(hospital, place) == nullptr) {
-          add_missing({hospital, {place}}, session_.refused(name_of(hospital, place), Reject::record_unknown).value().message,
-                      name(Reject::record_unknown));
-          continue;
-        }
-        if (statuses[{hospital, entry_at(hospital, place)->htxm}] == clinical::RecordStatus::withdrawn) {
-          reading_.missing.push_back(withdrawn_record(session_, hospital, place));
-          continue;
-        }
-        if (group.places.size() == most_records_at_once) groups.push_back(std::exchange(group, {hospital, {}}));
-        group.places.push_back(place);
+        if (!may_ask(hospital, place)) continue;
+        const std::size_t page = taken / roles::agent::largest_page;
+        if (page == pages.size()) pages.emplace_back();
+        if (taken++ % most_marked_records == 0) pages[page].push_back({hospital, {}});
+        std::vector<RecordPlace>& group = pages[page].back().places;
+        group.insert(std::ranges::upper_bound(group, place), place);
       }
-      if (!group.places.empty()) groups.push_back(std::move(group));
     }
-    return groups;
+    return pages;
+  }
+
+  // Leaves out the groups of a hospital that has been silent, or for which an endorsement was refused.
+  void drop_hopeless(std::vector<Group>& groups) {
+    std::map<Identity, MissingRecord> failed;
+    for (const MissingRecord& one : reading_.missing) {
+      if (one.reason == MissingRecord::no_answer || one.reason == MissingRecord::not_backed) failed.try_emplace(one.hospital, one);
+    }
+    std::erase_if(groups, [&](const Group& group) {
+      const auto found = failed.find(group.hospital);
+      if (found != failed.end()) add_missing(group, found->second.why, found->second.reason);
+      return found != failed.end();
+    });
   }
 
   // Asks for all groups. Returns those that a hospital of release 0.1.0 refused for one of their records, to be asked
@@ -216,14 +179,14 @@ class CaseReader {
     std::vector<roles::agent::Right> rights = roles::agent::rights_of(session_.step(), opened_.patient);
     std::erase_if(rights, [&](const roles::agent::Right& one) {
       constexpr std::uint64_t just_listed = 3000;  // ms
-      const bool is_known = reading_.missing.empty() && !one.listing.is_older && distance(one.listing.as_of, session_.now()) < just_listed;
+      const bool is_known = reading_.missing.empty() && !one.listing.is_older &&
+                            (one.listing.is_loading() || distance(one.listing.as_of, session_.now()) < just_listed);
       return is_known || !answered_.contains(one.key) || one.listing.contact == roles::agent::Contact::failed;
     });
-    TRY_VOID(list_rights(session_, std::move(rights)));  // The chart names a hospital that does not answer.
-    CaseStatuses statuses = reading_.missing.empty() ? CaseStatuses() : statuses_in_case(session_, opened_);
+    // The chart names a hospital that does not answer.
+    TRY_VOID(list_rights(session_, std::move(rights), {.extent = roles::agent::Extent::page}));
     for (MissingRecord& one : reading_.missing) {
-      const IndexEntry* const entry = entry_at(one.hospital, one.place);
-      if (entry != nullptr && statuses[{one.hospital, entry->htxm}] == clinical::RecordStatus::withdrawn)
+      if (is_withdrawn(one.hospital, one.place) && roles::agent::case_record(session_.step(), right_at(one.hospital), one.place))
         one = withdrawn_record(session_, one.hospital, one.place);
     }
     return std::move(reading_);
@@ -231,7 +194,7 @@ class CaseReader {
 
  private:
   void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const ReceivedRecords& received) {
-    const roles::agent::RightKey right{opened_.patient, group.hospital, roles::emergency_right_id(opened_.patient, opened_.htxu())};
+    const roles::agent::RightKey right = right_at(group.hospital);
     if ((received.answer && !received.is_cut) || received.is_refused_as_gone()) answered_.insert(right);
     if (!received.answer) return;
     roles::agent::note_read(step, right, received.files(), received.missed_places(), session_.now());
@@ -239,14 +202,23 @@ class CaseReader {
         step, session_.now(),
         {roles::AccessKind::emergency, opened_.patient, group.hospital, {to_hex(htxu)}, {}, opened_.terms.reason, {group.places}, {}});
   }
-  [[nodiscard]] const IndexEntry* entry_at(const Identity& hospital, const RecordPlace& place) const {
-    const auto& entries = opened_.entries.items;
-    const auto found = std::ranges::find_if(entries, [&](const IndexEntry& one) { return one.hospital == hospital && one.place == place; });
-    return found == entries.end() ? nullptr : &*found;
+  [[nodiscard]] roles::agent::RightKey right_at(const Identity& hospital) const { return {opened_.patient, hospital, right_}; }
+  [[nodiscard]] bool is_withdrawn(const Identity& hospital, const RecordPlace& place) const {
+    return roles::agent::row_at(session_.step(), right_at(hospital), place, {}).state == roles::ItemState::withdrawn;
+  }
+  bool may_ask(const Identity& hospital, const RecordPlace& place) {
+    if (!roles::agent::case_record(session_.step(), right_at(hospital), place)) {
+      add_missing({hospital, {place}}, session_.refused(name_of(hospital, place), Reject::record_unknown).value().message,
+                  name(Reject::record_unknown));
+      return false;
+    }
+    if (!is_withdrawn(hospital, place)) return true;
+    reading_.missing.push_back(withdrawn_record(session_, hospital, place));
+    return false;
   }
   [[nodiscard]] std::string title_at(const Identity& hospital, const RecordPlace& place) const {
-    const IndexEntry* const entry = entry_at(hospital, place);
-    return entry == nullptr ? "" : roles::title_of(*entry);
+    const auto record = roles::agent::case_record(session_.step(), right_at(hospital), place);
+    return record ? roles::title_of(record->entry) : "";
   }
   [[nodiscard]] std::string name_of(const Identity& hospital, const RecordPlace& place) const {
     return session_.say(Phrase::record_of, {to_text(place), hospital.name.value});
@@ -311,9 +283,45 @@ class CaseReader {
   const roles::EmergencyCase& opened_;
   const std::filesystem::path& out_;
   const PinOptions& pin_;
+  roles::RightId right_ = roles::emergency_right_id(opened_.patient, opened_.htxu());
   Reading reading_;
   std::set<roles::agent::RightKey> answered_;
 };
+
+// Holds one hospital's part of an emergency's summary.
+struct CaseShare {
+  roles::agent::Right right{};
+  std::vector<CaseEntry> page{};
+  std::uint64_t loaded = 0;
+  std::uint64_t wanted = 0;
+
+  [[nodiscard]] bool is_silent() const { return right.listing.contact == roles::agent::Contact::failed; }
+};
+
+std::map<Identity, CaseShare> next_shares(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  std::map<Identity, CaseShare> shares;
+  for (const roles::agent::Right& right : roles::agent::rights_of_case(session.step(), opened)) {
+    if (right.is_in_force(session.now())) shares[right.key.hospital].right = right;
+  }
+  for (CaseEntry& one : case_entries(session, opened)) {
+    if (one.has_ended() || one.was_missed || !one.is_for_summary()) continue;
+    CaseShare& share = shares[one.entry.hospital];
+    if (one.is_read) {
+      ++share.loaded;
+    } else if (one.is_fhir.has_value() || !share.right.listing.is_loading()) {
+      share.page.push_back(std::move(one));
+    }
+  }
+  bool has_more = false;
+  for (auto& [hospital, share] : shares) {
+    share.wanted = share.page.size() + share.right.listing.coming();
+    roles::agent::keep_next_page(share.page, share.loaded);
+    has_more = has_more || (!share.is_silent() && share.wanted > share.page.size());
+  }
+  // Only the last page waits for a hospital that has not answered.
+  if (has_more) std::erase_if(shares, [](const auto& one) { return one.second.is_silent(); });
+  return shares;
+}
 
 }  // namespace
 
@@ -325,14 +333,19 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
     TRY(vault, open_by_helpers(session, wanted, known));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
-  TRY_VOID(IndexReader(session, vault->key, opened).read(known.entries));
+  IndexReader index(session, vault->key, opened.account, known.entries);
+  TRY_VOID(index.read_first(opened));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
-  roles::agent::add_emergency(change, opened);
+  roles::agent::add_emergency(change, opened, index.seems_whole());
   roles::note_access(
       change, opened.terms.ts3,
       {roles::AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, wanted.reason, {}, {}});
   TRY_VOID(session.write(change));
+  const ListingOptions options{
+      .unreachable = wanted.watch.unreachable(opened.committed.value()), .watch = &wanted.watch, .extent = wanted.extent};
+  TRY(report.unlisted, list_case(session, opened, options));
+  TRY_VOID(add_rest_of_index(session, index, opened, report));
   return opened;
 }
 
@@ -340,12 +353,40 @@ Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& op
                           const std::filesystem::path& out, const PinOptions& pin) {
   session.tell(session.say(Phrase::records_are_asked_for));
   CaseReader reader(session, opened, out, pin);
-  TRY(const std::vector<Group> refused_for_one, reader.read(reader.grouped(wanted)));
-  if (!refused_for_one.empty()) {
-    TRY(const std::vector<Group> again, reader.read(reader.alone(refused_for_one)));
-    static_cast<void>(again);  // of single records none is refused for another
+  for (std::vector<Group>& page : reader.paged(wanted)) {
+    reader.drop_hopeless(page);
+    TRY(const std::vector<Group> refused_for_one, reader.read(page));
+    // Of single records none is refused for another.
+    if (!refused_for_one.empty()) TRY_VOID(reader.read(reader.alone(refused_for_one)));
   }
   return std::move(reader).finish();
+}
+
+Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out,
+                               const PinOptions& pin, PageProgress& progress) {
+  const ListingOptions one_page{.extent = roles::agent::Extent::page};
+  // The unlock has listed the first page.
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
+  std::erase_if(rights, [](const roles::agent::Right& one) { return !one.is_used || !one.listing.is_loading(); });
+  TRY_VOID(list_rights(session, std::move(rights), one_page));
+  const std::map<Identity, CaseShare> shares = next_shares(session, opened);
+  PlacesByHospital wanted;
+  std::vector<roles::agent::Right> idle;  // They have listed only documents so far.
+  for (const auto& [hospital, share] : shares) {
+    for (const CaseEntry& one : share.page) wanted[hospital].push_back(one.entry.place);
+    if (share.page.empty() && share.wanted > 0) idle.push_back(share.right);
+  }
+  TRY_VOID(list_rights(session, std::move(idle), one_page));
+  TRY(Reading reading, read_case(session, opened, wanted, out, pin));
+  for (const auto& [hospital, share] : shares) {
+    const auto arrived = std::ranges::count(reading.records, hospital, &FetchedRecord::hospital);
+    progress.add(share.loaded, share.wanted, share.page.size(), static_cast<std::uint64_t>(arrived));
+  }
+  // A hospital of an earlier release counts every read toward its doctor's daily quota, so the doctor has to ask for the rest.
+  const Identity& home = session.self().hospital();
+  if (progress.has_more && !session.hospitals().has_protocol_4(home).value_or(false))
+    progress.has_more = roles::agent::chart_basis(session.step(), home, opened.patient, session.now()).waiting.is_urgent;
+  return reading;
 }
 
 }  // namespace caduceus

@@ -57,7 +57,8 @@ Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandO
   Reported report(handover_row(*handed));
   report.say(session.say(Phrase::handover_sent, {session.display_name(colleague.key.identity), to_text(opened.until())}));
   for (const roles::agent::Right& right : roles::agent::rights_of(session.step(), opened.patient)) {
-    const bool is_listed = right.listing.contact == roles::agent::Contact::complete && !right.listing.is_older;
+    const bool is_listed =
+        (right.listing.contact == roles::agent::Contact::complete || right.listing.is_loading()) && !right.listing.is_older;
     if (right.subject == opened.htxu() && !is_listed)
       report.troubles.push_back(session.say(Phrase::handover_lacks, {session.display_name(right.key.hospital)}));
   }
@@ -98,6 +99,7 @@ Result<Reported<HandoverRows>> list_handovers(DoctorSession& session, const Offl
 void AcceptHandoverInput::declare(const Command& command) {
   command.add_option("--handover", handover, "The id from caduceus doctor emergency handovers, or its prefix").required();
   pin.declare(command);
+  page.declare(command);
 }
 
 Result<roles::EmergencyCase> accept_handover(DoctorSession& session, const AcceptHandoverInput& input, HospitalWatch& watch) {

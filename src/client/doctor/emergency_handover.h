@@ -2,12 +2,14 @@
 #pragma once
 
 #include "client/doctor/doctor_backing.h"
+#include "client/doctor/page_input.h"
 
 namespace caduceus {
 
 struct AcceptHandoverInput {
   std::string handover;
   TypedPin pin;
+  PageInput page;
 
   void declare(const Command& command);
 };

@@ -27,7 +27,7 @@ struct Arrived {
   RecordHead head;
   Bytes32 record{};  // hEMR of what was opened
   std::string ending;
-  CopyWriter file;
+  PartFile file;
   std::filesystem::path stem{};  // the file's path, without the ending
 };
 // Why a record did not arrive: refused here, or what the network or the disk did.
@@ -49,12 +49,18 @@ struct Talk {
   Result<std::vector<std::optional<med::Place>>> places;  // on MED, of the records that arrived
 };
 
+Opened arrived_in(CopyWriter writer, const RecordHead& head, const Bytes32& record, std::string ending) {
+  auto file = std::move(writer).finish();
+  if (!file) return not_written(file.error());
+  return Arrived{head, record, std::move(ending), *std::move(file)};
+}
+
 Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
   const auto body = open_body(key, sealed);
   if (!body) return trouble(body.error());
   const ByteView emr = body->emr.expose();
   if (const auto added = file.add(emr); !added) return not_written(added.error());
-  return Arrived{body->head, record_hash(body->head.salt, emr), ending_of(emr, title), std::move(file)};
+  return arrived_in(std::move(file), body->head, record_hash(body->head.salt, emr), ending_of(emr, title));
 }
 
 // Opens the i-th record of a streamed answer.
@@ -79,9 +85,9 @@ Opened open_parts(RecordsClient& hospital, const RecordsRequest& request, const 
     if (const auto added = file.add(opened.expose()); !added) return not_written(added.error());
   }
   if (!opener.finished() || !opener.head()) return trouble(Reject::stream_truncated);
-  RecordHead head = *opener.head();
+  const RecordHead head = *opener.head();
   if (ending.empty()) ending = ending_of({}, request.wanted[i].title);
-  return Arrived{std::move(head), opener.emr_hash(), std::move(ending), std::move(file)};
+  return arrived_in(std::move(file), head, opener.emr_hash(), std::move(ending));
 }
 
 Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const RecordsAnswer& answer, std::size_t i, const SecretKey& key,
@@ -112,12 +118,19 @@ void look_up(MedReader& med, const RecordsRequest& request, Talk& talk) {
   if (request.meanwhile) request.meanwhile();
 }
 
-Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, const Destination& out) {
+// A hospital that has not answered is not waited for again.
+Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, const Destination& out,
+             std::map<Identity, Failure>& silent) {
   Talk talk;
+  if (silent.contains(request.hospital)) {
+    talk.silence = silent.at(request.hospital);
+    return talk;
+  }
   auto response = request.is_authored ? hospital.exchange(request.hospital, roles::AskAuthored{request.sealed})
                                       : ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
   if (!response) {
     talk.silence = response.error();
+    silent.emplace(request.hospital, response.error());
     return talk;
   }
   const auto answer = RecordsAnswer::of(*response);
@@ -147,7 +160,9 @@ Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& requ
 // Believes what arrived as far as MED has it, and makes files of it.
 class Receiver {
  public:
-  explicit Receiver(DoctorSession& session) : session_(session) {}
+  Receiver(DoctorSession& session, const Destination& out) : session_(session), out_(out) {}
+
+  [[nodiscard]] Result<void> flush() const { return sync_files(out_.folder, written_); }
 
   ReceivedRecords receive(const RecordsRequest& request, Talk talk) {
     ReceivedRecords received;
@@ -211,8 +226,10 @@ class Receiver {
     if (!is_free) return not_written(is_free.error());
     const auto path = opened->file.become_unsynced(opened->ending);
     if (!path) return not_written(path.error());
-    const auto given = unpack_original(session_, *path);
+    written_.push_back(*path);
+    const auto given = out_.key != nullptr ? path : unpack_original(session_, *path);
     if (!given) return not_written(given.error());
+    if (*given != *path) written_.push_back(*given);
     FetchedRecord record{request.hospital, wanted.title, *given, {}, request.patient};
     record.file = {wanted.place,      opened->head.htxm, {std::filesystem::absolute(*path).lexically_normal().string()},
                    opened->head.salt, opened->record,    {}};
@@ -221,6 +238,8 @@ class Receiver {
   }
 
   DoctorSession& session_;
+  const Destination& out_;
+  std::vector<std::filesystem::path> written_;
   bool is_med_silent_ = false;
 };
 
@@ -309,12 +328,13 @@ Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, cons
 Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                    const std::filesystem::path& out) {
   TRY(const Destination to, destination_at(session, out));
-  Receiver receiver(session);
+  Receiver receiver(session, to);
   std::vector<ReceivedRecords> received;
   received.reserve(requests.size());
+  std::map<Identity, Failure> silent;
   for (const RecordsRequest& one : requests)
-    received.push_back(receiver.receive(one, talk_to(session.hospitals(), session.med(), one, to)));
-  TRY_VOID(sync_folder(out));
+    received.push_back(receiver.receive(one, talk_to(session.hospitals(), session.med(), one, to, silent)));
+  TRY_VOID(receiver.flush());
   return received;
 }
 
@@ -334,15 +354,16 @@ Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals)
 Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsRequest>& requests, const std::filesystem::path& out) {
   if (lines_.empty()) return ask_hospitals(session_, requests, out);
   TRY(const Destination to, destination_at(session_, out));
-  Receiver receiver(session_);
+  Receiver receiver(session_, to);
   std::vector<ReceivedRecords> received(requests.size());
   DoneTalks done;
   std::vector<std::jthread> threads;
   for (auto& keeper : lines_) {
     threads.emplace_back([&] {
       Line& line = keeper.second;
+      std::map<Identity, Failure> silent;
       for (std::size_t i = 0; i < requests.size(); ++i) {
-        if (requests[i].hospital == keeper.first) done.add(i, talk_to(line.records, line.med, requests[i], to));
+        if (requests[i].hospital == keeper.first) done.add(i, talk_to(line.records, line.med, requests[i], to, silent));
       }
     });
   }
@@ -353,7 +374,7 @@ Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsReque
     const std::size_t here = received[i].records.size(), all = requests[i].wanted.size();
     session_.tell(session_.say(Phrase::arrived_from, {requests[i].hospital.name.value, std::to_string(here), std::to_string(all)}));
   }
-  TRY_VOID(sync_folder(out));
+  TRY_VOID(receiver.flush());
   return received;
 }
 

@@ -36,7 +36,7 @@ struct FetchedRecord {
   roles::FetchedFile file;
   Identity patient{};
 
-  [[nodiscard]] bool is_verified() const { return file.on_chain && file.on_chain->is_final; }
+  [[nodiscard]] bool is_verified() const { return file.is_final(); }
 };
 struct MissingRecord {
   Identity hospital;

@@ -18,25 +18,22 @@ constexpr roles::Table<roles::GrantId, KnownGiver> known_givers{roles::doctor_ta
 
 }  // namespace
 
-Result<void> ask_grant_givers(DoctorSession& session) {
+Result<void> ask_grant_givers(DoctorSession& session, std::vector<roles::agent::Right> rights, roles::agent::Extent extent) {
   constexpr std::uint64_t after_answer = 3'600'000, after_refusal = 300'000;  // ms
-  constexpr std::size_t most_asked = 32;
+  std::size_t left = extent == roles::agent::Extent::page ? 32 : rights.size();
   roles::WriteSet step = session.step();
-  std::vector<std::pair<KnownGiver, roles::GrantId>> due;
-  for (const roles::agent::Right& right : roles::agent::rights_of(step, std::nullopt)) {
-    if (right.kind != roles::agent::RightKind::grant || right.until <= session.now() || !session.hospitals().is_reached(right.key.hospital))
+  for (roles::agent::Right& right : rights) {
+    if (right.kind != roles::agent::RightKind::grant || right.is_over(session.now()) || !session.hospitals().is_reached(right.key.hospital))
       continue;
     const KnownGiver known = step.get(known_givers, right.grant.id).value_or(KnownGiver{});
-    if (known.due <= session.now()) due.emplace(known.due == Time(0) ? due.begin() : due.end(), known, right.grant.id);
-  }
-  due.resize(std::min(due.size(), most_asked));
-  for (const auto& [known, id] : due) {
-    const Grant grant = step.get(roles::doctor_grants, id).value().content.grant;
+    if (session.now() < known.due) continue;
+    if (left-- == 0) break;
+    const Grant grant = step.get(roles::doctor_grants, right.grant.id).value().content.grant;
     const Policy& policy = grant.policy;
-    if (!session.hospitals().is_reached(policy.hospital)) continue;
     const auto who =
         ask_front_desk<std::optional<roles::Representative>>(session.hospitals(), policy.hospital, roles::AskGiver{policy, grant.alpha});
     step.put(known_givers, policy.id, KnownGiver{session.now() + (who ? after_answer : after_refusal), who.value_or(known.who)});
+    if (who && !std::exchange(right.is_giver_known, true)) roles::agent::put_right(step, right);
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }

@@ -4,12 +4,13 @@
 
 #include "client/directory/front_desk_client.h"
 #include "client/doctor/doctor_session.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus {
 
-// Asks about a few unexpired grants that are new, or were last asked about an hour ago, at hospitals that have just
+// Asks about those of these grants that are new, or were last asked about an hour ago, at hospitals that have just
 // answered. Failure: the tables cannot be written.
-[[nodiscard]] Result<void> ask_grant_givers(DoctorSession& session);
+[[nodiscard]] Result<void> ask_grant_givers(DoctorSession& session, std::vector<roles::agent::Right> rights, roles::agent::Extent extent);
 
 [[nodiscard]] std::optional<RepresentativeName> known_giver(const roles::WriteSet& view, const Policy& policy);
 

@@ -33,14 +33,15 @@ void index_copy(roles::WriteSet& step, const TransactionHash& htxm, const std::f
 
 // A page can show only the agent's own copies, so those go before the files that the doctor saved.
 void add_existing_files(ReadableRecord& record, std::vector<roles::agent::Copy> copies) {
-  std::ranges::stable_partition(copies, [](const roles::agent::Copy& one) {
+  const auto is_agents = [](const roles::agent::Copy& one) {
     return std::filesystem::path(one.file.file.value).parent_path().parent_path().filename() == received_folder;
-  });
+  };
+  if (copies.size() > 1) std::ranges::stable_partition(copies, is_agents);
   if (!record.file.empty()) record.files.push_back(record.file);
   for (const roles::agent::Copy& one : copies) {
-    const std::filesystem::path& file = record.files.emplace_back(one.file.file.value);
+    std::filesystem::path file = record.files.emplace_back(one.file.file.value);
     if (std::error_code ignored; !record.file.empty() || !std::filesystem::exists(file, ignored)) continue;
-    record.file = file;
+    record.file = std::move(file);
     record.fetched = one.file;
   }
 }
@@ -66,16 +67,19 @@ ReadableRecord record_without_file(const roles::agent::ReadableRow& readable) {
   record.written = row.written;
   if (readable.is_own && !row.earlier.items.empty()) record.replaces = to_hex(row.earlier.items.front());
   record.change = row.change;
+  record.order = readable.order;
   return record;
 }
 
 std::vector<ReadableRecord> records_of_patients(const roles::WriteSet& view, const ReaderTerms& terms, const std::set<Identity>& patients) {
   if (!roles::check_may_read(view, terms.licensed_until, terms.now)) return {};
   std::vector<ReadableRecord> all;
-  for (const Identity& patient : patients)
-    std::ranges::move(readable_records(view, terms, roles::agent::chart_basis(view, terms.hospital, patient, terms.now)),
-                      std::back_inserter(all));
-  if (patients.size() > 1) std::ranges::stable_sort(all, {}, &ReadableRecord::since);
+  for (const Identity& patient : patients) {
+    std::vector<ReadableRecord> some = readable_records(view, terms, roles::agent::chart_basis(view, terms.hospital, patient, terms.now));
+    if (patients.size() == 1) return some;
+    std::ranges::move(some, std::back_inserter(all));
+  }
+  std::ranges::stable_sort(all, {}, &ReadableRecord::since);
   return all;
 }
 
@@ -133,13 +137,6 @@ void index_by_patient(roles::WriteSet& step, const std::filesystem::path& writte
   }
 }
 
-std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,
-                      const RecordPlace& place) {
-  const auto found = std::ranges::find_if(
-      readable, [&](const ReadableRecord& one) { return one.patient == patient && one.hospital == hospital && one.place == place; });
-  return found == readable.end() ? roles::served_record_id(patient, hospital, place) : found->id;
-}
-
 std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms) {
   std::set<Identity> patients(terms.token.patients.items.begin(), terms.token.patients.items.end());
   if (patients.empty()) {
@@ -152,6 +149,7 @@ std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const 
 std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms, const roles::agent::ChartBasis& basis) {
   auto unindexed = roles::has_patient_index(view) ? std::nullopt : std::optional(written_copies(terms.written));
   std::vector<ReadableRecord> all;
+  all.reserve(basis.records.size());
   for (const roles::agent::ReadableRow& one : basis.records) {
     ReadableRecord& record = all.emplace_back(record_without_file(one));
     record.key = terms.key;
@@ -176,11 +174,18 @@ ReaderTerms ReaderTerms::of(const DoctorSession& session, const TokenTerms& toke
   return {licence.hospital, written_folder(session), token, session.now(), licence.expires, &session.copies_key()};
 }
 
+bool has_file(std::span<const roles::agent::Copy> copies, const roles::RightId* right) {
+  std::error_code ignored;
+  return std::ranges::any_of(copies, [&](const roles::agent::Copy& one) {
+    return (right == nullptr || one.right == *right) && std::filesystem::exists(one.file.file.value, ignored);
+  });
+}
+
 std::set<std::filesystem::path> files_of(const std::vector<ReadableRecord>& records) {
   std::set<std::filesystem::path> all;
   std::error_code gone;
   for (const ReadableRecord& record : records) {
-    for (const std::filesystem::path& file : record.files) all.insert(std::filesystem::canonical(file, gone));
+    for (const std::string& file : record.files) all.insert(std::filesystem::canonical(file, gone));
   }
   all.erase(std::filesystem::path());
   return all;

@@ -41,7 +41,7 @@ struct ReadableRecord {
   Time since;  // when the agent got to know of it
   std::optional<TransactionHash> htxm;  // unknown until it was listed or fetched
   std::filesystem::path file;  // has its bytes; empty: they are not here
-  std::vector<std::filesystem::path> files;  // that one, and those that other rights have brought
+  std::vector<std::string> files;  // that one, and those that other rights have brought
   const SecretKey* key = nullptr;  // of the files that are encrypted
   std::optional<roles::FetchedFile> fetched;  // as the hospital gave it
   std::optional<roles::agent::Supplier> fetch_by;
@@ -54,6 +54,7 @@ struct ReadableRecord {
   Time written;  // 0 if that is not known
   std::string replaces;  // another one's id
   std::uint64_t change = 0;
+  roles::agent::LoadOrder order{};
   clinical::Source source{};  // before its file is looked at
 
   // Returns "h1:1.2", or the beginning of its id in place of a number that it does not have yet.
@@ -77,10 +78,6 @@ struct ReaderTerms {
   [[nodiscard]] static ReaderTerms of(const DoctorSession& session, const TokenTerms& token);
 };
 
-// Returns the id under which a record is served, whether it may be read or not.
-[[nodiscard]] std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,
-                                    const RecordPlace& place);
-
 // Returns the records in the order in which they came. A record to which there are several rights is there once.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms);
 
@@ -93,6 +90,8 @@ struct ReaderTerms {
 
 // Returns those of one patient.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient);
+// Says whether one of these copies exists. With a right, only those count that it has brought.
+[[nodiscard]] bool has_file(std::span<const roles::agent::Copy> copies, const roles::RightId* right = nullptr);
 // Returns all their files, by paths without links.
 [[nodiscard]] std::set<std::filesystem::path> files_of(const std::vector<ReadableRecord>& records);
 // Says why no record is readable, so that nobody takes that for an empty chart. Errors: as roles::check_may_read().

@@ -164,8 +164,10 @@ Result<std::filesystem::path> unpack_original(const DoctorSession& session, cons
   std::filesystem::path file = record;
   file.replace_extension(clinical::original_ending(original->media_type));
   TRY_VOID(set_aside_other(session, file, {}, record_hash({}, original->bytes)));
-  TRY_VOID(write_durably(file, original->bytes, IfExists::replace));
-  return file;
+  if (std::error_code error; std::filesystem::exists(file, error)) return file;
+  PartFile part(file);
+  TRY_VOID(part.add(original->bytes));
+  return part.become_unsynced("");
 }
 
 std::optional<std::filesystem::path> find_received(const std::filesystem::path& folder, const std::string& path) {
@@ -189,7 +191,7 @@ Result<RecordContent> received_content(DoctorSession& session, const std::string
     const TokenTerms everybody;
     std::vector<ReadableRecord> readable = readable_records(session.step(), ReaderTerms::of(session, everybody));
     std::erase_if(readable, [&](const ReadableRecord& one) {
-      return std::ranges::count(one.files, file->filename(), &std::filesystem::path::filename) == 0;
+      return std::ranges::none_of(one.files, [&](const std::string& other) { return other.ends_with(name); });
     });
     if (!files_of(readable).contains(*file)) return session.fail(Phrase::right_has_ended, {name});
   }

@@ -31,7 +31,7 @@ constexpr const char* received_folder = "received";
                                            const Bytes32& record);
 
 // Returns the file that a doctor is given of a fetched record. If a plain file outside the agent's copies holds a CDA
-// document or an HL7 v2 message, that original is written beside it, and is the one.
+// document or an HL7 v2 message, that original is written beside it, and is the one. The caller flushes it.
 [[nodiscard]] Result<std::filesystem::path> unpack_original(const DoctorSession& session, const std::filesystem::path& record);
 
 // Finds a file below FOLDER/received by the path that a report named, or by its path from there on. Returns the path

@@ -39,9 +39,10 @@ Result<void> CopyWriter::write_chunk(bool is_last) {
   return file_.add(sealed);
 }
 
-Result<std::filesystem::path> CopyWriter::become_unsynced(const std::string& ending) {
+Result<PartFile> CopyWriter::finish() && {
   if (sealer_) TRY_VOID(write_chunk(true));
-  return file_.become_unsynced(ending);
+  TRY_VOID(file_.close());
+  return std::move(file_);
 }
 
 CopyReader::CopyReader(const std::filesystem::path& file, const SecretKey* key) : in_(file, std::ios::binary) {
@@ -96,8 +97,9 @@ Result<void> encrypt_copy(const std::filesystem::path& from, const std::filesyst
     if (piece->size() == 0) break;
     TRY_VOID(writer.add(piece->expose()));
   }
-  TRY_VOID(writer.become_unsynced(""));
-  return sync_folder(to.parent_path());
+  TRY(PartFile file, std::move(writer).finish());
+  TRY_VOID(file.become(""));
+  return {};
 }
 
 }  // namespace caduceus

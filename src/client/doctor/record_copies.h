@@ -18,8 +18,8 @@ class CopyWriter {
   CopyWriter(std::filesystem::path place, const SecretKey* key);
 
   [[nodiscard]] Result<void> add(ByteView bytes);
-  // Ends as PartFile::become_unsynced() does.
-  [[nodiscard]] Result<std::filesystem::path> become_unsynced(const std::string& ending);
+  // Returns the whole file, closed.
+  [[nodiscard]] Result<PartFile> finish() &&;
 
  private:
   [[nodiscard]] Result<void> write_chunk(bool is_last);

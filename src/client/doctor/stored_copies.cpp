@@ -89,7 +89,9 @@ Result<Reading> fetch_from(DoctorSession& session, const roles::agent::Supplier&
   return reading;
 }
 
-bool is_final_copy(const roles::agent::Copy& copy) { return copy.file.on_chain && copy.file.on_chain->is_final; }
+bool is_final_copy(const roles::agent::Copy& copy) { return copy.file.is_final(); }
+
+std::filesystem::path encryption_marker(const DoctorSession& session) { return session.folder() / "copies-encrypted"; }
 
 }  // namespace
 
@@ -117,12 +119,13 @@ FetchedCopies fetch_copies(DoctorSession& session, std::span<const ReadableRecor
 Result<void> verify_copies(DoctorSession& session, const roles::agent::RightKey& where) {
   roles::WriteSet step = session.step();
   std::vector<roles::agent::Row> rows = roles::agent::rows_beside(step, where);
-  std::erase_if(rows, [](const roles::agent::Row& row) { return std::ranges::all_of(row.copies.items, is_final_copy); });
-  if (rows.empty()) return {};
+  const auto is_final = [](const roles::agent::Row& row) { return std::ranges::all_of(row.copies.items, is_final_copy); };
+  std::erase_if(rows, is_final);
   std::vector<TransactionHash> hashes;
   hashes.reserve(rows.size());
   for (const roles::agent::Row& row : rows) hashes.push_back(row.htxm.value());
-  const auto places = session.med().find(hashes, where.hospital);
+  Result<std::vector<std::optional<med::Place>>> places;
+  if (!rows.empty()) places = session.med().find(hashes, where.hospital);
   for (std::size_t i = 0; places && i < rows.size(); ++i) {
     const auto& found = (*places)[i];
     if (!found) continue;
@@ -131,19 +134,20 @@ Result<void> verify_copies(DoctorSession& session, const roles::agent::RightKey&
     });
     for (roles::agent::Copy& one : rows[i].copies.items)
       one.file.on_chain = {found->header.height, found->is_final, found->proof.terms.doctor};
-    roles::agent::put_row(step, std::move(rows[i]));
+    roles::agent::put_row(step, rows[i]);
+  }
+  const bool is_done = std::ranges::all_of(rows, is_final);
+  for (roles::agent::Right& right : roles::agent::rights_of(step, where.patient)) {
+    if (is_done && right.key.hospital == where.hospital && std::exchange(right.has_unverified, false)) roles::agent::put_right(step, right);
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }
 
-Result<void> verify_stored_copies(DoctorSession& session) {
-  std::set<roles::agent::RightKey> all;
-  for (const roles::agent::Right& right : roles::agent::rights_of(session.step(), std::nullopt)) {
-    const bool has_copies = right.kind != roles::agent::RightKind::authorship && right.is_used && right.is_in_force(session.now());
-    if (has_copies && right.listing.contact == roles::agent::Contact::complete) all.insert({right.key.patient, right.key.hospital});
-  }
-  for (const roles::agent::RightKey& where : all) TRY_VOID(verify_copies(session, where));
-  return {};
+bool is_tidying_due(const DoctorSession& session) {
+  constexpr std::uint64_t a_day = 86'400'000;  // ms
+  std::error_code error;
+  return distance(roles::agent::progress_of(session.step()).pruned, session.now()) > a_day ||
+         !std::filesystem::exists(encryption_marker(session), error);
 }
 
 Result<void> remove_erased_written(const DoctorSession& session, const roles::agent::RightKey& where) {
@@ -163,7 +167,7 @@ Result<void> tidy_copies(DoctorSession& session) {
   roles::WriteSet step = session.step();
   std::set<std::filesystem::path> covered = files_of(records_under_rights(step, terms));
   // The doctor's own copies are gone through once, for the plain ones of earlier releases.
-  const std::filesystem::path marker = session.folder() / "copies-encrypted";
+  const std::filesystem::path marker = encryption_marker(session);
   std::error_code error;
   const bool is_first = !std::filesystem::exists(marker, error);
   if (is_first) {

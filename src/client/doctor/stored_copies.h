@@ -16,9 +16,9 @@ struct FetchedCopies {
 // Takes what MED has by now of the patient's copies at that hospital that were not final. A copy that is not what its author
 // signed is forgotten. Errors: the disk fails.
 [[nodiscard]] Result<void> verify_copies(DoctorSession& session, const roles::agent::RightKey& where);
-// Does that for every grant and emergency in force.
-[[nodiscard]] Result<void> verify_stored_copies(DoctorSession& session);
 
+// Says whether tidy_copies() has not run for a day. A crash may have left a file that no row names.
+[[nodiscard]] bool is_tidying_due(const DoctorSession& session);
 // Deletes the copies that no right covers, and encrypts the plain ones of earlier releases.
 // REQUIRES: SUP has just shown that the clock is not ahead.
 [[nodiscard]] Result<void> tidy_copies(DoctorSession& session);

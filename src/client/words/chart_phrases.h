@@ -3,6 +3,10 @@
 #pragma once
 
 #define CADUCEUS_CHART_PHRASES(X)                                                                                                                                                                                                 \
+  X(page_has_more, "Records loaded: {0} of {1}. Repeat the command for the next page.")                                                                                                                                           \
+  X(chart_waiting, "Records not loaded yet, and not in this chart: {0}.")                                                                                                                                                         \
+  X(chart_urgent_waiting, "Allergies and medicines are not fully loaded yet. Some may be missing, or shown although they have ended.")                                                                                            \
+  X(list_answered_at, "{0} listed its records at {1}.")                                                                                                                                                                           \
   X(list_answered, "{0} listed its records at {1}. Newer than the emergency index: {2}.")                                                                                                                                         \
   X(list_cut, "{0} has more records than one emergency can list: the oldest are missing.")                                                                                                                                        \
   X(list_no_answer, "{0} has not listed its records: newer ones may be missing, and listed ones may have been withdrawn.")                                                                                                        \

@@ -150,6 +150,7 @@ Chart chart_of(ChartInput input) {
   chart.now = input.now;
   chart.sources = std::move(input.sources);
   chart.coverage = std::move(input.coverage);
+  chart.entries.reserve(input.expected_entries);
   std::vector<std::size_t> order(chart.sources.size());
   std::iota(order.begin(), order.end(), 0);
   std::ranges::sort(order, {},

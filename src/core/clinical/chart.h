@@ -136,6 +136,7 @@ struct ChartInput {
   Language language = Language::english;
   Seconds now = 0;
   std::function<RecordEntries(std::size_t source)> read{};  // in place of json_of, for a caller that has read them
+  std::size_t expected_entries = 0;  // Growing the list would briefly double its memory.
 };
 [[nodiscard]] Chart chart_of(ChartInput input);
 

@@ -92,7 +92,7 @@ PartFile::PartFile(std::filesystem::path place) : place_(std::move(place)), file
 }
 
 PartFile::~PartFile() {
-  if (place_.empty()) return;  // it was moved from
+  if (place_.empty()) return;  // it was moved from, or has become a file
   std::error_code ignored;
   std::filesystem::remove(part(), ignored);
 }
@@ -103,21 +103,35 @@ Result<void> PartFile::add(ByteView bytes) {
   return {};
 }
 
+Result<void> PartFile::close() {
+  if (file_.is_open()) file_.close();
+  if (!file_) return failure("cannot write {0}: is the disk full?", {part().string()});
+  return {};
+}
+
 Result<std::filesystem::path> PartFile::become(const std::string& ending) {
+  TRY_VOID(close());
+  TRY_VOID(sync_file(part()));
   TRY(std::filesystem::path whole, become_unsynced(ending));
   TRY_VOID(sync_folder(whole.has_parent_path() ? whole.parent_path() : "."));
   return whole;
 }
 
 Result<std::filesystem::path> PartFile::become_unsynced(const std::string& ending) {
-  file_.close();
-  if (!file_) return failure("cannot write {0}: is the disk full?", {part().string()});
-  TRY_VOID(sync_file(part()));
+  TRY_VOID(close());
   std::filesystem::path whole = place_.string() + ending;
   std::error_code error;
   std::filesystem::rename(part(), whole, error);
   if (error) return failure("cannot write {0}: {1}", {whole.string(), Failure(error.message())});
+  place_.clear();
   return whole;
+}
+
+Result<void> sync_files(const std::filesystem::path& folder, std::span<const std::filesystem::path> files) {
+  constexpr std::size_t most_one_by_one = 32;  // Flushing the file system also waits for the writes of other programs.
+  if (files.size() > most_one_by_one) return sync_file_system(folder);
+  for (const std::filesystem::path& one : files) TRY_VOID(sync_file(one));
+  return sync_folder(folder);
 }
 
 }  // namespace caduceus

@@ -40,9 +40,11 @@ class PartFile {
   ~PartFile();
 
   [[nodiscard]] Result<void> add(ByteView bytes);
+  // Frees its descriptor. Nothing is added afterwards.
+  [[nodiscard]] Result<void> close();
   // Puts the file on disk at its place, with this ending. Replaces a file that is there.
   [[nodiscard]] Result<std::filesystem::path> become(const std::string& ending);
-  // Does the same but for the name, which is on disk after sync_folder(): one call serves many files.
+  // Does the same, but the file is on disk only after sync_files().
   [[nodiscard]] Result<std::filesystem::path> become_unsynced(const std::string& ending);
 
  private:
@@ -51,5 +53,8 @@ class PartFile {
   std::filesystem::path place_;
   std::ofstream file_;
 };
+
+// Puts these files of one folder on disk, with their names. Many files take one flush.
+[[nodiscard]] Result<void> sync_files(const std::filesystem::path& folder, std::span<const std::filesystem::path> files);
 
 }  // namespace caduceus

@@ -162,7 +162,7 @@ export function RequestLine({ of }: { of: DoctorRequestRow | ReferralRow }) {
 
 // The requests that wait, were declined, were answered in part, or were passed on.
 export function Requests({ patient }: { patient: string }) {
-  const { report } = useReport("grants", { offline: true });
+  const { report } = useReport("grants", { offline: true, brief: true });
   const own =
     report?.questions.filter((one) => one.state === "waits" || ((one.state === "denied" || one.gap) && one.until > Date.now())) ?? [];
   const all = [...own, ...(report?.passed_on ?? [])].filter((one) => one.patient === patient).sort((a, b) => b.asked - a.asked);

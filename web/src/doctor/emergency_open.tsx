@@ -111,7 +111,7 @@ function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
     const justified = why.read(!who && !text.trim() && say("who_she_is"), needsFinger && touches.length === 0 && say("a_scan"));
     const named = who ?? identifiedBy(text) ?? { patient: (await call("emergency-locks", { known: text.trim() })).report.patient };
     const key = await keyOf(named, touches, finger);
-    const { report, troubles } = await call("emergency-open", { ...key, ...justified }).catch((reason: Error) => {
+    const { report, troubles } = await call("emergency-open", { ...key, ...justified, page: true }).catch((reason: Error) => {
       if (!named.code) onWho(named); // shows which fingers there are
       throw new Error(adviceAfter(reason, named));
     });

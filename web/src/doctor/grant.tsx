@@ -1,38 +1,39 @@
 // What a patient lets the doctor read, and the fetching of it.
-import type { DoctorGrantRow, ReceivedRows } from "../api_types.ts";
+import type { DoctorGrantRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { GivenBy } from "../parts/given_by.tsx";
 import { Button, Card } from "../parts/index.ts";
 import { say, tell } from "../words/doctor.ts";
 import { call } from "./operations.ts";
-import { join, nameOf, read } from "./reading.tsx";
+import { nameOf, read } from "./reading.tsx";
 
 export const isUnread = (grant: DoctorGrantRow) => grant.state === "in_force" && grant.uses_left === grant.uses && (grant.spends_uses || !grant.seen);
 
-// Asks the hospital, which uses the grant once. What lies in the folder already costs nothing.
-async function fetchRecords(grant: DoctorGrantRow, records: string[]): Promise<ReceivedRows> {
-  const some = records.length < grant.records.length ? records : undefined;
+async function withRecords(grant: DoctorGrantRow): Promise<DoctorGrantRow> {
+  return (await call("grants", { offline: true })).report.grants.find((one) => one.grant === grant.grant) ?? grant;
+}
+
+// Fetches the grant's next page, or `only` some records. Each record spends one use, unless it is here already.
+async function fetchRecords(grant: DoctorGrantRow, only?: readonly string[]) {
+  const records = only && (await withRecords(grant)).records.filter((place) => only.includes(nameOf({ ...grant, place })));
+  if (records?.length === 0) return {};
   try {
-    return (await call("fetch", { grant: grant.grant, out: `grant-${grant.grant.slice(0, 16)}`, records: some })).report;
+    return (await call("fetch", { grant: grant.grant, out: `grant-${grant.grant.slice(0, 16)}`, ...(records ? { records } : { page: true }) })).report;
   } catch (error) {
     const why = (error as Error).message;
-    const titleOf = (place: string) => grant.titles[grant.records.indexOf(place)] ?? "";
-    return { records: [], missing: records.map((place) => ({ hospital: grant.hospital, place, title: titleOf(place), why, reason: "" })) };
+    const { hospital, records: places, titles } = await withRecords(grant);
+    const missing = places.map((place, i) => ({ hospital, place, title: titles[i] ?? "", why, reason: "" }));
+    return { records: [], missing: missing.filter((one) => records?.includes(one.place) ?? true) };
   }
 }
 
-// Fetches the records of these grants, or `only` some. A hospital that fails keeps no other from being asked.
+// A hospital that fails keeps no other from being asked.
 export function readGrants(patient: string, grants: readonly DoctorGrantRow[], only?: readonly string[]): void {
-  void read(patient, async () => {
-    let all: ReceivedRows = { records: [], missing: [] };
-    for (const grant of grants) {
-      const records = grant.records.filter((place) => !only || only.includes(nameOf({ ...grant, place })));
-      if (records.length > 0) all = join(all, await fetchRecords(grant, records));
-    }
-    return all;
-  });
+  void read(patient, ...grants.map((grant) => () => fetchRecords(grant, only)));
 }
+
+export const countChosen = (grants: readonly DoctorGrantRow[]) => grants.reduce((sum, one) => sum + one.chosen, 0);
 
 export function GrantCard({ of }: { of: DoctorGrantRow }) {
   return (

@@ -26,7 +26,7 @@ function HandedCase({ of }: { of: HandoverRow }) {
   const [pin, setPin] = useState("");
   const hasPin = useReport("status", { offline: true }).report?.has_pin;
   const accept = async () => {
-    const { report, troubles } = await call("emergency-accept", { handover: of.handover, pin: pin || undefined });
+    const { report, troubles } = await call("emergency-accept", { handover: of.handover, pin: pin || undefined, page: true });
     openingTroubles.set(report.case, troubles);
     readMostUrgent(report.case, pin);
     go("emergency", report.case);

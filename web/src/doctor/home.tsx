@@ -11,7 +11,7 @@ import { say, tell } from "../words/doctor.ts";
 import { RequestLine } from "./ask.tsx";
 import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
-import { isUnread, readGrants } from "./grant.tsx";
+import { countChosen, isUnread, readGrants } from "./grant.tsx";
 import { useDrafts } from "./chart/drafts.ts";
 import { patientName, usePatient } from "./names.tsx";
 import { useReport } from "./operations.ts";
@@ -88,7 +88,7 @@ export function Home({ answers, putAway }: HomeInput) {
 
 function Yes({ of: { grant, grants, asked } }: { of: Answer & { kind: "yes" } }) {
   const { name } = usePatient(grant.patient);
-  const records = grants.flatMap((one) => one.records).length;
+  const records = countChosen(grants);
   const hospital = formatList([...new Set(grants.map((one) => hospitalName(one.hospital)))]);
   const open = () => {
     readGrants(grant.patient, grants);

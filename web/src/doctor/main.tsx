@@ -22,7 +22,7 @@ function ofEmergency([id, ...path]: readonly string[]) {
 
 function Doctor() {
   const { report: status } = useReport("status", { offline: true });
-  const { report } = useReport("grants", { offline: true });
+  const { report } = useReport("grants", { offline: true, brief: true });
   const [seen, putAway] = useSeen();
   const answers = newAnswers(report?.grants ?? [], report?.questions ?? [], seen, Date.now());
   const who = status && `${doctorName(status.identity)} · ${hospitalName(status.hospital)}`;

@@ -10,7 +10,7 @@ import { patientName } from "./names.tsx";
 import { useReport } from "./operations.ts";
 
 export function OpenCases() {
-  const cases = useReport("emergency-cases", { offline: true }).report?.cases ?? [];
+  const cases = useReport("emergency-cases", { offline: true, brief: true }).report?.cases ?? [];
   const newest = cases.filter((one) => cases.find((other) => other.patient === one.patient) === one);
   return (
     <>

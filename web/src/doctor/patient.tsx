@@ -1,7 +1,7 @@
 // A patient's chart by consent, with what the patient has granted and what the doctor has asked for.
 import { useState } from "preact/hooks";
 import { formatTime } from "../format.ts";
-import { Button, Details, Facts, Form, Icon, List, Notice, Progress, TextField, Troubles } from "../parts/index.ts";
+import { Button, Details, Facts, Form, Icon, List, Notice, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say as sayCommon } from "../words/common.ts";
@@ -11,10 +11,10 @@ import { CardButtons } from "./card.tsx";
 import { ChartPage } from "./chart/page.tsx";
 import { useRefresh } from "./chart/news.tsx";
 import { scopeOf } from "./chart/scope.ts";
-import { GrantCard, isUnread, readGrants } from "./grant.tsx";
+import { countChosen, GrantCard, isUnread, readGrants } from "./grant.tsx";
 import { usePatient } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
-import { Missing, useReading } from "./reading.tsx";
+import { Missing, ReadingProgress, useReading } from "./reading.tsx";
 
 export function PatientPage({ patient, path }: { patient: string; path: Path }) {
   useRefresh(patient);
@@ -26,8 +26,8 @@ export function PatientPage({ patient, path }: { patient: string; path: Path }) 
   return <ChartPage scope={scopeOf(patient)} path={path} basis={basis} news={news} access={<Access patient={patient} />} />;
 }
 
-function useGrants(patient: string) {
-  const { report, error } = useReport("grants", { offline: true });
+function useGrants(patient: string, brief = true) {
+  const { report, error } = useReport("grants", { offline: true, brief });
   const grants = report?.grants.filter((one) => one.patient === patient) ?? [];
   const questions = report?.questions.filter((one) => one.patient === patient) ?? [];
   const passedOn = report?.passed_on.find((one) => one.patient === patient && Date.now() - one.asked < 3_600_000);
@@ -38,9 +38,12 @@ function useGrants(patient: string) {
 function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boolean }) {
   const { isKnown, lacksName } = usePatient(patient);
   const { current, ended, questions, passedOn, isLoaded } = useGrants(patient);
-  const { reading, isBusy, error, progress } = useReading(patient);
-  const unread = current.filter((one) => one.spends_uses && one.records.length > 0 && isUnread(one));
-  const open = current.filter((one) => one.state === "in_force");
+  const { reading, isBusy, error, pages } = useReading(patient);
+  const unloaded = useReport("chart", { ...scopeOf(patient).input, brief: true }).report?.summary.waiting ?? 0;
+  const unread = current.filter((one) => one.spends_uses && one.chosen > 0 && isUnread(one));
+  // Uses are counted by record, so a grant that is used up may still have unread ones.
+  const open = current.filter((one) => one.state !== "not_yet");
+  const begun = open.filter((one) => one.spends_uses && !isUnread(one));
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
   const [waiting] = questions.filter((one) => one.state === "waits" && one.until > Date.now()).sort((a, b) => b.asked - a.asked);
   const isWaiting = !!waiting;
@@ -58,16 +61,23 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
     );
   return (
     <>
-      {isBusy && <Progress text={progress || say("fetching")} />}
+      <ReadingProgress of={patient} text={say("fetching")} />
       <Troubles of={{ error, troubles: gaps }} />
       {reading && current.length > 0 && !isBusy && (
         <Missing of={reading.missing} again={open.length > 0 ? (records) => readGrants(patient, open, records) : undefined} />
       )}
       {unread.length > 0 && !isBusy && !reading?.missing.length && (
         <div class="offer">
-          <strong>{say("new_to_read", { n: unread.flatMap((one) => one.records).length })}</strong>
+          <strong>{say("new_to_read", { n: countChosen(unread) })}</strong>
           <Button kind="main" onPress={() => readGrants(patient, unread)}>
             {say("read_now")}
+          </Button>
+        </div>
+      )}
+      {unloaded > 0 && begun.length > 0 && unread.length === 0 && !isBusy && !pages && (
+        <div class="actions">
+          <Button kind="main" onPress={() => readGrants(patient, begun)}>
+            {say("complete_summary", { n: unloaded })}
           </Button>
         </div>
       )}
@@ -115,11 +125,11 @@ function NameForm({ patient }: { patient: string }) {
 }
 
 function Access({ patient }: { patient: string }) {
-  const { current, ended, error } = useGrants(patient);
+  const { current, ended, error, isLoaded } = useGrants(patient, false);
   return (
     <>
       <Troubles of={{ error }} />
-      {current.length === 0 && <p>{say("no_consent")}</p>}
+      {isLoaded && current.length === 0 && <p>{say("no_consent")}</p>}
       <List name="grants" of={current} keyOf={(one) => one.grant} each={(one) => <GrantCard of={one} />} />
       <Requests patient={patient} />
       {ended.length > 0 && (

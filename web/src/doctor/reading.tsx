@@ -1,10 +1,10 @@
 // What was read by a grant, or in an emergency. It stays while the page is open, so that whoever goes back and forth
 // asks no hospital again: each answer uses up a grant, and the patient sees each reading.
 import { useEffect, useState } from "preact/hooks";
-import type { FetchedRow, MissingRow, ReceivedRows } from "../api_types.ts";
-import { hear, useProgress } from "../live.ts";
+import type { FetchedRow, MissingRow, PageProgress, ReceivedRows } from "../api_types.ts";
+import { hear, heldReports, useProgress } from "../live.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Details, Messages, Notice } from "../parts/index.ts";
+import { Button, Details, Messages, Notice, Progress } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { RecordTitle } from "./names.tsx";
 
@@ -12,6 +12,7 @@ interface Kept {
   reading?: ReceivedRows;
   isBusy: boolean;
   error: string;
+  pages?: { loaded: number; total: number }; // while more of them follow
 }
 
 const all = new Map<string, Kept>();
@@ -34,18 +35,48 @@ function change(key: string, to: Partial<Kept>): void {
   for (const watcher of watchers) watcher();
 }
 
+type NextPage = () => Promise<Partial<PageProgress & ReceivedRows>>;
+
+// Takes a page from each source in turn, until none has more. The chart is drawn again whenever its records have doubled,
+// so all drawings together cost as much as two.
+export async function loadPages(key: string, sources: readonly NextPage[]): Promise<void> {
+  const states = sources.map((next) => ({ next, has_more: true, loaded: 0, waiting: 0 }));
+  const sum = (count: "loaded" | "waiting") => states.reduce((total, one) => total + one[count], 0);
+  let drawn = 0;
+  try {
+    for (;;) {
+      for (const state of states.filter((one) => one.has_more)) {
+        const { records, missing = [], has_more = false, loaded = 0, waiting = 0 } = await state.next();
+        Object.assign(state, { has_more, loaded, waiting });
+        if (records) change(key, { reading: join(all.get(key)?.reading, { records, missing }) });
+      }
+      if (!states.some((one) => one.has_more)) return;
+      const loaded = sum("loaded");
+      heldReports.add(key);
+      change(key, { pages: { loaded, total: loaded + sum("waiting") } });
+      if (loaded < 2 * drawn) continue;
+      drawn = loaded;
+      hear({ news: 0 });
+    }
+  } finally {
+    change(key, { pages: undefined });
+    if (heldReports.delete(key)) hear({ news: 0 });
+  }
+}
+
 // Reads, and adds what came to what was read of the same patient, or of the same case. It goes on when its page is left.
-export async function read(key: string, work: () => Promise<ReceivedRows>): Promise<void> {
+export async function read(key: string, ...sources: NextPage[]): Promise<void> {
   if (all.get(key)?.isBusy) return;
   change(key, { isBusy: true, error: "" });
-  try {
-    const now = await work();
-    change(key, { reading: join(all.get(key)?.reading, now) });
-  } catch (error) {
-    change(key, { error: (error as Error).message });
-  }
+  await loadPages(key, sources).catch((error: Error) => change(key, { error: error.message }));
   change(key, { isBusy: false });
   hear({ news: 0 }); // the chart is asked for again, since it has more records now
+}
+
+export function ReadingProgress({ of: key, text }: { of: string; text: string }) {
+  const { pages, isBusy, progress } = useReading(key);
+  if (pages) return <Progress text={say("loading_more", pages)} part={pages.loaded / pages.total} />;
+  return isBusy ? <Progress text={progress || text} /> : null;
 }
 
 export function useReading(key: string): Kept & { progress: string } {

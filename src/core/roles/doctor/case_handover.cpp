@@ -3,8 +3,8 @@
 #include <set>
 
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/patient_names.h"
-#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus::roles {
 namespace {
@@ -45,7 +45,7 @@ Checked<HandedEmergency> hand_over(WriteSet& step, const DoctorSelf& self, const
 
   std::set<Identity> hospitals;
   for (const CaseHospital& one : opened.linked()) hospitals.insert(one.hospital);
-  for (const IndexEntry& entry : opened.entries.items) hospitals.insert(entry.hospital);
+  for (const agent::Right& right : agent::rights_of_case(step, opened)) hospitals.insert(right.key.hospital);
   for (const Identity& hospital : hospitals) {
     const CaseHospital* const linked = opened.find(hospital);
     handed.hospitals.items.emplace_back(hospital,
@@ -98,7 +98,7 @@ EmergencyCase begin_handed_case(WriteSet& step, const DoctorSelf& self, const Ha
 void keep_handed_case(WriteSet& step, const DoctorSelf& self, const HandedEmergency& handed, const EmergencyCase& opened, Rng& rng) {
   step.erase(waiting_handovers, handover_id(handed));
   step.put(doctor_cases, opened.htxu(), opened);
-  agent::add_emergency(step, opened);
+  agent::add_emergency(step, opened, false);
   note_access(step, opened.terms.ts3,
               {AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, handed.reason, {}, {}});
   if (!handed.patient_name.value.empty() && !shown_name(step, handed.patient))

@@ -28,22 +28,23 @@ std::optional<CatalogueGrant> catalogue_grant_of(const WriteSet& view, const Gra
 
 namespace agent {
 
-std::vector<GrantedRecord> granted_records(const WriteSet& view, const ReceivedGrant& grant) {
-  const Policy& policy = grant.content.grant.policy;
+std::vector<GrantedRecord> granted_records(const WriteSet& view, const GrantId& id) {
+  const GrantOutline grant = view.get(grant_outlines, id).value();
+  const Policy& policy = grant.policy;
   const RightKey key = key_of(policy);
   const auto held = view.get(catalogue_grants, policy.id);
   const std::vector<RecordPlace>& chosen = held ? held->terms.chosen.items : policy.records.items;
   std::vector<Row> rows = held && view.get(reader_rights, key) ? rows_beside(view, key) : std::vector<Row>();
   std::map<RecordPlace, GrantedRecord> found;
   for (std::size_t i = 0; i < chosen.size(); ++i) {
-    found[chosen[i]] = {chosen[i], held ? "" : grant.content.titles.items.at(i).value};
+    found[chosen[i]] = {chosen[i], held ? "" : grant.titles.items.at(i).value};
     if (!held) rows.push_back(row_at(view, key, chosen[i], {}));
   }
   for (const Row& row : rows) {
     const Cover* const cover = row.find(key.id);
     if (cover == nullptr || (!cover->is_chosen && row.has_ended())) continue;
     GrantedRecord& one = found[row.key.place];
-    one = {row.key.place, held ? row.title.value : one.title, *cover};
+    one = {row.key.place, held ? row.title.value : one.title, *cover, cover->order, row.copies.items};
   }
   std::vector<GrantedRecord> all;
   for (auto& [place, one] : found) {
@@ -52,17 +53,21 @@ std::vector<GrantedRecord> granted_records(const WriteSet& view, const ReceivedG
   return all;
 }
 
-std::vector<RecordPlaces> requests_for(const GrantTerms& terms, std::span<const RecordPlace> places) {
+std::vector<RecordPlaces> requests_for(const WriteSet& view, const Policy& policy, std::span<const RecordPlace> places) {
+  const GrantTerms terms = view.get(catalogue_grants, policy.id).value_or(ReceivedTerms{}).terms;
+  const GrantHistory history = view.get(doctor_grant_histories, policy.id).value_or(GrantHistory{});
   std::vector<RecordPlaces> all;
-  std::map<std::vector<std::uint32_t>, std::size_t> open;  // by the run that it spends
+  std::map<std::pair<bool, bool>, std::size_t> open;
   for (const RecordPlace& place : places) {
-    const auto [request, is_new] = open.try_emplace(terms.runs_spent({&place, 1}));
+    const std::vector<std::uint32_t> spent = terms.positions_spent({&place, 1});
+    const auto [request, is_new] = open.try_emplace(std::pair(spent.empty(), spent.empty() || history.has_use(spent.front(), policy.uses)));
     if (is_new || all[request->second].items.size() == most_records_at_once) {
       request->second = all.size();
       all.emplace_back();
     }
     all[request->second].items.push_back(place);
   }
+  for (RecordPlaces& one : all) std::ranges::sort(one.items);
   return all;
 }
 

@@ -32,11 +32,13 @@ struct GrantedRecord {
   RecordPlace place{};
   std::string title{};
   Cover cover{};
+  LoadOrder order{};
+  std::vector<Copy> copies{};
 };
 // Returns the chosen records that were not taken back, and the current ones that the catalogue has added, by number.
-[[nodiscard]] std::vector<GrantedRecord> granted_records(const WriteSet& view, const ReceivedGrant& grant);
-// Splits ascending records into as few requests as spend each use once. Those that spend none have requests of their own.
-[[nodiscard]] std::vector<RecordPlaces> requests_for(const GrantTerms& terms, std::span<const RecordPlace> places);
+[[nodiscard]] std::vector<GrantedRecord> granted_records(const WriteSet& view, const GrantId& id);
+// Splits records, in their order, into requests. Those that spend no use, and those that have none left, get requests of their own.
+[[nodiscard]] std::vector<RecordPlaces> requests_for(const WriteSet& view, const Policy& policy, std::span<const RecordPlace> places);
 
 }  // namespace agent
 }  // namespace caduceus::roles

@@ -4,8 +4,8 @@
 #include <set>
 
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/catalogue_grants.h"
-#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"
 
@@ -35,8 +35,15 @@ void adopt_written(WriteSet& step, const Row& row) {
   index_written(step, key.first, key.second);
 }
 
-void take_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now) {
+// A list grant's records have had their rows since it came.
+std::vector<RecordPlace> chosen_for(const WriteSet& view, const Right& right) {
+  if (!right.grant.consent) return {};
+  return view.get(catalogue_grants, right.grant.id).value().terms.chosen.items;
+}
+
+void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen, const CatalogueItem& item, Time now) {
   Row row = row_at(step, right.key, item.place, now);
+  cover_if_chosen(row, right, chosen);
   right.has_news = true;
   if (!item.terms) {
     if (row.find(right.key.id) == nullptr) return;
@@ -57,15 +64,13 @@ void take_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now
   row.was_granted = row.was_granted || right.kind == RightKind::grant;
   Cover& cover = row.cover(right.key.id);
   if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
+  cover.order = {item.rank, right.listing.items++};
   cover.outdated.items = updated_marks(right.listing, cover.outdated.items, item.outdated.items);
   if (right.kind == RightKind::authorship) adopt_written(step, row);
   put_row(step, std::move(row));
 }
 
-// An emergency reads by the entries of its case, which hold the tokens.
-void add_to_case(WriteSet& step, const Right& right, CataloguePage& page, Time as_of) {
-  auto opened = step.get(doctor_cases, right.subject);
-  if (!opened) return;
+void add_to_case(WriteSet& step, Right& right, CataloguePage& page, Time as_of) {
   std::vector<ListedRecord> listed;
   for (std::size_t i = 0; i < page.items.items.size(); ++i) {
     const CatalogueItem& item = page.items.items[i];
@@ -73,7 +78,7 @@ void add_to_case(WriteSet& step, const Right& right, CataloguePage& page, Time a
     listed.push_back({{item.keywords, hash_of(item.terms.value()), right.key.hospital, item.place, {}}, is_fhir_item(item)});
     if (i < page.tokens.items.size() && page.tokens.items[i]) listed.back().entry.token = *std::move(page.tokens.items[i]);
   }
-  take_list(step, *opened, right.key.hospital, std::move(listed), !page.has_more, as_of);
+  add_listed(step, right, std::move(listed), true, as_of);
 }
 
 void expect_again(WriteSet& step, Right& right) {
@@ -110,7 +115,14 @@ void take_losses(WriteSet& step, Right& right, std::size_t asked, const Catalogu
 }
 
 // REQUIRES: the catalogue has been read to its end.
-void find_missing(WriteSet& step, Right& right) {
+void find_missing(WriteSet& step, Right& right, Time now) {
+  const std::vector<RecordPlace> chosen = chosen_for(step, right);
+  for (const RecordPlace& place : chosen) {
+    Row row = row_at(step, right.key, place, now);
+    if (row.find(right.key.id) != nullptr) continue;
+    cover_if_chosen(row, right, chosen);
+    put_row(step, std::move(row));
+  }
   std::vector<std::pair<RecordPlace, TransactionHash>> undecided;
   std::vector<std::pair<RecordPlace, TransactionHash>> lost;
   for (Row& row : rows_beside(step, right.key)) {
@@ -129,10 +141,12 @@ void find_missing(WriteSet& step, Right& right) {
   right.listing.missing.items = std::move(undecided);
 }
 
-void take_last_page(WriteSet& step, Right& right, const CatalogueQuery& query, const CataloguePage& page) {
+// Takes what a page says of the whole catalogue.
+void take_totals(WriteSet& step, Right& right, const CataloguePage& page) {
   Listing& listing = right.listing;
-  take_losses(step, right, query.missing.items.size(), page);
-  if (listing.expects_records) find_missing(step, right);
+  if (std::exchange(listing.waiting, page.waiting) != page.waiting) count_change(step);
+  listing.waits_for_urgent = page.urgent_waiting > 0;
+  listing.stamp = page.stamp;
   auto tags = updated_marks(listing, listing.outdated_tags.items, page.outdated_tags.items);
   if (tags != listing.outdated_tags.items || page.unreadable != listing.unreadable) count_change(step, right.key.patient);
   listing.outdated_tags.items = std::move(tags);
@@ -144,17 +158,21 @@ bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, Catalog
   const bool restarts = page.is_from_beginning && query.cursor != CatalogueCursor{};
   if (restarts || listing.is_older) expect_again(step, right);
   listing.has_restarted = listing.has_restarted || restarts;
-  for (const CatalogueItem& item : page.items.items) take_item(step, right, item, as_of);
-  if (!page.has_more) take_last_page(step, right, query, page);
+  const std::vector<RecordPlace> chosen = page.items.items.empty() ? std::vector<RecordPlace>() : chosen_for(step, right);
+  for (const CatalogueItem& item : page.items.items) take_item(step, right, chosen, item, as_of);
+  if (!page.has_more || !page.items.items.empty()) take_totals(step, right, page);
+  if (!page.has_more) take_losses(step, right, query.missing.items.size(), page);
+  if (!page.has_more && listing.expects_records) find_missing(step, right, as_of);
   if (right.kind == RightKind::emergency) add_to_case(step, right, page, as_of);
   const Contact contact = page.has_more || listing.undecided > 0 ? Contact::unfinished : Contact::complete;
   if (std::exchange(listing.contact, contact) != contact) count_change(step);
-  if (contact == Contact::complete) listing.as_of = as_of;
+  if (contact == Contact::complete || !listing.was_complete) listing.as_of = as_of;
+  listing.was_complete = listing.was_complete || contact == Contact::complete;
   listing.cursor = page.cursor;
   listing.refusal.reset();
   listing.is_shown = true;
   listing.is_older = false;
-  step.put(reader_rights, right.key, right);
+  put_right(step, right);
   return contact == Contact::unfinished;
 }
 
@@ -184,8 +202,10 @@ void end_unaccepted_rights(WriteSet& step, const RightKey& key) {
 
 }  // namespace
 
-CatalogueQuery next_query(const Right& right) {
+CatalogueQuery next_query(const Right& right, Extent extent) {
   CatalogueQuery query{right.key.id, right.listing.cursor};
+  // Rows that run far ahead of the first read would delay its screen.
+  if (extent == Extent::page) query.page_size = page_size_after(right.has_cost() && !right.is_used ? 0 : right.listing.items);
   for (const auto& [place, htxm] : right.listing.missing.items) {
     if (query.missing.items.size() < CatalogueQuery::most_missing) query.missing.items.push_back(htxm);
   }
@@ -217,7 +237,7 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
   if (auto* const page = std::get_if<CataloguePage>(&result)) return take_page(step, *std::move(right), query, std::move(*page), as_of);
   const Refusal& refusal = std::get<Refusal>(result);
   if (refusal.reason.value == name(Reject::right_unknown) && std::exchange(right->listing.is_shown, false)) {
-    step.put(reader_rights, key, *right);
+    put_right(step, *right);
     return true;
   }
   note_failure(step, key, refusal);
@@ -229,9 +249,10 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {
   auto right = step.get(reader_rights, key);
   if (!right || (right->listing.contact == Contact::failed && encode(right->listing.refusal) == encode(refusal))) return;
+  right->listing.as_of = confirmed_at(step, *right);
   right->listing.contact = Contact::failed;
   right->listing.refusal = std::move(refusal);
-  step.put(reader_rights, key, *right);
+  put_right(step, *right);
   count_change(step);
 }
 
@@ -239,7 +260,7 @@ bool is_no_news(const Right& right, const CatalogueResult& result) {
   const Listing& listing = right.listing;
   const auto* const page = std::get_if<CataloguePage>(&result);
   if (page == nullptr || listing.contact != Contact::complete || !listing.is_shown || listing.expects_records) return false;
-  return !page->has_more && page->cursor == listing.cursor && page->unreadable == listing.unreadable &&
+  return !page->has_more && page->cursor == listing.cursor && page->stamp == listing.stamp && page->unreadable == listing.unreadable &&
          page->lost.items.size() == listing.missing.items.size() &&
          updated_marks(listing, listing.outdated_tags.items, page->outdated_tags.items) == listing.outdated_tags.items;
 }

@@ -7,7 +7,7 @@
 
 namespace caduceus::roles::agent {
 
-[[nodiscard]] CatalogueQuery next_query(const Right& right);
+[[nodiscard]] CatalogueQuery next_query(const Right& right, Extent extent = Extent::everything);
 // Errors: Reject::request_unknown for an emergency without this hospital's token; those of show_grant() and ask_keyslot().
 [[nodiscard]] Checked<ShownRight> show_right(const WriteSet& view, const DoctorSelf& self, const Right& right, Time now, Rng& rng);
 

@@ -26,6 +26,7 @@ class BasisBuilder {
  public:
   BasisBuilder(const WriteSet& view, const Identity& patient, Time now) : view_(view), patient_(patient), now_(now) {
     for (Right& right : rights_of(view, patient)) {
+      right.listing.as_of = confirmed_at(view, right);
       if (right.successor) successors_[right.key.hospital] = *right.successor;
       rights_.emplace(std::pair(right.key.hospital, right.key.id), std::move(right));
     }
@@ -35,7 +36,7 @@ class BasisBuilder {
         histories_[right.grant.id] = view.get(doctor_grant_histories, right.grant.id).value_or(GrantHistory{});
       if (right.kind != RightKind::emergency || !right.is_in_force(now)) continue;
       if (right.from >= newest) std::tie(newest, basis_.emergency) = std::tie(right.from, right.subject);
-      if (right.listing.as_of == Time(0)) continue;
+      if (!right.listing.was_complete) continue;
       const Right*& deciding = deciding_[key.first];
       if (deciding == nullptr || deciding->from < right.from) deciding = &right;
     }
@@ -62,6 +63,7 @@ class BasisBuilder {
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
     add_ended_consents();
+    count_waiting();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
     return std::move(basis_);
@@ -96,11 +98,11 @@ class BasisBuilder {
 
   [[nodiscard]] std::optional<Supplier> supplier_of(const Row& row, const Cover& cover, const Right& right) const {
     if (right.kind == RightKind::emergency || right.successor || cover.was_missed || cover.standing > Standing::listed) return std::nullopt;
-    if (row.has_ended() && !cover.run) return std::nullopt;
+    if (row.has_ended() && !cover.position) return std::nullopt;
     if (right.kind == RightKind::authorship)
       return right.listing.is_older ? std::nullopt : std::optional(Supplier{FetchCost::look, right.key});
-    if (!cover.run) return Supplier{right.grant.is_team ? FetchCost::look : FetchCost::none, right.key, right.grant.id};
-    if (!histories_.at(right.grant.id).has_use(*cover.run, right.grant.uses)) return std::nullopt;
+    if (!cover.position) return Supplier{right.grant.is_team ? FetchCost::look : FetchCost::none, right.key, right.grant.id};
+    if (!histories_.at(right.grant.id).has_use(*cover.position, right.grant.uses)) return std::nullopt;
     return Supplier{FetchCost::use, right.key, right.grant.id};
   }
 
@@ -118,6 +120,7 @@ class BasisBuilder {
     for (const Cover& cover : row.covers.items) {
       const Right& right = rights_.at({row.key.hospital, cover.right});
       covering_.insert(right.key);
+      made.order = std::min(made.order, cover.order);
       shows_copy = shows_copy || (right.is_used && cover.standing != Standing::omitted);
       is_confirmed = is_confirmed || (cover.standing == Standing::listed && right.listing.contact == Contact::complete);
       is_emergency = is_emergency || right.kind == RightKind::emergency;
@@ -210,6 +213,32 @@ class BasisBuilder {
     }
   }
 
+  // The rights at one hospital mostly cover the same records, so their counts are not added.
+  void count_waiting() {
+    Waiting& waiting = basis_.waiting;
+    std::map<Identity, std::uint64_t> unlisted;
+    for (const auto& [key, right] : rights_) {
+      if (!right.is_in_force(now_) || (right.kind == RightKind::emergency && key.second != newest_emergency_)) continue;
+      unlisted[key.first] = std::max(unlisted[key.first], right.listing.waiting);
+      waiting.is_urgent = waiting.is_urgent || right.listing.waits_for_urgent;
+    }
+    for (const auto& [hospital, count] : unlisted) waiting.unlisted += count;
+    waiting.records = waiting.unlisted;
+    for (const ReadableRow& one : basis_.records) {
+      if (!is_waiting(one)) continue;
+      ++waiting.records;
+      waiting.is_urgent = waiting.is_urgent || clinical::is_urgent(one.order.rank);
+    }
+  }
+
+  // The copies of the doctor's own records are not in their rows.
+  [[nodiscard]] bool is_waiting(const ReadableRow& one) const {
+    const Row& row = one.row;
+    if (one.is_own || !row.is_fhir || !row.copies.items.empty() || row.state > ItemState::current) return false;
+    const Cover* const emergency = row.find(newest_emergency_);
+    return one.supplier || (emergency != nullptr && emergency->standing == Standing::listed && !emergency->was_missed);
+  }
+
   // A later version ends the earlier ones, whichever right has brought it.
   void link_versions() {
     std::map<RecordKey, const Row*> newest;
@@ -252,12 +281,12 @@ class BasisBuilder {
 
   void add_right(const Right& right) {
     const Listing& listing = right.listing;
-    if (right.kind == RightKind::authorship && listing.as_of != Time(0) && !listing.is_older) basis_.restored.reset();
+    if (right.kind == RightKind::authorship && listing.was_complete && !listing.is_older) basis_.restored.reset();
     if (right.kind == RightKind::authorship && !dates_its_hospital(right)) return;
     if (right.kind == RightKind::emergency && right.key.id != newest_emergency_) return;
     HospitalBasis& hospital = basis_.hospitals[right.key.hospital];
     if (listing.as_of != Time(0)) hospital.as_of = std::min(hospital.as_of, listing.as_of);
-    hospital.is_behind = hospital.is_behind || listing.contact != Contact::complete;
+    hospital.is_behind = hospital.is_behind || (listing.contact != Contact::complete && !listing.is_loading());
     if (right.kind == RightKind::emergency) hospital.is_listed_in_emergency = listing.as_of != Time(0);
     if (right.kind == RightKind::grant) add_consent(hospital, right);
   }

@@ -28,6 +28,7 @@ struct ReadableRow {
   bool lacks_correction = false;  // it is corrected, and no later version may be read
   Time as_of{};
   std::optional<Supplier> supplier{};  // the cheapest; an emergency is none, since its reads need an endorsement
+  LoadOrder order{};  // the best that a right gives it
 
   [[nodiscard]] clinical::RecordStatus status() const;
   // Returns its content as FHIR, unless it is a notice. The caller knows whether its bytes are here, and what they are.
@@ -36,7 +37,7 @@ struct ReadableRow {
 
 struct HospitalBasis {
   Time as_of{UINT64_MAX};  // of its oldest listing that has been complete
-  bool is_behind = false;  // a listing has failed, is unfinished, or is too old for a grant that follows
+  bool is_behind = false;  // a listing has failed, is undecided, or is too old for a grant that follows
   bool is_granted = false;
   bool is_listed_in_emergency = false;
   bool lacks_grant = false;  // a consent names it, and that grant has not arrived
@@ -46,6 +47,13 @@ struct HospitalBasis {
   std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
 
   [[nodiscard]] bool has_answered() const { return as_of != Time(UINT64_MAX); }
+};
+
+// Counts what further pages would add to a chart.
+struct Waiting {
+  std::uint64_t records = 0;
+  std::uint64_t unlisted = 0;  // those of them that have no row yet
+  bool is_urgent = false;  // The chart may lack an allergy, or show a medicine that has ended.
 };
 
 struct ChartBasis {
@@ -58,6 +66,7 @@ struct ChartBasis {
   std::optional<TransactionHash> emergency{};  // the newest
   std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
   std::uint64_t version = 0;  // of its last news
+  Waiting waiting{};
 };
 
 // `home` is the doctor's hospital. The caller checks the licence: check_may_read().

@@ -2,20 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <set>
 
-#include "core/clinical/terminology.h"
 #include "core/roles/doctor/case_handover.h"
+#include "core/roles/doctor/case_records.h"
 
 namespace caduceus::roles {
 namespace {
-
-const IndexEntry* entry_at(const EmergencyCase& opened, const Identity& hospital, const RecordPlace& place) {
-  const auto& entries = opened.entries.items;
-  const auto found = std::ranges::find_if(entries, [&](const IndexEntry& one) { return one.hospital == hospital && one.place == place; });
-  return found == entries.end() ? nullptr : &*found;
-}
 
 // Returns them as a request names them: ascending, each once.
 std::vector<RecordPlace> in_order(std::vector<RecordPlace> places) {
@@ -93,36 +85,6 @@ std::vector<EmergencyCase> open_cases(const WriteSet& view) {
   return all;
 }
 
-void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, std::vector<ListedRecord> listed, bool is_all, Time now) {
-  if (opened.find(hospital) == nullptr) return;
-  CaseHospital& from = *std::ranges::find(opened.hospitals.value->items, hospital, &CaseHospital::hospital);
-  std::vector<IndexEntry>& entries = opened.entries.items;
-  std::map<TransactionHash, std::size_t> known;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    if (entries[i].hospital == from.hospital) known.emplace(entries[i].htxm, i);
-  }
-  from.state = ListState::answered;
-  from.as_of = now;
-  std::set documents(from.documents.items.begin(), from.documents.items.end());
-  for (ListedRecord& one : listed) {
-    if (one.entry.hospital != from.hospital) continue;
-    if (opened.origin.value) one.entry.token = from.token.copy();
-    if (!one.is_fhir && documents.size() < most_entries) documents.insert(one.entry.place);
-    if (const auto found = known.find(one.entry.htxm); found != known.end()) {
-      // The index may have the place of before a re-admission, or a token that has been retired.
-      entries[found->second].place = one.entry.place;
-      entries[found->second].token = std::move(one.entry.token);
-    } else if (entries.size() < most_entries) {
-      known.emplace(one.entry.htxm, entries.size());
-      if (!opened.origin.value) from.newer.items.push_back(one.entry.place);
-      entries.push_back(std::move(one.entry));
-    }
-  }
-  from.is_all = is_all && entries.size() < most_entries;
-  from.documents.items.assign(documents.begin(), documents.end());
-  step.put(doctor_cases, opened.htxu(), opened);
-}
-
 Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, const TransactionHash& of_case, const Identity& hospital,
                                         std::vector<RecordPlace> places, Time now, Rng& rng, std::span<const Bytes32> marks) {
   const auto opened = step.get(doctor_cases, of_case);
@@ -140,15 +102,19 @@ Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, 
                    {},
                    opened->terms.reason,
                    now};
+  const agent::RightKey right = agent::key_of(*opened, hospital);
   for (const RecordPlace& place : reading.scope.records.items) {
-    const IndexEntry* entry = entry_at(*opened, hospital, place);
-    if (entry == nullptr) return reject(Reject::record_unknown);
-    reading.terms.marks.items.push_back(emergency_mark(entry->token, self.identity(), now));
-    reading.records.items.push_back(entry->htxm);
+    const auto record = agent::case_record(step, right, place);
+    if (!record) return reject(Reject::record_unknown);
+    reading.terms.marks.items.push_back(emergency_mark(record->entry.token, self.identity(), now));
+    reading.records.items.push_back(record->entry.htxm);
   }
+  const CaseHospital* const linked = opened->find(hospital);
   if (opened->origin.value) {
-    if (marks.size() != reading.records.items.size()) return reject(Reject::emergency_marks);
+    if (count_record_marks(marks) != reading.records.items.size()) return reject(Reject::emergency_marks);
     reading.terms.marks.items.assign(marks.begin(), marks.end());
+  } else if (const auto known = step.get(agent::reader_rights, right); linked != nullptr && known && known->listing.is_shown) {
+    add_list_mark(reading.terms.marks.items, linked->token);
   }
   TRY_VOID(reading.terms.check());
   step.put(doctor_readings, reading.htxu(), reading);
@@ -197,11 +163,14 @@ Checked<SealedTo> ask_reading(WriteSet& step, const DoctorSelf& self, const Tran
   if (!reading) return reject(Reject::request_unknown);
   const auto opened = step.get(doctor_cases, reading->of_case);
   if (!opened) return reject(Reject::request_unknown);
+  const agent::RightKey right = agent::key_of(*opened, reading->scope.hospital);
+  std::vector<SecretKey> held(reading->records.items.size());
   std::vector<const SecretKey*> tokens;
-  for (const RecordPlace& place : reading->scope.records.items) {
-    const IndexEntry* entry = entry_at(*opened, reading->scope.hospital, place);
-    if (entry == nullptr) return reject(Reject::record_unknown);
-    tokens.push_back(&entry->token);
+  for (std::size_t i = 0; i < held.size(); ++i) {
+    auto record = agent::case_record(step, right, reading->records.items[i]);
+    if (!record) return reject(Reject::record_unknown);
+    held[i] = std::move(record->entry.token);
+    tokens.push_back(&held[i]);
   }
   TRY(EmergencyRequester requester,
       EmergencyRequester::begin(self.ppub, self.keys, self.licence, EmergencyKind::read, reading->scope, htxu, tokens, now, rng));
@@ -242,7 +211,10 @@ void expire_cases(WriteSet& step, Time now) {
     if (distance(one.terms.ts3, now) > emergency_life) readings.push_back(htxu);
     return true;
   });
-  for (const TransactionHash& htxu : cases) step.erase(doctor_cases, htxu);
+  for (const TransactionHash& htxu : cases) {
+    agent::erase_case_records(step, emergency_right_id(step.get(doctor_cases, htxu).value().patient, htxu));
+    step.erase(doctor_cases, htxu);
+  }
   for (const TransactionHash& htxu : readings) finish_reading(step, htxu);
 }
 
@@ -257,26 +229,6 @@ std::string title_of(const IndexEntry& entry) {
   std::string title;
   for (const auto& keyword : entry.keywords.items) title += (title.empty() ? "" : ", ") + keyword.value;
   return title;
-}
-
-std::vector<const IndexEntry*> most_urgent_first(const EmergencyCase& opened) {
-  struct Ranked {
-    bool is_allergy;
-    std::string_view date;  // an entry without one comes last
-    RecordPlace place;
-    const IndexEntry* entry;
-  };
-  std::vector<Ranked> ranked;
-  for (const IndexEntry& entry : opened.entries.items) {
-    const bool is_allergy =
-        std::ranges::any_of(entry.keywords.items, [](const auto& one) { return clinical::mentions_allergy(one.value); });
-    ranked.push_back({is_allergy, date_of(first_keyword(entry)), entry.place, &entry});
-  }
-  std::ranges::stable_sort(ranked, std::greater(), [](const Ranked& one) { return std::tuple(one.is_allergy, one.date, one.place); });
-  std::vector<const IndexEntry*> entries;
-  entries.reserve(ranked.size());
-  for (const Ranked& one : ranked) entries.push_back(one.entry);
-  return entries;
 }
 
 Checked<SetPinKey> choose_pin(WriteSet& step, const SecretBytes& pin, const Argon2Cost& cost, Rng& rng) {

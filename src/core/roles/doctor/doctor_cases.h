@@ -17,8 +17,10 @@
 
 namespace caduceus::roles {
 
-constexpr std::size_t most_entries = 16'384;  // as many as an index can have
 constexpr std::uint64_t case_life = emergency_right_life;
+
+template <class T>
+using CaseList = List<T, 16'384>;
 
 enum class ListState : std::uint8_t { no_answer = 1, older_release = 2, answered = 3 };
 constexpr bool is_known(ListState state) { return state >= ListState::no_answer && state <= ListState::answered; }
@@ -30,8 +32,9 @@ struct CaseHospital {
   ListState state = ListState::no_answer;
   Time as_of;  // of its last answer
   bool is_all = true;
-  List<RecordPlace, most_entries> newer;      // records that the index lacks
-  List<RecordPlace, most_entries> documents;  // records that are not FHIR
+  // Only earlier releases filled these.
+  CaseList<RecordPlace> newer;
+  CaseList<RecordPlace> documents;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.hospital, self.token, self.state, self.as_of, self.is_all, self.newer, self.documents);
@@ -53,8 +56,8 @@ struct EmergencyCase {
   EmergencyTerms terms;  // of the opening
   Bytes32 nonce{};
   std::optional<sup::Committed> committed;
-  List<IndexEntry, most_entries> entries;  // once it was opened, with what hospitals' lists have added
-  Tail<List<CaseHospital, most_entries>> hospitals{};
+  CaseList<IndexEntry> entries;  // the first page of the index; case_records.h has all records
+  Tail<CaseList<CaseHospital>> hospitals{};
   Tail<CaseOrigin> origin{};  // only after `hospitals`, if the case was handed over; all its tokens are then τ′
 
   static auto fields(auto& self, auto visit) {
@@ -99,8 +102,6 @@ inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{doct
 
 // Returns the cases whose request was committed, the newest first.
 [[nodiscard]] std::vector<EmergencyCase> open_cases(const WriteSet& view);
-// Adds the current records that one of its hospitals has listed to the case, with their tokens.
-void take_list(WriteSet& step, EmergencyCase& opened, const Identity& hospital, std::vector<ListedRecord> listed, bool is_all, Time now);
 
 // Begins to read records of a case that one hospital keeps. It is on disk before it is backed.
 // Errors: Reject::request_unknown (no such case), record_unknown (not in the case), policy_records (none, or more than
@@ -159,9 +160,6 @@ void expire_cases(WriteSet& step, Time now);
 // Says what a record is, as far as its index entry tells: its first keyword, which is title and date, or all of them
 // where release 0.1.0 wrote the entry.
 [[nodiscard]] std::string title_of(const IndexEntry& entry);
-// Returns a case's entries in the order in which an emergency wants them: what looks like an allergy first, then the
-// newest.
-[[nodiscard]] std::vector<const IndexEntry*> most_urgent_first(const EmergencyCase& opened);
 
 // A doctor's PIN (docs/protocol.md R23) opens a key whose signature confirms to his hospital that he himself asks for
 // access in an emergency. The key lies in his tables, sealed under the PIN as well.

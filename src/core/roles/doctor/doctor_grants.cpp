@@ -7,6 +7,7 @@
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/older_hospitals.h"
 #include "core/roles/doctor/patient_index.h"
+#include "core/roles/doctor/rights_overview.h"
 
 namespace caduceus::roles {
 namespace {
@@ -94,14 +95,25 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
   return {};
 }
 
-// Adds to the uses of each run of a catalogue grant that the request names.
-void spend_runs(GrantHistory& history, const GrantTerms& terms, const GrantRequest& request, std::uint32_t uses) {
-  const std::vector<std::uint32_t> spent = terms.runs_spent(request.records.items);
-  if (spent.empty()) return;
-  std::vector<std::uint32_t>& runs = (history.runs.value ? *history.runs.value : history.runs.value.emplace()).items;
-  runs.resize((terms.chosen.items.size() + most_records_at_once - 1) / most_records_at_once);
-  for (const std::uint32_t run : spent) runs.at(run) += uses;
-  history.used = std::ranges::min(runs);
+// Adds to the uses of each chosen record of a catalogue grant that the request names.
+void spend_uses(GrantHistory& history, const GrantTerms& terms, const GrantRequest& request, std::uint32_t uses) {
+  for (const std::uint32_t position : terms.positions_spent(request.records.items)) {
+    if (!history.reads.value) history.reads.value.emplace().items.resize(terms.chosen.items.size());
+    std::uint16_t& reads = history.reads.value->items.at(position);
+    reads = static_cast<std::uint16_t>(std::min(reads + uses, Policy::most_uses));
+    history.used = std::max<std::uint32_t>(history.used, reads);
+  }
+}
+
+std::pair<Time, GrantId> deadline_of(const GrantFetch& fetch) {
+  constexpr std::uint64_t answered_life = 3'600'000;  // ms
+  const GrantRequest& request = fetch.requester.request();
+  return {request.time + (fetch.opened ? answered_life : request_window), request.policy.id};
+}
+
+void put_history(WriteSet& step, const GrantId& id, const GrantHistory& history) {
+  step.put(doctor_grant_histories, id, history);
+  step.erase(agent::rights_overview, Byte{0});
 }
 
 }  // namespace
@@ -195,8 +207,8 @@ std::vector<std::pair<QuestionId, AskedQuestion>> asked_questions(const WriteSet
 GrantStanding standing_of(const WriteSet& step, const Policy& policy, Time now) {
   const GrantHistory history = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{});
   // Release 0.1.0 counted no uses, but kept the newest request.
-  const auto newest = step.get(doctor_fetches, policy.id);
-  const std::uint32_t used = std::max(history.used, newest && newest->opened && !is_catalogue_grant(policy) ? 1U : 0U);
+  const auto newest = history.used == 0 && !is_catalogue_grant(policy) ? step.get(doctor_fetches, policy.id) : std::nullopt;
+  const std::uint32_t used = std::max(history.used, newest && newest->opened ? 1U : 0U);
   const std::uint32_t left = policy.uses - std::min(policy.uses, used);
   if (history.end == GrantEnd::revoked) return {GrantState::revoked, 0};
   if (history.end == GrantEnd::used_up || left == 0) return {GrantState::used_up, 0};
@@ -204,11 +216,7 @@ GrantStanding standing_of(const WriteSet& step, const Policy& policy, Time now) 
   return {now < policy.not_before ? GrantState::not_yet : GrantState::in_force, left};
 }
 
-std::size_t grants_in_force(const WriteSet& step, Time now) {
-  const std::vector<ReceivedGrant> all = received_grants(step);
-  return static_cast<std::size_t>(std::ranges::count_if(
-      all, [&](const ReceivedGrant& one) { return standing_of(step, one.content.grant.policy, now).state == GrantState::in_force; }));
-}
+std::size_t grants_in_force(const WriteSet& step, Time now) { return agent::count_grants(step, agent::rights_of(step, std::nullopt), now); }
 
 Checked<GrantFetch> begin_fetch(WriteSet& step, const DoctorSelf& self, const Grant& grant, const RecordPlaces& wanted,
                                 const G1& hospital_key, Time now, Rng& rng) {
@@ -220,12 +228,15 @@ Checked<GrantFetch> begin_fetch(WriteSet& step, const DoctorSelf& self, const Gr
   SealedTo sealed = seal_to(grant.policy.hospital, hospital_key, request_use, encode(AccessRequest(requester.request())), rng);
   GrantFetch fetch{std::move(requester), std::move(sealed), {}};
   step.put(doctor_fetches, grant.policy.id, fetch);
+  step.put(fetch_deadlines, deadline_of(fetch), Byte{1});
   return fetch;
 }
 
 void finish_fetch(WriteSet& step, GrantFetch& fetch, const Bytes32& answer) {
   fetch.requester.erase();
+  step.erase(fetch_deadlines, deadline_of(fetch));
   fetch.opened = answer;
+  step.put(fetch_deadlines, deadline_of(fetch), Byte{1});
   step.put(doctor_fetches, fetch.requester.request().policy.id, fetch);
 }
 
@@ -238,11 +249,11 @@ void count_use(WriteSet& step, const GrantFetch& fetch) {
   if (history.counted == request) return;
   history.counted = request;
   if (const auto held = step.get(catalogue_grants, id)) {
-    spend_runs(history, held->terms, asked, 1);
+    spend_uses(history, held->terms, asked, 1);
   } else {
     ++history.used;
   }
-  step.put(doctor_grant_histories, id, history);
+  put_history(step, id, history);
   note_access(step, asked.time,
               {AccessKind::granted, policy.patient, policy.hospital, {to_hex(id)}, {policy.purpose.value}, 0, {asked.records.items}, {}});
 }
@@ -254,13 +265,12 @@ void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal) {
   const auto held = step.get(catalogue_grants, id);
   const auto fetch = step.get(doctor_fetches, id);
   if (!is_revoked && held && fetch) {
-    spend_runs(history, held->terms, fetch->requester.request(), Policy::most_uses);
+    spend_uses(history, held->terms, fetch->requester.request(), Policy::most_uses);
   } else {
     history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
   }
-  step.put(doctor_grant_histories, id, history);
-  if (const auto grant = step.get(doctor_grants, id); grant && is_revoked)
-    agent::end_right(step, agent::key_of(grant->content.grant.policy));
+  put_history(step, id, history);
+  if (const auto grant = step.get(grant_outlines, id); grant && is_revoked) agent::end_right(step, agent::key_of(grant->policy));
 }
 
 void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal) {
@@ -269,19 +279,24 @@ void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal) {
 }
 
 void expire_fetches(WriteSet& step, Time now) {
-  constexpr std::uint64_t answered_life = 3'600'000;  // ms
-  std::vector<std::pair<GrantId, bool>> old;  // and whether it was answered
-  step.for_each_under(doctor_fetches, {}, [&](const GrantId& id, const GrantFetch& fetch) {
-    const bool is_answered = fetch.opened.has_value();
-    if (distance(fetch.requester.request().time, now) > (is_answered ? answered_life : request_window)) old.emplace_back(id, is_answered);
-    return true;
+  std::vector<std::pair<Time, GrantId>> passed;
+  step.for_each_under(fetch_deadlines, {}, [&](const std::pair<Time, GrantId>& deadline, Byte /*nothing*/) {
+    if (deadline.first < now) passed.push_back(deadline);
+    return deadline.first < now;
   });
-  for (const auto& [id, is_answered] : old) {
+  for (const auto& [when, id] : passed) {
+    step.erase(fetch_deadlines, {when, id});
+    const auto fetch = step.get(doctor_fetches, id);
+    if (!fetch) continue;
+    if (now <= deadline_of(*fetch).first) {
+      step.put(fetch_deadlines, deadline_of(*fetch), Byte{1});
+      continue;
+    }
     step.erase(doctor_fetches, id);
     GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-    if (!is_answered || history.used > 0 || step.has_under(catalogue_grants, id)) continue;
+    if (!fetch->opened || history.used > 0 || step.has_under(catalogue_grants, id)) continue;
     history.used = 1;  // release 0.1.0 counted no uses
-    step.put(doctor_grant_histories, id, history);
+    put_history(step, id, history);
   }
 }
 

@@ -2,6 +2,7 @@
 // §6). The doctor begins the key agreement with her; a grant is sealed under the agreed keys.
 #pragma once
 
+#include "core/crypto/catalogue_grant.h"
 #include "core/roles/doctor/doctor.h"
 #include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/notification_request.h"
@@ -41,6 +42,20 @@ struct ReceivedGrant {
   static auto fields(auto& self, auto visit) { return visit(self.content, self.received); }
 };
 
+// Reads a ReceivedGrant without decoding its points.
+struct GrantOutline {
+  QuestionId question{};
+  Policy policy{};
+  ByteArray<96> alpha{};
+  List<ByteArray<96>, most_records_at_once, 1> factors{};
+  List<Text<0, 256>, most_records_at_once> titles{};
+  Time received{};
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.question, self.policy, self.alpha, self.factors, self.titles, self.received);
+  }
+};
+
 // The newest request by a grant. Its bytes are kept as they left: the same ones get the same answer for 120 s, and no
 // second use.
 struct GrantFetch {
@@ -69,6 +84,7 @@ struct FetchedFile {
   Bytes32 record{};  // hEMR under this salt: tells whether the file was changed
   std::optional<FetchedOnChain> on_chain;
 
+  [[nodiscard]] bool is_final() const { return on_chain && on_chain->is_final; }
   static auto fields(auto& self, auto visit) { return visit(self.place, self.htxm, self.file, self.salt, self.record, self.on_chain); }
 };
 
@@ -82,20 +98,24 @@ struct GrantHistory {
   Bytes32 counted{};  // H(newest request that was answered): the same request again is no second use
   std::optional<GrantEnd> end;
   List<FetchedFile, most_records_at_once> files;  // that an earlier release fetched: older_tables.h
-  Tail<List<std::uint32_t, 128>> runs{};  // the uses of each run of a catalogue grant; `used` is the least of them
+  // The reads of each chosen record of a catalogue grant; `used` is the most of them.
+  Tail<List<std::uint16_t, most_grant_records>> reads{};
 
-  [[nodiscard]] bool has_use(std::uint32_t run, std::uint32_t uses) const {
-    return !end && (runs.value && run < runs.value->items.size() ? runs.value->items[run] : used) < uses;
+  [[nodiscard]] bool has_use(std::uint32_t position, std::uint32_t uses) const {
+    return !end && (reads.value ? std::uint32_t{reads.value->items.at(position)} : used) < uses;
   }
-  static auto fields(auto& self, auto visit) { return visit(self.used, self.counted, self.end, self.files, self.runs); }
+  static auto fields(auto& self, auto visit) { return visit(self.used, self.counted, self.end, self.files, self.reads); }
 };
 
 // Tables 45 to 48, 52 and 56.
 inline constexpr Table<Identity, Initiator> doctor_agreements{doctor_table::doctor_agreements};
 inline constexpr Table<QuestionId, AskedQuestion> doctor_questions{doctor_table::doctor_questions};
 inline constexpr Table<GrantId, ReceivedGrant> doctor_grants{doctor_table::doctor_grants};
+inline constexpr Table<GrantId, GrantOutline> grant_outlines{doctor_table::doctor_grants};
 inline constexpr Table<GrantId, GrantFetch> doctor_fetches{doctor_table::doctor_fetches};
 inline constexpr Table<GrantId, GrantHistory> doctor_grant_histories{doctor_table::doctor_grant_histories};
+// When each of doctor_fetches expires.
+inline constexpr Table<std::pair<Time, GrantId>, Byte> fetch_deadlines{doctor_table::fetch_deadlines};
 // When the relay was last asked for letters; one, under 0.
 inline constexpr Table<Byte, Time> doctor_mail_read{doctor_table::doctor_mail_read};
 

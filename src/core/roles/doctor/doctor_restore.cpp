@@ -1,5 +1,6 @@
 #include "core/roles/doctor/doctor_restore.h"
 
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/older_tables.h"

@@ -42,6 +42,8 @@
   X(240, reader_rights, cache)                                                          \
   X(241, reader_rows, cache)                                                            \
   X(242, reader_progress, cache)                                                        \
+  X(233, rights_overview, cache)                                                        \
+  X(234, confirmed_stamps, cache)                                                       \
   X(243, chart_versions, cache)                                                         \
   X(244, care_team_patients, cache)                                                     \
   X(237, ended_consents, cache)                                                         \
@@ -52,6 +54,8 @@
   X(249, copy_endings, cache)                                                           \
   /* One-time secrets are erased after use (R14). A backup would keep them for ever. */ \
   X(48, doctor_fetches, local)                                                          \
+  X(235, fetch_deadlines, local)                                                        \
+  X(236, case_records, local)                                                           \
   X(49, doctor_cases, local)                                                            \
   X(199, waiting_handovers, local)                                                      \
   X(198, sent_handovers, local)                                                         \

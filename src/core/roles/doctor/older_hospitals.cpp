@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/case_records.h"
 
 namespace caduceus::roles::agent {
 
@@ -55,7 +55,7 @@ void take_endings(WriteSet& step, std::span<const Right> rights, const EndedRigh
       put_row(step, std::move(row));
       Right right = step.get(reader_rights, asked.key).value();
       right.has_news = true;
-      step.put(reader_rights, right.key, right);
+      put_right(step, right);
     }
   }
 }
@@ -66,14 +66,17 @@ void take_emergency_list(WriteSet& step, const RightKey& key, EmergencyList list
     Row row = row_at(step, key, one.entry.place, now);
     row.htxm = row.htxm.value_or(one.entry.htxm);
     row.cover(key.id).standing = Standing::listed;
+    row.cover(key.id).order = guessed_order(one.entry);
+    row.is_fhir = one.is_fhir;
     if (row.title.value.empty()) row.title.value = title_of(one.entry);
     if (row.keywords.items.empty()) row.keywords.items = one.entry.keywords.items;
     put_row(step, std::move(row));
   }
   take_statuses(step, key, list.ended.items);
   note_older_answer(step, key, now);
-  EmergencyCase opened = step.get(doctor_cases, step.get(reader_rights, key).value().subject).value();
-  take_list(step, opened, key.hospital, std::move(list.current.items), list.is_all, now);
+  Right right = step.get(reader_rights, key).value();
+  add_listed(step, right, std::move(list.current.items), list.is_all, now);
+  put_right(step, right);
 }
 
 void note_older_answer(WriteSet& step, const RightKey& key, std::optional<Time> as_of) {
@@ -82,11 +85,12 @@ void note_older_answer(WriteSet& step, const RightKey& key, std::optional<Time> 
   if (!as_of && listing.is_older && listing.contact == Contact::complete) return;
   if (std::exchange(listing.contact, Contact::complete) != Contact::complete) count_change(step);
   listing.as_of = as_of.value_or(listing.as_of);
+  listing.was_complete = listing.was_complete || as_of.has_value();
   listing.refusal.reset();
   listing.cursor = {};
   listing.is_older = true;
   listing.is_shown = false;
-  step.put(reader_rights, key, right);
+  put_right(step, right);
 }
 
 }  // namespace caduceus::roles::agent

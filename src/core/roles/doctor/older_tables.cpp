@@ -59,6 +59,7 @@ void migrate_older_tables(WriteSet& step, const DoctorSelf& self, Time now, Rng&
   for (const TableId table : {known_statuses.id, unconfirmed_records.id, known_erasures.id}) {
     for (const Bytes& key : stored_keys(step, table)) step.put_bytes(table, key, std::nullopt);
   }
+  for (const Bytes& key : stored_keys(step, doctor_fetches.id)) step.put(fetch_deadlines, {Time(0), decode<GrantId>(key).value()}, Byte{1});
   if (step.get(restore_time, Byte{0})) return;
   for (const Bytes& key : stored_keys(step, doctor_agreements.id)) {
     if (const auto card = step.get(doctor_patients, decode<Identity>(key).value()))

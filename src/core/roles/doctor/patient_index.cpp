@@ -11,7 +11,7 @@
 namespace caduceus::roles {
 namespace {
 
-const Identity& patient_in_row(const ReceivedGrant& grant) { return grant.content.grant.policy.patient; }
+const Identity& patient_in_row(const GrantOutline& grant) { return grant.policy.patient; }
 const Identity& patient_in_row(const auto& row) { return row.patient; }
 
 Bytes32 indexed_number(const Bytes32& salt, std::string_view value) { return hash({as_bytes("patient index"), salt, as_bytes(value)}); }
@@ -63,7 +63,7 @@ bool has_patient_index(const WriteSet& view) { return view.get(patient_index_sal
 
 void complete_patient_index(WriteSet& step, Rng& rng) {
   if (!has_patient_index(step)) step.put(patient_index_salt, Byte{0}, rng.bytes<32>());
-  index_whole_table(step, doctor_grants);
+  index_whole_table(step, grant_outlines);
   index_whole_table(step, doctor_questions);
   index_whole_table(step, doctor_accesses);
   for (const auto& [value, patient] : all_number_values(step)) index_number(step, value, patient);
@@ -109,9 +109,9 @@ std::vector<Identity> possible_holders(const WriteSet& view, std::string_view va
   return all;
 }
 
-std::vector<ReceivedGrant> grants_from(const WriteSet& view, std::span<const Identity> patients) {
-  auto rows = rows_of_patients(view, doctor_grants, patients);
-  std::vector<ReceivedGrant> all;
+std::vector<GrantOutline> grants_from(const WriteSet& view, std::span<const Identity> patients) {
+  auto rows = rows_of_patients(view, grant_outlines, patients);
+  std::vector<GrantOutline> all;
   all.reserve(rows.size());
   for (auto& [id, grant] : rows) all.push_back(std::move(grant));
   return all;

@@ -39,7 +39,7 @@ void index_written(WriteSet& step, const Identity& patient, const TransactionHas
 [[nodiscard]] std::vector<Identity> possible_holders(const WriteSet& view, std::string_view value);
 
 // These return the patients' rows in the order of their keys. No patient means all.
-[[nodiscard]] std::vector<ReceivedGrant> grants_from(const WriteSet& view, std::span<const Identity> patients);
+[[nodiscard]] std::vector<GrantOutline> grants_from(const WriteSet& view, std::span<const Identity> patients);
 [[nodiscard]] std::map<QuestionId, AskedQuestion> requests_to(const WriteSet& view, std::span<const Identity> patients);
 [[nodiscard]] std::map<Time, DoctorAccess> accesses_to(const WriteSet& view, std::span<const Identity> patients, Time first);
 // Returns those of the patients whose card the doctor was shown.

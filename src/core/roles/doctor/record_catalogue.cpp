@@ -4,9 +4,9 @@
 #include <set>
 
 #include "core/roles/doctor/catalogue_grants.h"
-#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"
+#include "core/roles/doctor/rights_overview.h"
 
 namespace caduceus::roles::agent {
 namespace {
@@ -52,7 +52,7 @@ void note_ended_consent(WriteSet& step, Right right, Time now) {
   if (right.kind != RightKind::grant || !right.is_over(now) || std::exchange(right.is_pruned, true)) return;
   const std::pair where{right.key.patient, right.key.hospital};
   step.put(ended_consents, where, std::max(step.get(ended_consents, where).value_or(Time(0)), std::min(right.until, now)));
-  step.put(reader_rights, right.key, right);
+  put_right(step, right);
 }
 
 }  // namespace
@@ -81,6 +81,15 @@ std::vector<Right> rights_of(const WriteSet& view, const std::optional<Identity>
     return true;
   });
   return all;
+}
+
+void put_right(WriteSet& step, const Right& right) {
+  step.put(reader_rights, right.key, right);
+  step.erase(rights_overview, Byte{0});
+}
+
+Time confirmed_at(const WriteSet& view, const Right& right) {
+  return std::max(right.listing.as_of, right.is_settled() ? view.get(confirmed_stamps, right.key.hospital).value_or(Time(0)) : Time(0));
 }
 
 std::vector<Row> rows_beside(const WriteSet& view, const RightKey& right) {
@@ -135,44 +144,35 @@ void add_grant(WriteSet& step, const ReceivedGrant& grant) {
     right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
   right.has_ended = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{}).end == GrantEnd::revoked;
   right.listing.expects_records = true;
-  step.put(reader_rights, right.key, right);
   const std::vector<RecordPlace>& chosen = held ? held->terms.chosen.items : policy.records.items;
+  // The rows of many records would delay the first page, so they come with the catalogue.
+  if (held && chosen.size() > first_page) {
+    right.listing.waiting = chosen.size();
+    right.listing.waits_for_urgent = true;
+    count_change(step, policy.patient);
+    return put_right(step, right);
+  }
+  put_right(step, right);
   for (std::size_t i = 0; i < chosen.size(); ++i) {
     Row row = row_at(step, right.key, chosen[i], grant.received);
-    Cover& cover = row.cover(right.key.id);
-    cover.is_chosen = row.was_granted = true;
-    if (!held || held->terms.spends_uses()) cover.run = static_cast<std::uint32_t>(i / most_records_at_once);
+    cover_if_chosen(row, right, chosen);
     if (!held && row.title.value.empty()) row.title.value = grant.content.titles.items.at(i).value;
     put_row(step, std::move(row));
   }
 }
 
-void add_emergency(WriteSet& step, const EmergencyCase& opened) {
-  std::map<Identity, std::vector<const IndexEntry*>> by_hospital;
-  for (const CaseHospital& one : opened.linked()) by_hospital.try_emplace(one.hospital);
-  for (const IndexEntry& entry : opened.entries.items) by_hospital[entry.hospital].push_back(&entry);
-  const TransactionHash htxu = opened.htxu();
-  const Time began = opened.terms.ts3;
-  for (const auto& [hospital, entries] : by_hospital) {
-    Right right{{opened.patient, hospital, emergency_right_id(opened.patient, htxu)}, RightKind::emergency, htxu, began, opened.until()};
-    if (step.get(reader_rights, right.key)) continue;
-    right.listing.expects_records = true;
-    step.put(reader_rights, right.key, right);
-    for (const IndexEntry* const entry : entries) {
-      Row row = row_at(step, right.key, entry->place, began);
-      row.htxm = row.htxm.value_or(entry->htxm);
-      row.cover(right.key.id).standing = Standing::indexed;
-      if (row.title.value.empty()) row.title.value = title_of(*entry);
-      row.keywords.items = entry->keywords.items;
-      put_row(step, std::move(row));
-    }
-  }
+void cover_if_chosen(Row& row, const Right& grant, std::span<const RecordPlace> chosen) {
+  const auto found = std::ranges::lower_bound(chosen, row.key.place);
+  if (found == chosen.end() || *found != row.key.place) return;
+  Cover& cover = row.cover(grant.key.id);
+  cover.is_chosen = row.was_granted = true;
+  if (grant.has_cost()) cover.position = static_cast<std::uint32_t>(found - chosen.begin());
 }
 
 RightKey add_authorship(WriteSet& step, const Licence& author, const Identity& patient) {
   Right right{{patient, author.hospital, author_right_id(patient, author.doctor)}, RightKind::authorship};
   right.is_used = true;
-  if (!step.get(reader_rights, right.key)) step.put(reader_rights, right.key, right);
+  if (!step.get(reader_rights, right.key)) put_right(step, right);
   return right.key;
 }
 
@@ -190,7 +190,7 @@ void add_written(WriteSet& step, const Licence& author, const Identity& patient,
                  std::optional<ItemState> state) {
   Right right = step.get(reader_rights, add_authorship(step, author, patient)).value();
   right.listing.expects_records = true;
-  step.put(reader_rights, right.key, right);
+  put_right(step, right);
   const Row known = row_at(step, right.key, record.place.value(), record.written);
   Row row = known.htxm == htxm ? known : written_row(step, patient, htxm, record);
   if (known.htxm != htxm && !record.withdraws) row.state = state;
@@ -214,6 +214,7 @@ void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile>
     row.htxm = row.htxm.value_or(file.htxm);
     if (row.htxm != file.htxm) continue;
     if (file.on_chain) row.writer = file.on_chain->doctor;
+    right->has_unverified = right->has_unverified || !file.is_final();
     Cover& cover = row.cover(key.id);
     cover.was_missed = false;
     if (cover.standing == Standing::omitted) cover.standing = Standing::listed;
@@ -227,7 +228,7 @@ void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile>
     copies.resize(std::min(copies.size(), most_copies));
     put_row(step, std::move(row));
   }
-  step.put(reader_rights, key, *right);
+  put_right(step, *right);
   for (const RecordPlace& place : missed) {
     Row row = row_at(step, key, place, now);
     if (row.find(key.id) == nullptr) continue;
@@ -240,7 +241,7 @@ void end_right(WriteSet& step, const RightKey& key) {
   auto right = step.get(reader_rights, key);
   if (!right || right->has_ended) return;
   right->has_ended = true;
-  step.put(reader_rights, key, *right);
+  put_right(step, *right);
   if (right->kind == RightKind::grant) {
     GrantHistory history = step.get(doctor_grant_histories, right->grant.id).value_or(GrantHistory{});
     history.end = GrantEnd::revoked;
@@ -262,7 +263,11 @@ void prune(WriteSet& step, Time now) {
   for (const auto& [where, ids] : over) {
     for (Row& row : rows_beside(step, where)) prune_row(step, std::move(row), ids, emergencies);
   }
-  if (Progress progress = progress_of(step); std::exchange(progress.has_stale_copies, false)) step.put(reader_progress, Byte{0}, progress);
+  Progress progress = progress_of(step);
+  progress.has_stale_copies = false;
+  progress.pruned = now;
+  step.put(reader_progress, Byte{0}, progress);
+  step.erase(rights_overview, Byte{0});
 }
 
 }  // namespace caduceus::roles::agent

@@ -5,9 +5,9 @@
 
 #include "core/roles/catalogue_request.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/paging.h"
 
 namespace caduceus::roles {
-struct EmergencyCase;
 struct WrittenRecord;
 }  // namespace caduceus::roles
 
@@ -47,7 +47,8 @@ struct GrantFacts {
 struct Listing {
   Contact contact = Contact::none;
   std::optional<Refusal> refusal{};
-  Time as_of{};  // of the last complete answer; 0: there was none
+  Time as_of{};  // of the last complete answer, and before that of the last page; 0: there was none
+  bool was_complete = false;
   CatalogueCursor cursor{};
   bool is_shown = false;  // the hospital remembers the right
   bool is_older = false;  // the hospital gives no catalogue for it: older_hospitals.h
@@ -57,10 +58,18 @@ struct Listing {
   std::uint64_t undecided = 0;
   Many<std::uint16_t> outdated_tags{};  // ascending
   std::uint32_t unreadable = 0;
+  std::uint64_t items = 0;  // that have arrived
+  std::uint64_t waiting = 0;  // the records of later pages
+  bool waits_for_urgent = false;
+  CatalogueStamp stamp = 0;
 
+  [[nodiscard]] bool is_loading() const { return contact == Contact::unfinished && waiting > 0; }
+  // Counts the records that further queries can be expected to list.
+  [[nodiscard]] std::uint64_t coming() const { return is_loading() ? waiting : 0; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.contact, self.refusal, self.as_of, self.cursor, self.is_shown, self.is_older, self.has_restarted,
-                 self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable);
+    return visit(self.contact, self.refusal, self.as_of, self.was_complete, self.cursor, self.is_shown, self.is_older, self.has_restarted,
+                 self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable, self.items, self.waiting,
+                 self.waits_for_urgent, self.stamp);
   }
 };
 
@@ -77,12 +86,24 @@ struct Right {
   bool has_news = false;  // its rows have changed since their copies were last fetched or deleted
   std::optional<Identity> successor{};  // stores the records, since the hospital has closed
   Listing listing{};
+  bool has_unverified = false;  // a copy was not final on MED
+  bool is_giver_known = false;  // the hospital has said whether a representative gave the grant
+  std::optional<std::uint64_t> newer{};  // the listed records that an emergency's index lacks, if all of it was read
 
+  // Says whether its records are fetched only when the doctor asks for them.
+  [[nodiscard]] bool has_cost() const {
+    return kind == RightKind::emergency || (kind == RightKind::grant && grant.topics == 0 && !grant.is_team);
+  }
+  // Says whether it needs no query while the hospital repeats its stamp.
+  [[nodiscard]] bool is_settled() const {
+    return kind != RightKind::emergency && listing.contact == Contact::complete && listing.is_shown && !listing.expects_records &&
+           listing.missing.items.empty();
+  }
   [[nodiscard]] bool is_over(Time now) const { return has_ended || until <= now; }
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_pruned, self.is_used,
-                 self.has_news, self.successor, self.listing);
+                 self.has_news, self.successor, self.listing, self.has_unverified, self.is_giver_known, self.newer);
   }
 };
 
@@ -100,13 +121,14 @@ constexpr bool is_known(Standing standing) { return standing >= Standing::indexe
 struct Cover {
   RightId right{};
   Standing standing = Standing::expected;
-  std::optional<std::uint32_t> run{};  // of which a read spends a use
+  std::optional<std::uint32_t> position{};  // among the chosen records, if a read spends a use
   bool is_chosen = false;
   bool was_missed = false;  // a read named it, and did not bring it
   Many<std::uint32_t> outdated{};  // positions of entries, ascending
+  LoadOrder order{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.right, self.standing, self.run, self.is_chosen, self.was_missed, self.outdated);
+    return visit(self.right, self.standing, self.position, self.is_chosen, self.was_missed, self.outdated, self.order);
   }
 };
 
@@ -161,13 +183,16 @@ struct Progress {
   std::uint64_t version = 0;  // grows with every change that a page would show
   std::uint64_t erased = 0;  // records
   bool has_stale_copies = false;
+  Time pruned{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.version, self.erased, self.has_stale_copies); }
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.erased, self.has_stale_copies, self.pruned); }
 };
 
 inline constexpr Table<RightKey, Right> reader_rights{doctor_table::reader_rights};
 inline constexpr Table<RowKey, Row> reader_rows{doctor_table::reader_rows};
 inline constexpr Table<Byte, Progress> reader_progress{doctor_table::reader_progress};  // one, under 0
+// When each hospital last confirmed all settled rights by their stamps.
+inline constexpr Table<Identity, Time> confirmed_stamps{doctor_table::confirmed_stamps};
 // The version of each patient's last news.
 inline constexpr Table<Identity, std::uint64_t> chart_versions{doctor_table::chart_versions};
 // By patient and hospital: when the last of the pruned grants expired, or was found to have ended.
@@ -176,6 +201,9 @@ inline constexpr Table<std::pair<Identity, Identity>, Time> ended_consents{docto
 [[nodiscard]] RightKey key_of(const Policy& policy);
 // No patient means all.
 [[nodiscard]] std::vector<Right> rights_of(const WriteSet& view, const std::optional<Identity>& patient);
+void put_right(WriteSet& step, const Right& right);
+// Returns when the right's rows were last known to be current.
+[[nodiscard]] Time confirmed_at(const WriteSet& view, const Right& right);
 // Returns all of the patient's rows at the right's hospital, by number.
 [[nodiscard]] std::vector<Row> rows_beside(const WriteSet& view, const RightKey& right);
 // Returns the stored row, or else a new one.
@@ -186,10 +214,11 @@ void put_row(WriteSet& step, Row row);
 // Returns the next version. With a patient, it also marks that chart as changed.
 std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient = {});
 
-// Each of these adds a right, unless it is known, and rows for the records that it names.
+// Each of these adds a right, unless it is known.
 void add_grant(WriteSet& step, const ReceivedGrant& grant);
-void add_emergency(WriteSet& step, const EmergencyCase& opened);
 RightKey add_authorship(WriteSet& step, const Licence& author, const Identity& patient);
+// Gives the row its cover if it is among these records, which the patient has chosen for that grant.
+void cover_if_chosen(Row& row, const Right& grant, std::span<const RecordPlace> chosen);
 
 // Adds the row of a delivered record. `state` is none if the record may have been replaced unnoticed.
 void add_written(WriteSet& step, const Licence& author, const Identity& patient, const TransactionHash& htxm, const WrittenRecord& record,

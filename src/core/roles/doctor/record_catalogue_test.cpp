@@ -2,6 +2,7 @@
 
 #include <numeric>
 
+#include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/catalogue_refresh.h"
 #include "core/roles/doctor/chart_basis.h"
@@ -12,6 +13,7 @@
 #include "core/roles/doctor/older_hospitals.h"
 #include "core/roles/doctor/older_tables.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/doctor/rights_overview.h"
 #include "test/counting_tables.h"
 #include "test/doctor_agent.h"
 
@@ -61,6 +63,17 @@ struct ReaderRows : DoctorTest {
   }
   bool list(const RightKey& key, std::vector<CatalogueItem> items, bool restarts = false) {
     return take(key, CataloguePage{restarts, {std::move(items)}, {}, {++changes}});
+  }
+  static Numbers up_to(std::uint32_t last) {
+    Numbers all(last);
+    std::iota(all.begin(), all.end(), 1U);
+    return all;
+  }
+  void list_page(const RightKey& key, std::uint32_t n, clinical::Rank rank, std::uint32_t waiting, std::uint32_t urgent = 0) {
+    CataloguePage page{.items = {{item(n)}}, .cursor = {++changes}, .has_more = waiting > 0, .waiting = waiting, .urgent_waiting = urgent};
+    page.items.items[0].rank = rank;
+    page.items.items[0].media_type.value = "application/fhir+json";
+    take(key, std::move(page));
   }
   void say_lost(const RightKey& key, std::vector<TransactionHash> lost) {
     EXPECT_FALSE(take(key, CataloguePage{.cursor = {changes}, .lost = {std::move(lost)}}));
@@ -250,7 +263,7 @@ TEST_F(ReaderRows, a_grant_that_follows_has_gaps_for_age_and_missing_hospitals) 
 TEST_F(ReaderRows, the_newest_complete_emergency_decides) {
   const RightKey first = open_emergency({1}, now);
   list(first, {item(1), item(2), item(3)}, true);
-  EXPECT_EQ(writes.get(doctor_cases, right(first).subject)->entries.items.size(), 3U);
+  for (const std::uint32_t n : {1U, 2U, 3U}) EXPECT_EQ(case_record(writes, first, htxm(n)).value().is_newer, n > 1);
   fetch(first, {1, 2, 3});
   const RightKey second = open_emergency({1, 3}, now + 1);
   EXPECT_EQ(shown(), "1+ 2+ 3+");
@@ -333,19 +346,93 @@ TEST_F(ReaderRows, a_page_without_news_reads_one_row_whatever_the_size) {
   }
 }
 
-TEST_F(ReaderRows, reading_all_runs_is_one_use) {
-  Numbers chosen(257);
-  std::iota(chosen.begin(), chosen.end(), 1U);
-  const Grant held = writes.get(doctor_grants, right(give(chosen)).grant.id)->content.grant;
-  const GrantTerms terms = catalogue_grant_of(writes, held)->terms;
-  std::vector<RecordPlace> places = terms.chosen.items;
+TEST_F(ReaderRows, pages_in_any_order_spend_one_use) {
+  const Grant held = writes.get(doctor_grants, right(give(up_to(257))).grant.id)->content.grant;
+  std::vector<RecordPlace> places = catalogue_grant_of(writes, held)->terms.chosen.items;
   places.push_back({300, 1});
+  std::ranges::reverse(places);
   Numbers left;
-  for (const RecordPlaces& some : requests_for(terms, places)) {
+  for (const RecordPlaces& some : requests_for(writes, held.policy, places)) {
     count_use(writes, must(begin_fetch(writes, self, held, some, hospital_sealing.public_key, now, world.rng)));
     left.push_back(standing_of(writes, held.policy, now).uses_left);
   }
   EXPECT_EQ(left, (Numbers{2, 1, 1}));
+}
+
+TEST_F(ReaderRows, the_first_page_writes_as_many_rows_for_ten_times_the_records) {
+  for (const std::uint32_t size : {200U, 2000U}) {
+    const RightKey key = give(up_to(size));
+    EXPECT_TRUE(basis().waiting.is_urgent);
+    EXPECT_EQ(next_query(right(key), Extent::page).page_size, first_page);
+    list_page(key, 7, clinical::Rank::allergy, size - 1);
+    EXPECT_EQ(rows_beside(writes, key).size(), 1U);
+    EXPECT_EQ(basis().records.at(0).supplier.value().cost, FetchCost::use);
+    EXPECT_EQ(basis().waiting.records, size);
+    EXPECT_FALSE(basis().hospitals[storing].is_behind);
+  }
+}
+
+TEST_F(ReaderRows, a_chosen_record_that_no_page_lists_is_a_gap) {
+  list_page(give(up_to(200)), 7, clinical::Rank::allergy, 0);
+  const ChartBasis listed = basis();
+  EXPECT_EQ(std::ranges::count_if(listed.records, &ReadableRow::is_unconfirmed), 199);
+}
+
+TEST_F(ReaderRows, a_stop_at_another_hospital_keeps_the_warning) {
+  const RightKey here = give({}, 1), there = give({}, 1, elsewhere);
+  list_page(here, 1, clinical::Rank::current, 500);
+  list_page(there, 2, clinical::Rank::allergy, 1, 1);
+  fetch(here, {1});
+  fetch(there, {2});
+  note_failure(writes, there);
+  EXPECT_TRUE(basis().waiting.is_urgent);
+  list_page(there, 3, clinical::Rank::history, 0);
+  EXPECT_TRUE(basis().waiting.is_urgent);
+  fetch(there, {3});
+  EXPECT_FALSE(basis().waiting.is_urgent);
+  EXPECT_EQ(basis().waiting.records, 500U);
+}
+
+TEST_F(ReaderRows, a_partly_listed_emergency_overrules_no_earlier_one) {
+  const RightKey first = open_emergency({}, now);
+  list(first, {item(1), item(2)}, true);
+  fetch(first, {1, 2});
+  list_page(open_emergency({}, now + 1), 1, clinical::Rank::allergy, 1);
+  EXPECT_EQ(shown(), "1+ 2+");
+}
+
+TEST_F(ReaderRows, an_idle_round_reads_one_row_however_many_grants_there_are) {
+  std::vector<CatalogueStamp> stamps;
+  for (const std::size_t size : {3U, 30U}) {
+    while (stamps.size() < size) {
+      const RightKey key = give({}, 1);
+      EXPECT_EQ(overview_of(writes, now).due.items, std::vector{key});
+      take(key, CataloguePage{.stamp = stamps.emplace_back(stamps.size() + 1)});
+      Right known = right(key);
+      known.is_giver_known = true;
+      put_right(writes, known);
+    }
+    EXPECT_EQ(overview_of(writes, now).grants, size);
+    MemoryTables stored;
+    stored.apply(writes);
+    const CountingTables counted(stored);
+    WriteSet round(counted);
+    EXPECT_EQ(overview_of(round, now + 1).stamps.items.at(0).second.items, stamps);
+    EXPECT_EQ(counted.reads(), 1U);
+  }
+  stamps.pop_back();
+  EXPECT_EQ(changed_rights(writes, storing, stamps, now).size(), 1U);
+  const RightsOverview later = overview_of(writes, points.policy.expires);
+  EXPECT_TRUE(later.has_expired && later.grants == 0);
+}
+
+TEST_F(ReaderRows, stamps_date_only_a_right_whose_last_listing_succeeded) {
+  const RightKey key = give_and_read({1}, 1);
+  writes.put(confirmed_stamps, storing, now + 5);
+  EXPECT_EQ(basis().hospitals[storing].as_of, now + 5);
+  note_failure(writes, key);
+  writes.put(confirmed_stamps, storing, now + 9);
+  EXPECT_EQ(basis().hospitals[storing].as_of, now + 5);
 }
 
 TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {

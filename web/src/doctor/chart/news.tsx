@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
 import { say } from "../../words/chart.ts";
 import { call } from "../operations.ts";
+import { loadPages } from "../reading.tsx";
 import type { Scope } from "./scope.ts";
 
 function useVisible(): boolean {
@@ -20,7 +21,8 @@ export function useRefresh(patient: string): void {
   const isVisible = useVisible();
   useEffect(() => {
     if (!isVisible) return;
-    const refresh = () => void call("refresh", { known: patient }).catch(() => undefined);
+    const nextPage = async () => (await call("refresh", { known: patient, page: true })).report;
+    const refresh = () => void loadPages(patient, [nextPage]).catch(() => undefined);
     refresh();
     const timer = setInterval(refresh, 60_000);
     return () => clearInterval(timer);

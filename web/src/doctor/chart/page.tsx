@@ -39,8 +39,8 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
   const { report, error } = useReport("chart", { ...given.input, brief: true });
   const chart = error ? undefined : report?.summary;
   const { patient } = given;
-  const { isBusy } = useReading("case" in given.input ? given.input.case : patient);
-  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy), corrections: chart?.corrections };
+  const { isBusy, pages } = useReading("case" in given.input ? given.input.case : patient);
+  const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy || !!pages), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
   const content = () => {
     if (tab === "access") return access;
@@ -159,7 +159,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     };
   }, [name, born, limits, say("chart")]);
   // What an open emergency brought is in the chart by consent, too.
-  const cases = useReport("emergency-cases", { offline: true }).report?.cases;
+  const cases = useReport("emergency-cases", { offline: true, brief: true }).report?.cases;
   const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);
   return (
     <div class={isEmergency ? "patient-banner emergency" : "patient-banner"} ref={banner}>

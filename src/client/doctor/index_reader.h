@@ -1,0 +1,44 @@
+// Reads a patient's emergency index from MED (docs/protocol.md §7). The ids of its entries follow from the vault key.
+#pragma once
+
+#include "client/doctor/doctor_session.h"
+#include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/vault_request.h"
+
+namespace caduceus {
+
+class IndexReader {
+ public:
+  // MED has `count` entries. Those under an earlier vault key count too, and are never found.
+  // REQUIRES: the arguments outlive the reader.
+  IndexReader(DoctorSession& session, const VaultKey& vault, const Identity& account, std::uint32_t count);
+
+  // Gives the case the hospitals' entries and the first page of records, mostly in one round trip.
+  [[nodiscard]] Result<void> read_first(roles::EmergencyCase& opened);
+  // Returns the records of the next ids. Gaps are entries that the patient deleted.
+  [[nodiscard]] Result<std::vector<IndexEntry>> read_next();
+
+  [[nodiscard]] bool is_at_end() const;
+  // Says whether it is unlikely that further ids have records.
+  [[nodiscard]] bool seems_whole() const;
+  // Says whether the wallet has stated that each hospital with records in the index has an entry with a token.
+  [[nodiscard]] bool names_all_hospitals() const { return names_all_hospitals_.value_or(false); }
+
+ private:
+  [[nodiscard]] Result<std::vector<IndexEntry>> read(std::span<const Identity> hospitals, std::vector<roles::CaseHospital>& linked,
+                                                     std::uint32_t end);
+  void take_hospital(const Identity& hospital, Checked<IndexEntry> entry, std::vector<roles::CaseHospital>& linked);
+  [[nodiscard]] Bytes key_of(const roles::EntryId& id) const;
+
+  DoctorSession& session_;
+  const VaultKey& vault_;
+  std::string account_;
+  Bytes32 index_;
+  std::uint32_t count_;
+  std::uint32_t found_ = 0;
+  std::uint32_t next_ = 0;
+  std::size_t last_found_ = 0;
+  std::optional<bool> names_all_hospitals_;
+};
+
+}  // namespace caduceus
