@@ -28,6 +28,7 @@ struct CatalogueTables {
   Policy policy;
   RightId right{};
   CatalogueCursor cursor;
+  std::uint16_t page_size = UINT16_MAX;
   std::map<RecordPlace, CatalogueItem> listed;
   std::vector<Bytes32> slots;
 
@@ -96,12 +97,21 @@ struct CatalogueTables {
     return admit_grant(step, {policy, {{catalogue_place}}, now, patient, {}, {}, {}, {licence, {}}},
                        is_catalogue_grant(policy) ? &open : nullptr, now);
   }
+  void unlock(const std::optional<HandoverChain>& handover = {}) {
+    slots = {{4}};
+    EmergencyRight shown{{}, {}, handover};
+    shown.request.scope = {patient, hospital, {}, {}};
+    shown.request.licence.licence = licence;
+    admit_emergency(step, shown, {slots[0], now + day}, now);
+    right = emergency_right_id(patient, {});
+    cursor = {};
+  }
 
   [[nodiscard]] ReaderView view() const {
     return {hospital, licence, now, [this](const Identity& /*patient*/) { return slots; }};
   }
   Checked<void> analyse() {
-    const auto read = [&](const HeldRecord& record) -> Checked<SecretBytes> {
+    const auto read = [&](const FileRecord& record) -> Checked<SecretBytes> {
       ++bodies_read;
       if (!bodies.contains(record.body)) return reject(Reject::hospital_busy);
       return SecretBytes(as_bytes(bodies.at(record.body)));
@@ -110,7 +120,7 @@ struct CatalogueTables {
   }
   // Asks for the next page as a node would answer it, and takes it.
   Checked<CataloguePage> ask(std::size_t room = most_catalogue_bytes, const std::vector<TransactionHash>& missing = {}) {
-    const CatalogueQuery query{right, cursor, {}, {missing}};
+    const CatalogueQuery query{right, cursor, {}, {missing}, page_size};
     auto page = answer_query(step, query, view(), room);
     if (!page && page.error() == Reject::hospital_busy && analyse()) page = answer_query(step, query, view(), room);
     if (!page) return page;
@@ -125,7 +135,7 @@ struct CatalogueTables {
     EXPECT_FALSE(ask().value().has_more);
     const PatientFile file(step, hospital, patient);
     std::string all;
-    for (const HeldRecord& record : file.records())
+    for (const FileRecord& record : file.records())
       all += std::string_view("-xcwneg").at(listed.contains(record.place) ? static_cast<std::size_t>(listed.at(record.place).state) : 0);
     return all;
   }

@@ -244,7 +244,7 @@ void Parties::write_journal(Id hospital) {
 }
 
 void Parties::analyse(WriteSet& step, const Identity& hospital) const {
-  const auto read = [&](const roles::HeldRecord& held) -> Checked<SecretBytes> {
+  const auto read = [&](const roles::FileRecord& held) -> Checked<SecretBytes> {
     if (held.is_erased) return reject(Reject::record_erased);
     std::string json = records_[record_at(hospital, held.place)].json;
     if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';

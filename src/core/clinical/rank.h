@@ -12,7 +12,7 @@ enum class Rank : std::uint8_t {
   history,  // a stop, a past problem or a procedure
   unknown,  // It has not been read, and may be any of the above.
   latest_result,
-  finished,  // a past medicine, or the end of an entry in a record of the last rank
+  finished,  // a past medicine, or what repeats or once was one of the first four
   other,
 };
 constexpr bool is_known(Rank rank) { return rank >= Rank::allergy && rank <= Rank::other; }

@@ -18,7 +18,7 @@ struct RankedEntry {
 
   static auto fields(auto& self, auto visit) { return visit(self.position, self.rank, self.key, self.time); }
 };
-// Returns those entries of each source that can raise its rank, by position.
+// Returns those entries of each source that can raise its rank.
 [[nodiscard]] std::vector<std::vector<RankedEntry>> ranked_entries(const Chart& chart);
 
 struct RankInput {
@@ -29,7 +29,7 @@ struct RankInput {
   };
 
   std::span<const RankedEntry> entries{};
-  Rank assumed = Rank::other;  // for a record that has not been read
+  bool is_unread = false;
   bool has_ended = false;      // it was corrected or withdrawn
   std::vector<Update> updates{};
 };
@@ -43,7 +43,9 @@ struct Ranked {
 // Does the same for the sources of a chart.
 [[nodiscard]] std::vector<Ranked> rank_sources(const Chart& chart);
 
-// Guesses the rank of a record that has not been read from the words of the emergency index.
+// Guesses the rank of a record that has not been read from the words of the emergency index. The first is its title.
 [[nodiscard]] Rank rank_by_keywords(const Texts& keywords);
+// Returns what stands in for the entries of such a record, or of a letter.
+[[nodiscard]] RankedEntry entry_of_keywords(const Texts& keywords);
 
 }  // namespace caduceus::clinical

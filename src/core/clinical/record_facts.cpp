@@ -166,6 +166,7 @@ Checked<void> FactFinder::describe(std::size_t i, const Read& read) {
   const UpdateKeys keys = update_keys(record);
   found.offers = hashed_keys(keys.offers);
   found.seeks = hashed_keys(keys.seeks);
+  found.ranked.items = std::move(ranked_entries(record).front());
   follow_tags(i, record);
   add_problems(found);
   words_[i] = std::move(words_by_source(record).front());
@@ -245,7 +246,9 @@ FactFinder::Indexes FactFinder::partners(const Indexes& of, const Indexes& among
 Checked<void> FactFinder::find_updates(const Indexes& round, const Read& read) {
   const std::size_t first = round.back(), last = round.front();
   std::set<std::optional<std::size_t>> replaced;
-  for (std::size_t i = 0; i <= last; ++i) replaced.insert(named(records_[i].replaces));
+  for (std::size_t i = 0; i <= last; ++i) {
+    if (!records_[i].replaces.empty()) replaced.insert(named(records_[i].replaces));
+  }
   Indexes current;
   for (std::size_t i = 0; i <= last; ++i) {
     if (!replaced.contains(i)) current.push_back(i);

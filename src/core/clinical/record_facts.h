@@ -1,5 +1,5 @@
-// Works out what a hospital needs to know of each record to decide which grants cover it (docs/protocol.md §17). It uses
-// the rules of the wallet's proposal. A record's facts depend on no grant and on no later batch, so they are found once.
+// Works out what a hospital needs to know of each record to decide which grants cover it, and to rank it (docs/protocol.md §17).
+// It uses the rules of the wallet's proposal. A record's facts depend on no grant and on no later batch, so they are found once.
 #pragma once
 
 #include <map>
@@ -7,8 +7,8 @@
 
 #include "core/base/codec.h"
 #include "core/base/secret.h"
+#include "core/clinical/ranking.h"
 #include "core/clinical/topics.h"
-#include "core/clinical/updates.h"
 
 namespace caduceus::clinical {
 
@@ -49,10 +49,11 @@ struct RecordFacts {
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
   List<RecordUpdate, UINT32_MAX> updates{};      // between it and earlier records, in either direction
   Keys offers{}, seeks{};
+  List<RankedEntry, UINT32_MAX> ranked{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
-                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks);
+                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked);
   }
 };
 

@@ -101,13 +101,13 @@ TEST_F(CatalogueGrantTest, EveryNewRequestCountsAndTheMemoryIsBounded) {
   EXPECT_EQ(accept(request, &given.terms, full).error(), Reject::hospital_busy);
 }
 
-TEST_F(CatalogueGrantTest, UsesAreSpentByRunsOfChosenRecords) {
+TEST_F(CatalogueGrantTest, UsesAreSpentOnlyByChosenRecords) {
   GrantTerms terms;
   for (std::uint32_t i = 1; i <= 600; ++i) terms.chosen.items.push_back({1, i});
   const std::vector<RecordPlace> asked{{1, 1}, {1, 256}, {1, 513}, {2, 1}};
-  EXPECT_EQ(terms.runs_spent(asked), (std::vector<std::uint32_t>{0, 2}));
+  EXPECT_EQ(terms.positions_spent(asked), (std::vector<std::uint32_t>{0, 255, 512}));
   terms.topics = 1;
-  EXPECT_TRUE(terms.runs_spent(asked).empty());
+  EXPECT_TRUE(terms.positions_spent(asked).empty());
 }
 
 TEST_F(CatalogueGrantTest, OnlyTheLinkOpensWhatIsWithheldAndItsSizeSaysLittle) {

@@ -21,6 +21,7 @@ caduceus_library(hospital_roles
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/authorship.h hospital/catalogues.h hospital/coverage.h hospital/file_analysis.h
+          hospital/catalogue_chain.h hospital/file_ranking.h hospital/patient_file.h hospital/stamp_cache.h
           hospital/protocol_3_readers.h hospital/rights.h hospital/team_grants.h
           hospital/register_search.h hospital/search_index.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
@@ -34,6 +35,7 @@ caduceus_library(hospital_roles
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/authorship.cpp hospital/catalogues.cpp hospital/coverage.cpp hospital/file_analysis.cpp
+          hospital/catalogue_chain.cpp hospital/file_ranking.cpp hospital/patient_file.cpp hospital/stamp_cache.cpp
           hospital/protocol_3_readers.cpp hospital/rights.cpp hospital/team_grants.cpp
           hospital/register_search.cpp hospital/search_index.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
@@ -78,7 +80,7 @@ caduceus_test(roles
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
           hospital/hospital_directories_test.cpp hospital/hospital_desk_codes_test.cpp hospital/hospital_succession_test.cpp patient/patient_succession_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
-          hospital/catalogues_test.cpp hospital/coverage_test.cpp
+          hospital/catalogues_test.cpp hospital/coverage_test.cpp hospital/long_file_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp

@@ -129,7 +129,7 @@ struct CataloguePage {
   std::uint32_t unreadable = 0;  // records that are held back only because they cannot be parsed
   std::uint32_t waiting = 0;  // the records of later pages
   std::uint32_t urgent_waiting = 0;  // those of them with an urgent rank
-  CatalogueStamp stamp = 0;
+  CatalogueStamp stamp = 0;  // on the last page
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,

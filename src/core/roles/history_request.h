@@ -42,7 +42,7 @@ struct ListedRecord {
 struct EmergencyList {
   static constexpr std::size_t most = 4096;
 
-  List<ListedRecord, most> current;  // the newest first
+  List<ListedRecord, most> current;  // the best first
   List<StatedStatus, most> ended;    // corrected or withdrawn
   bool is_all = true;
   static auto fields(auto& self, auto visit) { return visit(self.current, self.ended, self.is_all); }

@@ -61,15 +61,14 @@ void Protocol3Answers::give(const RecordCall& call, const std::shared_ptr<Listin
   const auto still = check_still_in_time(context_, request.licence.licence, listing->view.committed->committed);
   if (!still) return context_.refuse(call, still.error());
   roles::WriteSet step = context_.step();
-  const auto file = std::make_shared<const roles::PatientFile>(step, context_.self(), request.scope.patient);
+  const auto list =
+      std::make_shared<const roles::EmergencyList>(roles::emergency_list(step, context_.self(), request.scope.patient, listing->slot));
   auto logged = roles::record_listing(step, request, context_.now());
-  context_.write(step, [this, call, listing, file, entry = std::move(logged)]() mutable {
+  context_.write(step, [this, call, listing, list, entry = std::move(logged)]() mutable {
     if (entry) letters_.send(*std::move(entry));
     listing->accepted->persisted();
     context_.work(
-        [listing, file](RecordContext::Worker& /*own*/) {
-          return listing->accepted->answer_keyslot(encode_secret(roles::emergency_list(*file, listing->slot)).expose());
-        },
+        [listing, list](RecordContext::Worker& /*own*/) { return listing->accepted->answer_keyslot(encode_secret(*list).expose()); },
         [this, call](const Checked<Answer>& answer) {
           return answer ? context_.answer(call, *answer) : context_.refuse(call, answer.error());
         });

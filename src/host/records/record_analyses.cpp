@@ -1,6 +1,7 @@
 #include "host/records/record_analyses.h"
 
 #include "core/roles/hospital/file_analysis.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "host/formats/current_reading.h"
 
 namespace caduceus {
@@ -11,6 +12,7 @@ void RecordAnalyses::run(const Identity& patient, std::chrono::milliseconds long
   };
   context_.after(longest, [once] { once(false); });
   if (!waiting_.contains(patient)) queued_.push_back(patient);
+  if (longest.count() > 0 && std::erase(queued_, patient) > 0) queued_.push_front(patient);
   waiting_[patient].push_back(once);
   begin_next();
 }
@@ -23,23 +25,20 @@ void RecordAnalyses::begin_next() {
 }
 
 void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis) {
-  const auto read = [this](const roles::HeldRecord& record) -> Checked<SecretBytes> {
+  const auto read = [this](const roles::FileRecord& record) -> Checked<SecretBytes> {
     TRY(RecordBody body, context_.read_whole(record.body, {}, {}));
     return std::move(body.emr);
   };
-  context_.work(
-      [analysis, read](RecordContext::Worker& /*own*/) {
-        return analysis->is_done() || analysis->advance(read, formats::current_reading).has_value();
-      },
-      [this, patient, analysis](bool has_advanced) {
-        if (!has_advanced) return end(patient, false);
-        if (!analysis->is_done()) return advance(patient, analysis);
-        roles::WriteSet step = context_.step();
-        analysis->keep(step);
-        step.put(roles::changed_files, patient, Byte{1});
-        context_.write(step, [] {});
-        end(patient, true);
-      });
+  context_.work([analysis, read](RecordContext::Worker& /*own*/) { return analysis->advance(read, formats::current_reading).has_value(); },
+                [this, patient, analysis](bool has_advanced) {
+                  if (!has_advanced) return end(patient, false);
+                  if (!analysis->is_done()) return advance(patient, analysis);
+                  roles::WriteSet step = context_.step();
+                  analysis->keep(step);
+                  step.put(roles::changed_files, patient, Byte{1});
+                  context_.write(step, [] {});
+                  end(patient, true);
+                });
 }
 
 void RecordAnalyses::end(const Identity& patient, bool has_succeeded) {

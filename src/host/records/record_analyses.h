@@ -22,7 +22,7 @@ class RecordAnalyses {
   explicit RecordAnalyses(RecordContext& context) : context_(context) {}
 
   // Calls `then` once, in a later turn of the loop: when an analysis of the file has ended, or after `longest`. The
-  // analysis goes on in that case. It may have begun before the newest record came.
+  // analysis goes on in that case. It may have begun before the newest record came. A file that somebody waits for goes first.
   void run(const Identity& patient, std::chrono::milliseconds longest, Then then);
 
  private:

@@ -223,8 +223,8 @@ RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& requ
   return [this, policy = request.policy, records = request.records, licence = request.licence.licence,
           checked = std::optional<std::uint64_t>()]() mutable -> Checked<void> {
     TRY_VOID(roles::check_in_force(context_.step(), policy, context_.now()));
-    const auto version = context_.step().get(roles::file_versions, policy.patient);
-    if (!version || version != checked) TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
+    const std::uint64_t version = context_.step().get(roles::file_versions, policy.patient).value_or(0);
+    if (version != checked) TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
     checked = version;
     return check_still_licensed(context_, licence);
   };

@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/records/record_access.h"
 
@@ -122,6 +123,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
         unanswered_.push_back(&query);
       }
     }
+    if (request_.wants_stamps) unstamped_ = roles::rights_of_reader(step, request_.reader(), roles::CatalogueAnswer::most_stamps);
+    room_ -= unstamped_.size() * sizeof(roles::CatalogueStamp);
     save(step);
     answer_next();
   }
@@ -141,13 +144,33 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       // Bringing a catalogue up to date takes a turn of the loop.
       if (!step.writes().empty()) return context_.after({}, [self = shared_from_this()] { self->answer_next(); });
     }
+    stamp_next();
+  }
+
+  void stamp_next() {
+    constexpr std::size_t rights_in_a_turn = 256;
+    const roles::ReaderView view = reader_view(context_, request_.licence.licence);
+    roles::WriteSet step = context_.step();
+    for (std::size_t n = 0; n < rights_in_a_turn && !unstamped_.empty() && step.writes().empty(); ++n) {
+      const auto stamp = service_.stamps_.stamp_of(step, unstamped_.back(), view);
+      if (!stamp && stamp.error() == Reject::hospital_busy) return await_analysis(unstamped_.back().first);
+      if (stamp) answer_.stamps.items.push_back(*stamp);
+      unstamped_.pop_back();
+    }
+    save(step);
+    // A right without a stamp only gets a query.
+    if (!unstamped_.empty() && time_left().count() > 0) return context_.after({}, [self = shared_from_this()] { self->stamp_next(); });
+    std::ranges::sort(answer_.stamps.items);
     context_.write(context_.step(), [self = shared_from_this()] { self->seal(); });
   }
 
+  [[nodiscard]] std::chrono::milliseconds time_left() const {
+    return patience_ - std::min(std::chrono::milliseconds(distance(context_.now(), answer_.time)), patience_);
+  }
+
   void await_analysis(const Identity& patient) {
-    const std::chrono::milliseconds waited(distance(context_.now(), answer_.time));
-    service_.analyses_.run(patient, patience_ - std::min(waited, patience_), [self = shared_from_this()](bool has_succeeded) {
-      if (!has_succeeded) self->unanswered_.pop_front();
+    service_.analyses_.run(patient, time_left(), [self = shared_from_this()](bool has_succeeded) {
+      if (!has_succeeded) self->unanswered_.empty() ? self->unstamped_.pop_back() : self->unanswered_.pop_front();
       self->answer_next();
     });
   }
@@ -175,6 +198,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
   HospitalView view_;
   std::vector<Query> queries_;
   std::deque<Query*> unanswered_;  // emergencies first
+  std::vector<roles::PatientRight> unstamped_;
   std::size_t room_ = roles::most_catalogue_bytes;
   std::chrono::milliseconds patience_ = RecordAnalyses::patience;
   roles::CatalogueAnswer answer_;
@@ -202,14 +226,17 @@ void RecordCatalogues::start() {
     if (!step.writes().empty()) context_.write(step, [] {});
     for (const auto& row :
          roles::read_page(context_.step(), roles::changed_files, {}, std::exchange(next_file_, {}), next_file_, files_at_once))
-      context_.after({}, [this, patient = row.first] { prompt(patient); });
+      context_.after({}, [this, patient = row.first] { tend(patient); });
   });
 }
 
-void RecordCatalogues::prompt(const Identity& patient) {
+void RecordCatalogues::tend(const Identity& patient) {
   roles::WriteSet step = context_.step();
+  const roles::OutlineState outline = roles::extend_outline(step, patient);
+  if (outline == roles::OutlineState::growing) return context_.write(step, [this, patient] { tend(patient); });
+  const bool is_analysed =
+      outline == roles::OutlineState::complete && roles::prompt_readers(step, context_.self(), patient, context_.now());
   step.erase(roles::changed_files, patient);
-  const bool is_analysed = roles::prompt_readers(step, context_.self(), patient, context_.now()).has_value();
   context_.write(step, [this] { letters_.send_soon(); });
   // A finished analysis marks the file as changed again.
   if (!is_analysed) analyses_.run(patient, {}, [](bool /*has_succeeded*/) {});

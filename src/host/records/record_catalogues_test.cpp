@@ -107,6 +107,29 @@ TEST_F(RecordCataloguesTest, AGrantFollowsUntilARecordIsTakenBackAndItIsRevoked)
   EXPECT_EQ(list(guest(), query), "grant_revoked");
 }
 
+TEST_F(RecordCataloguesTest, StampsTellAReaderOfNewsAndOfTheEnd) {
+  const auto stamps = [&](const Reader& who) {
+    const auto asking =
+        roles::CatalogueRequester::begin(ppub(), who.keys.signing, licence_of(who), storing(), {}, NodeClock::wall(), world().rng, true);
+    const auto reply = get<roles::CatalogueReply>(who.identity(), roles::AskCatalogue{asking.value().sealed()});
+    return asking->open(ppub(), reply.answer).value().stamps.items;
+  };
+  const CatalogueGrant given = give(clinical::all_topics);
+  auto query = showing(guest(), given);
+  EXPECT_EQ(list(guest(), query), "1.1 ");
+  EXPECT_EQ(stamps(guest()), std::vector{page_.stamp});
+  EXPECT_TRUE(stamps(doctor()).empty());
+  ASSERT_EQ(deliver_fhir(R"({"resourceType":"Condition","meta":{"security":[{"code":"R"}]},"code":{"text":"HIV"}})"), "");
+  EXPECT_EQ(stamps(guest()), std::vector{page_.stamp});
+  keep({text(3)});
+  EXPECT_NE(stamps(guest()).at(0), page_.stamp);
+  EXPECT_EQ(list(guest(), query), "3.1 ");
+  EXPECT_EQ(stamps(guest()), std::vector{page_.stamp});
+  get<roles::Done>(patient(), roles::sign_revocation(ppub(), patient_->member.keys.signing, hospital().identity(),
+                                                     policy_hash(given.grant.policy), NodeClock::wall(), world().rng));
+  EXPECT_TRUE(stamps(guest()).empty());
+}
+
 TEST_F(RecordCataloguesTest, AGrantCannotBeWidenedOrUsedTooOften) {
   const CatalogueGrant given = give(0);
   CatalogueGrant widened = given.copy();

@@ -187,12 +187,15 @@ class RecordContext {
   // The tables are as after this step from now on; `then` comes when it is on disk, and all before it.
   template <class Then>
   void write(const roles::WriteSet& step, Then then) {
+    if (watcher_) watcher_(step);
     const store::Batch batch = tables_.commit(step);
     runtime_.write(batch, [this, steps = tables_.committed(), then = Shared(std::move(then))] {
       tables_.written(steps);
       (*then)();
     });
   }
+  // Has this called with every step that is written from now on.
+  void watch_steps(std::function<void(const roles::WriteSet&)> watcher) { watcher_ = std::move(watcher); }
   [[nodiscard]] std::size_t workers() const { return workers_.size(); }
   // All that is written; on any thread. Failure: as Store::checkpoint().
   [[nodiscard]] Result<void> checkpoint(const std::filesystem::path& folder) { return store_.checkpoint(folder); }
@@ -275,6 +278,7 @@ class RecordContext {
   RecordStore records_;
   LongValueReader long_values_{runtime_, records_};
   SealedTables tables_;
+  std::function<void(const roles::WriteSet&)> watcher_;
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;
   KeyedQueue turns_;

@@ -4,6 +4,7 @@
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_publishing.h"
+#include "core/roles/hospital/patient_file.h"
 #include "test/node/records_world.h"
 
 namespace caduceus {
@@ -90,8 +91,8 @@ TEST_F(RecordEndingsTest, AChoiceOutlastsARestoreAndHidesTheRecordThatComesAgain
   stop();
   change_tables([&](roles::WriteSet& step) {
     const roles::PatientFile file(step, hospital().identity(), patient());
-    EXPECT_TRUE(file.is_excluded(file.records().at(2)));
-    EXPECT_FALSE(file.is_excluded(file.records().at(3)));
+    EXPECT_TRUE(file.records().at(2).excluded_since);
+    EXPECT_FALSE(file.records().at(3).excluded_since);
   });
   start();
 }

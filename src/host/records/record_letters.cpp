@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/patient_file.h"
 #include "host/net/callers.h"
 #include "host/runtime/stored_value.h"
 
@@ -344,8 +345,8 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   if (const auto* status = std::get_if<roles::NewStatus>(&notice.what)) {
     const auto held = step.get(roles::held_records, status->htxm);
     CHECK(held.has_value());
-    return Draft{number, *std::move(to),
-                 std::pair(held->patient, roles::PatientFile(step, context_.self(), held->patient).status_of(*held))};
+    const roles::PatientFile file(step, context_.self(), held->patient, roles::PatientFile::Facts::skipped);
+    return Draft{number, *std::move(to), std::pair(held->patient, file.revisions().status_of(held->terms))};
   }
   if (const auto* report = std::get_if<roles::ErrorReport>(&notice.what)) return Draft{number, *std::move(to), *report};
   if (const auto* prompt = std::get_if<roles::CatalogueChanged>(&notice.what))

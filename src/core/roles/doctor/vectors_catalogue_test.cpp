@@ -67,14 +67,15 @@ TEST_F(CatalogueVectors, Read) {
 TEST_F(CatalogueVectors, Listing) {
   const ShownRight right = GrantRight{must(show_grant(link.ppub, reader, licence, given.grant, now, draws({"b", "fresh32"}))), given.terms};
   const Party hospital{registered(policy.hospital), value_at<G1>(parties.at("hospital_sealing_key"), "public_key"), policy.hospital};
-  const CatalogueQuery query{right_id(right, reader.identity), {}, right, {{htxm}}};
+  const CatalogueQuery query{right_id(right, reader.identity), {}, right, {{htxm}}, 128};
   const auto requester =
-      must(CatalogueRequester::begin(link.ppub, reader, licence, hospital, {query}, now, draws({"b", "fresh32", "u", "nonce"})));
+      must(CatalogueRequester::begin(link.ppub, reader, licence, hospital, {query}, now, draws({"b", "fresh32", "u", "nonce"}), true));
   EXPECT_EQ(encode(requester.sealed()), bytes_at(file.at("listing"), "request"));
 
   const CatalogueAnswer answer = must(requester.open(link.ppub, value_at<SealedTo>(file.at("listing"), "answer")));
   const auto& page = std::get<CataloguePage>(answer.results.items.at(0));
   EXPECT_TRUE(page.is_from_beginning && !page.has_more);
+  EXPECT_EQ(page.stamp, answer.stamps.items.at(0));
   EXPECT_EQ(page.items.items.at(0).title.value, "Allergy");
   EXPECT_EQ(page.outdated_tags.items.at(0), outdated_tag(policy_hash(policy), "ab/0"));
   const SealedTo ours =

@@ -1,8 +1,12 @@
 #include "core/roles/hospital/catalogues.h"
 
+#include <unordered_map>
+
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/catalogue_chain.h"
 #include "core/roles/hospital/coverage.h"
+#include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
@@ -19,33 +23,20 @@ struct CatalogueHead {
 
   static auto fields(auto& self, auto visit) { return visit(self.file, self.cursor, self.outdated_tags, self.unreadable); }
 };
-struct CatalogueChange {
-  TransactionHash htxm{};
-  Bytes32 hash{};  // of the cursor after it
-
-  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.hash); }
-};
-
 constexpr Table<RightId, CatalogueHead> catalogue_heads{hospital_table::catalogue_heads};
-// A stored item has no title or keyword, so that none outlives its record's erasure.
-constexpr Table<std::pair<RightId, TransactionHash>, CatalogueItem> catalogue_rows{hospital_table::catalogue_rows};
-constexpr Table<std::pair<RightId, std::uint64_t>, CatalogueChange> catalogue_changes{hospital_table::catalogue_changes};
 
-using CatalogueItems = std::map<TransactionHash, CatalogueItem>;
-
-// Returns the rows under one right, by the rest of their keys.
-template <class K, class V>
-std::map<K, V> rows_of_right(const WriteSet& step, const Table<std::pair<RightId, K>, V>& table, const RightId& right) {
-  std::map<K, V> rows;
-  step.for_each_under(table, right, [&](const auto& key, V value) {
-    rows.emplace(key.second, std::move(value));
-    return true;
-  });
-  return rows;
+CatalogueStamp stamp_of_head(const RightId& right, const CatalogueHead& head) {
+  const Bytes32 whole = hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable)});
+  return decode<CatalogueStamp>(ByteView(whole).first(sizeof(CatalogueStamp))).value();
 }
 
-void erase_rows_of_right(WriteSet& step, const auto& table, const RightId& right) {
-  for (const auto& row : rows_of_right(step, table, right)) step.erase(table, {right, row.first});
+std::map<Identity, RightReader> readers_of_right(const WriteSet& step, const RightId& right) {
+  std::map<Identity, RightReader> readers;
+  step.for_each_under(right_readers, right, [&](const auto& key, RightReader state) {
+    readers.emplace(key.second, std::move(state));
+    return true;
+  });
+  return readers;
 }
 
 FileVersion file_version_of(const WriteSet& step, const KnownRight& right) {
@@ -58,59 +49,67 @@ const Policy* catalogue_policy_of(const KnownRight& right) {
   return grant != nullptr && is_catalogue_grant(grant->policy) ? &grant->policy : nullptr;
 }
 
-CatalogueItem item_of(const PatientFile& file, const HeldRecord& record, const RecordCover& cover) {
-  CatalogueItem item{record.place, ItemState::erased, record.terms};
+ChainItem item_of(const PatientFile& file, const FileRecord& record, const RecordCover& cover, clinical::Rank rank) {
+  ChainItem item{record.htxm, record.place, record.is_erased ? ItemState::erased : item_state(record.state), rank};
   if (record.is_erased) return item;
-  const StatedStatus status = file.status_of(record);
-  item.state = item_state(status.state);
-  item.corrected_by = status.corrected_by;
   if (item.state != ItemState::current) {
+    item.corrected_by = file.revisions().status_of(record.terms).corrected_by;
     // The whole list in every version would grow with the square of the corrections.
-    if (record.note.value && record.note.value->replaces) item.earlier.items.push_back(*record.note.value->replaces);
+    if (record.replaces) item.earlier.items.push_back(*record.replaces);
     return item;
   }
-  item.earlier.items = file.revisions().earlier_versions(hash_of(record.terms));
+  item.earlier.items = file.revisions().earlier_versions(record.htxm);
   item.earlier.items.resize(std::min(item.earlier.items.size(), CatalogueItem::most_earlier));
   std::copy_n(cover.outdated.begin(), std::min(cover.outdated.size(), CatalogueItem::most_outdated),
               std::back_inserter(item.outdated.items));
   return item;
 }
 
-// Returns what a catalogue that had `before` has now.
-CatalogueItems items_of(const PatientFile& file, const FileCover& cover, const CatalogueItems& before) {
-  CatalogueItems items;
-  for (std::size_t i = 0; i < cover.records.size(); ++i) {
-    const HeldRecord& record = file.records()[i];
-    const TransactionHash htxm = hash_of(record.terms);
-    // An erased record has no topic any more, yet its reader has to delete the copy.
-    const bool was_listed = record.is_erased && before.contains(htxm) && before.at(htxm).state != ItemState::gone;
-    if (cover.records[i].is_in || was_listed) items.emplace(htxm, item_of(file, record, cover.records[i]));
+using ListedItems = std::unordered_map<TransactionHash, const ChainItem*, HtxmHasher>;
+
+// Returns the items of the records that are not gone, the best first.
+std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& cover, const ListedItems& listed) {
+  // An erased record has no topic any more, yet its reader has to delete the copy.
+  const auto is_listed = [&](std::size_t i) {
+    return cover.records[i].is_in || (file.records()[i].is_erased && listed.contains(file.records()[i].htxm));
+  };
+  std::vector<ChainItem> items;
+  items.reserve(cover.records.size());
+  std::set<TransactionHash> corrections;
+  for (const auto& [i, rank] : rank_file(file, is_listed)) {
+    items.push_back(item_of(file, file.records()[i], cover.records[i], rank));
+    if (file.records()[i].replaces) corrections.insert(items.back().htxm);
   }
-  for (auto& [htxm, item] : items) {
-    if (item.corrected_by && !items.contains(*item.corrected_by)) item.corrected_by.reset();
+  for (ChainItem& item : items) {
+    if (item.corrected_by && !corrections.contains(*item.corrected_by)) item.corrected_by.reset();
   }
-  for (const auto& [htxm, item] : before) items.try_emplace(htxm, CatalogueItem{item.place, ItemState::gone});
   return items;
 }
 
-// Appends a change for each item that differs, the newest record first.
-void append_changes(WriteSet& step, const RightId& right, const PatientFile& file, const FileCover& cover, CatalogueCursor& cursor) {
-  const CatalogueItems before = rows_of_right(step, catalogue_rows, right), items = items_of(file, cover, before);
-  std::vector<std::pair<RecordPlace, TransactionHash>> changed;
-  for (const auto& [htxm, item] : items) {
-    if (!before.contains(htxm) || before.at(htxm) != item) changed.emplace_back(item.place, htxm);
+// Returns the items that differ from those of the chain.
+std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& cover, const std::vector<ChainChange>& chain) {
+  constexpr auto ending_rank = clinical::Rank::current;  // A reader may be showing that record.
+  ListedItems listed(chain.size());
+  for (const ChainChange& one : chain) {
+    if (one.item.state != ItemState::gone) listed.emplace(one.item.htxm, &one.item);
   }
-  std::ranges::sort(changed, std::greater());
-  for (const auto& [place, htxm] : changed) {
-    cursor = {cursor.change + 1, hash({as_bytes("catalogue change"), right, cursor.hash, encode(items.at(htxm))})};
-    step.put(catalogue_rows, {right, htxm}, items.at(htxm));
-    step.put(catalogue_changes, {right, cursor.change}, {htxm, cursor.hash});
+  std::vector<ChainItem> changed;
+  changed.reserve(cover.records.size());
+  for (ChainItem& item : ranked_items(file, cover, listed)) {
+    const auto before = listed.extract(item.htxm);
+    if (before && !item.may_be_fetched()) item.rank = before.mapped()->state == item.state ? before.mapped()->rank : ending_rank;
+    if (!before || *before.mapped() != item) changed.push_back(std::move(item));
   }
+  for (const ChainChange& one : chain) {
+    if (listed.contains(one.item.htxm)) changed.push_back({one.item.htxm, one.item.place, ItemState::gone, ending_rank});
+  }
+  if (!chain.empty()) std::ranges::stable_sort(changed, {}, &ChainItem::rank);
+  return changed;
 }
 
 // A reader gets one message until they list again, so a feed fills no mailbox.
 void send_prompts(WriteSet& step, const KnownRight& right, const Identity* lister) {
-  for (const auto& [reader, state] : rows_of_right(step, right_readers, right.id)) {
+  for (const auto& [reader, state] : readers_of_right(step, right.id)) {
     if (state.is_prompted || (lister != nullptr && reader == *lister)) continue;
     step.put(right_readers, {right.id, reader}, {right.patient, true});
     notify(step, {reader, CatalogueChanged{right.patient}});
@@ -126,27 +125,29 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   if (cover.awaits_analysis) return reject(Reject::hospital_busy);
   CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
-    if (cover.records[i].held_back == HeldBackReason::unreadable && file.status_of(file.records()[i]).state != RecordState::withdrawn)
-      ++head.unreadable;
+    if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;
   }
-  append_changes(step, right.id, file, cover, head.cursor);
+  head.cursor = append_changes(step, right.id, head.cursor, changed_items(file, cover, changes_after(step, right.id, {}).value()));
   step.put(catalogue_heads, right.id, head);
-  step.put(file_versions, version.first, version.second);
+  if (file.outgrows_outline()) step.put(changed_files, version.first, Byte{1});
   if (head.cursor != before.cursor && catalogue_policy_of(right) != nullptr) send_prompts(step, right, lister);
   return head;
 }
 
 // Returns false if the item does not fit.
-bool add_to_page(const WriteSet& step, const KnownRight& right, const TransactionHash& htxm, CataloguePage& page, std::size_t& room) {
+bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem& listed, CataloguePage& page, std::size_t& room) {
   const auto* const emergency = std::get_if<KnownEmergency>(&right.basis);
   const bool has_tokens = emergency != nullptr && !emergency->handover;
-  CatalogueItem item = step.get(catalogue_rows, {right.id, htxm}).value();
+  const HeldRecord record = step.get(held_records, listed.htxm).value();
+  CatalogueItem item{listed.place, listed.state, {}, listed.earlier, listed.corrected_by};
+  if (listed.state != ItemState::gone) item.terms = record.terms;
   std::optional<SecretKey> token;
-  if (item.state == ItemState::current || item.state == ItemState::withdrawal) {
-    const HeldRecord record = step.get(held_records, htxm).value();
+  if (listed.may_be_fetched()) {
     item.title = record.title;
     item.media_type.value = record.media_type.value;
     item.size = record.size;
+    item.rank = listed.rank;
+    item.outdated = listed.outdated;
     if (emergency != nullptr) item.keywords.items = emergency_keywords(record);
     if (has_tokens) token = emergency_token(record.factor, *emergency->slot);
   }
@@ -158,25 +159,50 @@ bool add_to_page(const WriteSet& step, const KnownRight& right, const Transactio
   return true;
 }
 
-// A change is not skipped for a later one of the same record, since a restore may lose that one.
-CataloguePage page_after(const WriteSet& step, const KnownRight& right, const CatalogueHead& head, const CatalogueCursor& cursor,
-                         std::size_t& room) {
-  const auto known = step.get(catalogue_changes, {right.id, cursor.change});
-  CataloguePage page;
-  page.is_from_beginning = !known || known->hash != cursor.hash;
-  if (!page.is_from_beginning) page.cursor = cursor;
-  std::set<TransactionHash> listed;
-  for (const std::uint64_t end = std::min(head.cursor.change, page.cursor.change + CataloguePage::most_items); page.cursor.change < end;) {
-    const CatalogueChange next = step.get(catalogue_changes, {right.id, page.cursor.change + 1}).value();
-    if (listed.insert(next.htxm).second && !add_to_page(step, right, next.htxm, page, room)) break;
-    page.cursor = {page.cursor.change + 1, next.hash};
+// The chain is ranked only within each update, so a new allergy may come after thousands of results. Up to half of a page
+// therefore goes to the best pending changes. The cursor passes only what follows it in the chain, so they may come again.
+// Returns the indexes of `pending` in the order in which a page takes them.
+std::vector<std::size_t> page_order(const std::vector<ChainChange>& pending, std::size_t page_size) {
+  std::vector<std::pair<clinical::Rank, std::size_t>> best;
+  for (std::size_t i = 1; i < pending.size(); ++i) {
+    if (pending[i].item.rank != clinical::Rank::other) best.emplace_back(pending[i].item.rank, i);
   }
+  std::ranges::sort(best);
+  std::vector<std::size_t> order;
+  if (!pending.empty()) order.push_back(0);  // so that the smallest page moves the cursor
+  for (std::size_t i = 0; i < std::min(best.size(), page_size / 2); ++i) order.push_back(best[i].second);
+  const std::set<std::size_t> taken(order.begin(), order.end());
+  for (std::size_t i = 0; i < pending.size() && order.size() < page_size; ++i) {
+    if (!taken.contains(i)) order.push_back(i);
+  }
+  return order;
+}
+
+// A page tells of the whole chain, so its cursor has the hash of the chain's end: a restore that loses any of it is noticed.
+CataloguePage page_after(const WriteSet& step, const KnownRight& right, const CatalogueHead& head, const CatalogueQuery& query,
+                         std::size_t& room) {
+  auto after = query.cursor == head.cursor ? std::optional(std::vector<ChainChange>()) : changes_after(step, right.id, query.cursor);
+  CataloguePage page{.is_from_beginning = !after || query.cursor == CatalogueCursor{}, .unreadable = head.unreadable};
+  page.cursor = {after ? query.cursor.change : 0, head.cursor.hash};
+  const std::vector<ChainChange> pending = after ? *std::move(after) : changes_after(step, right.id, {}).value();
   const std::size_t tag_bytes = head.outdated_tags.items.size() * sizeof(std::uint16_t);
-  page.has_more = page.cursor != head.cursor || tag_bytes > room;
-  if (page.has_more) return page;
-  room -= tag_bytes;
-  page.outdated_tags = head.outdated_tags;
-  page.unreadable = head.unreadable;
+  const bool has_room = tag_bytes <= room;
+  std::vector<bool> is_sent(pending.size());
+  if (has_room) {
+    room -= tag_bytes;
+    page.outdated_tags = head.outdated_tags;
+    for (const std::size_t i : page_order(pending, std::min<std::size_t>(query.page_size, CataloguePage::most_items))) {
+      if (!add_to_page(step, right, pending[i].item, page, room)) break;
+      is_sent[i] = true;
+    }
+  }
+  for (std::size_t i = 0; i < pending.size(); ++i) {
+    if (!is_sent[i]) ++page.waiting;
+    if (!is_sent[i] && is_urgent(pending[i].item.rank)) ++page.urgent_waiting;
+    if (page.waiting == 0) page.cursor.change = pending[i].number;
+  }
+  page.has_more = page.waiting > 0 || !has_room;
+  if (!page.has_more) page.stamp = stamp_of_head(right.id, head);
   return page;
 }
 
@@ -204,11 +230,11 @@ bool is_barred_from(const WriteSet& step, const KnownGrant& grant, const RecordP
 bool covers_all(const WriteSet& step, const Policy& policy, std::set<RecordPlace> records) {
   const KnownRight right = step.get(known_rights, {policy.patient, grant_right_id(policy.patient, policy_hash(policy))}).value();
   if (const auto head = step.get(catalogue_heads, right.id); head && head->file == file_version_of(step, right)) {
-    return std::ranges::all_of(records, [&](const RecordPlace& place) {
-      const auto item =
-          step.get(catalogue_rows, {right.id, step.get(records_by_place, {policy.patient, place}).value_or(TransactionHash{})});
-      return item && item->state != ItemState::gone;
-    });
+    const std::vector<ChainChange> chain = changes_after(step, right.id, {}).value();
+    for (const ChainChange& one : chain) {
+      if (one.item.state != ItemState::gone) records.erase(one.item.place);
+    }
+    return records.empty();
   }
   const PatientFile file(step, policy.hospital, policy.patient);
   const FileCover cover = cover_file(step, file, right);
@@ -229,9 +255,15 @@ Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query,
   std::erase_if(lost, [&](const TransactionHash& htxm) { return !is_lost_record(step, view.hospital, right, htxm); });
   if (lost.size() * sizeof(TransactionHash) > room) return reject(Reject::too_long);
   room -= lost.size() * sizeof(TransactionHash);
-  CataloguePage page = page_after(step, right, head, query.cursor, room);
+  CataloguePage page = page_after(step, right, head, query, room);
   page.lost.items = std::move(lost);
   return page;
+}
+
+Checked<CatalogueStamp> catalogue_stamp(WriteSet& step, const RightId& id, const ReaderView& view) {
+  TRY(const KnownRight right, right_in_force(step, id, view));
+  TRY(const CatalogueHead head, update_catalogue(step, view.hospital, right, &view.licence.doctor));
+  return stamp_of_head(id, head);
 }
 
 Checked<void> check_covered(const WriteSet& step, const Policy& policy, std::span<const RecordPlace> records) {
@@ -255,7 +287,7 @@ Checked<void> prompt_readers(WriteSet& step, const Identity& hospital, const Ide
   for (const KnownRight& right : rights_to(step, patient)) {
     const Policy* const policy = catalogue_policy_of(right);
     if (policy == nullptr || !check_in_force(step, *policy, now)) continue;
-    if (std::ranges::all_of(rows_of_right(step, right_readers, right.id), [](const auto& one) { return one.second.is_prompted; })) continue;
+    if (std::ranges::all_of(readers_of_right(step, right.id), [](const auto& one) { return one.second.is_prompted; })) continue;
     TRY_VOID(update_catalogue(step, hospital, right, nullptr));
   }
   return {};
@@ -272,11 +304,13 @@ ConsoleCursor sweep_catalogues(WriteSet& step, const ConsoleCursor& cursor, Time
         now >= right.until && (distance(now, right.until) > named_for || std::holds_alternative<KnownAuthor>(right.basis));
     if (has_ended && step.get(catalogue_heads, right.id)) {
       step.erase(catalogue_heads, right.id);
-      erase_rows_of_right(step, catalogue_rows, right.id);
-      erase_rows_of_right(step, catalogue_changes, right.id);
+      erase_chain(step, right.id);
     }
     if (!is_forgotten) continue;
-    erase_rows_of_right(step, right_readers, right.id);
+    for (const auto& [reader, state] : readers_of_right(step, right.id)) {
+      step.erase(right_readers, {right.id, reader});
+      step.erase(rights_by_reader, {reader, key});
+    }
     step.erase(granted_terms, right.id);
     step.erase(known_rights, key);
   }

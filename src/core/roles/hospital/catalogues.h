@@ -14,6 +14,8 @@ constexpr std::size_t least_query_room = 336;
 // least_query_room is taken from `room`.
 // Errors: hospital_busy until the patient's file is analysed; too_long if the lost records do not fit; those of right_in_force().
 [[nodiscard]] Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query, const ReaderView& view, std::size_t& room);
+// Brings a catalogue up to date, and returns the stamp that its last page would have. Errors: as answer_query().
+[[nodiscard]] Checked<CatalogueStamp> catalogue_stamp(WriteSet& step, const RightId& id, const ReaderView& view);
 
 // Checks that a grant of either form covers these records now. A later record is covered once it is analysed.
 // Errors: grant_records, whether or not a record exists; right_unknown.

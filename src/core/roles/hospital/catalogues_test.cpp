@@ -26,15 +26,6 @@ struct CataloguesTest : testing::Test, CatalogueTables {
     auto rows = read_page(step, notices, {}, {}, next);
     return std::erase_if(rows, [](const auto& row) { return row.second.is_for_doctor(); });
   }
-  void unlock(const std::optional<HandoverChain>& handover = {}) {
-    slots = {{4}};
-    EmergencyRight shown{{}, {}, handover};
-    shown.request.scope = {patient, hospital, {}, {}};
-    shown.request.licence.licence = licence;
-    admit_emergency(step, shown, {slots[0], now + day}, now);
-    right = emergency_right_id(patient, {});
-    cursor = {};
-  }
 };
 
 TEST_F(CataloguesTest, PagesFitTheirRoomAndAnUnknownCursorStartsAgain) {
@@ -67,9 +58,11 @@ TEST_F(CataloguesTest, ARefreshWithoutNewsCostsTheSameAtAnySize) {
     WriteSet refresh(counted);
     std::size_t room = 1000;
     EXPECT_TRUE(answer_query(refresh, {right, cursor}, view(), room)->items.items.empty());
-    EXPECT_TRUE(check_covered(refresh, policy, {{{1, 1}}}));
     EXPECT_TRUE(refresh.writes().empty());
-    costs.insert(counted.reads());
+    const std::size_t rows = counted.reads();
+    costs.insert(rows);
+    EXPECT_TRUE(check_covered(refresh, policy, {{{1, 1}}}));
+    EXPECT_LE(counted.reads() - rows, 8U);
   }
   EXPECT_EQ(costs.size(), 1U);
 }
@@ -98,13 +91,13 @@ TEST_F(CataloguesTest, ATakeBackEndsEveryVersionAtOnceEvenUnderAListGrant) {
   EXPECT_EQ(position_in_journal(step).queued, 2U) << "only changes are journalled";
 }
 
-TEST_F(CataloguesTest, UsesAreCountedForEachRunOfChosenRecords) {
+TEST_F(CataloguesTest, UsesAreCountedForEachChosenRecord) {
   std::vector<RecordPlace> chosen;
   for (std::uint32_t i = 1; i <= 257; ++i) chosen.push_back({1, i});
   grant(chosen, 0);
   const auto spend = [&](const std::vector<RecordPlace>& records) { return spend_uses(step, policy, open.terms, records); };
-  EXPECT_TRUE(spend({{1, 1}}) && spend({{1, 2}, {1, 257}}));
-  EXPECT_EQ(spend({{1, 3}, {1, 257}}).error(), Reject::grant_used_up);
+  EXPECT_TRUE(spend({{1, 1}}) && spend({{1, 2}}) && spend({{1, 3}}) && spend({{1, 1}, {1, 257}}));
+  EXPECT_EQ(spend({{1, 1}, {1, 257}}).error(), Reject::grant_used_up);
   EXPECT_TRUE(spend({{1, 257}}) && spend({{2, 1}}));
   EXPECT_EQ(AccessLog(step).head().number, 0U) << "its listing shows only what the patient chose";
 }

@@ -3,24 +3,20 @@
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/authorship.h"
-#include "core/roles/hospital/file_analysis.h"
-#include "core/roles/hospital/hospital_deliveries.h"
-#include "core/roles/hospital/hospital_intake.h"
-#include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
 
-bool is_taken_back_from(const Identity& reader, const PatientFile& file, const HeldRecord& record) {
-  return file.is_set(taken_back_subject(reader, file.revisions().first_version(hash_of(record.terms))));
+bool is_taken_back_from(const Identity& reader, const PatientFile& file, const FileRecord& record) {
+  return file.has_choices() && file.is_set(taken_back_subject(reader, file.revisions().first_version(record.htxm)));
 }
 
 // Applies the protocol's table to a catalogue grant, batch by batch. The comments cite its rows.
 class GrantJudge {
  public:
   GrantJudge(const WriteSet& step, const PatientFile& file, const KnownGrant& grant)
-      : step_(step), file_(file), grant_(grant), open_(terms_of(step, grant.policy).value()), policy_(policy_hash(grant.policy)) {}
+      : file_(file), grant_(grant), open_(terms_of(step, grant.policy).value()), policy_(policy_hash(grant.policy)) {}
 
   FileCover cover() {
     read_choices();
@@ -33,6 +29,7 @@ class GrantJudge {
       begin = end;
     }
     if (open_.terms.follows()) mark_outdated();
+    found_.records.reserve(cases_.size());
     for (Case& one : cases_) found_.records.push_back(std::move(one.cover));
     return std::move(found_);
   }
@@ -42,13 +39,13 @@ class GrantJudge {
   using Names = clinical::RecordFacts::Names;
 
   struct Case {
-    const HeldRecord* record = nullptr;
+    const FileRecord* record = nullptr;
+    const clinical::RecordFacts* facts = nullptr;
     bool is_taken_back = false;
     bool is_chosen = false;   // or released
     bool is_settled = false;  // by rows 1 to 3, or for lack of facts
     bool is_named = false;    // among the withheld, by its number or its bytes
     bool is_excluded = false;
-    clinical::RecordFacts facts{};
     const Case* replaced = nullptr;
     std::vector<const Case*> version_of{}, updated{}, updated_by_identity{};
     Reason withheld{};
@@ -58,16 +55,20 @@ class GrantJudge {
   };
 
   [[nodiscard]] Case* numbered(std::uint64_t number) {
-    const auto found = std::ranges::lower_bound(cases_, number, {}, [](const Case& one) { return fact_number(one.record->place); });
-    return found != cases_.end() && fact_number(found->record->place) == number ? &*found : nullptr;
+    const auto found = file_.index_of(number);
+    return found ? &cases_[*found] : nullptr;
   }
   [[nodiscard]] bool is_old(const Case& one) const { return open_.withheld.is_old(one.record->place); }
+  [[nodiscard]] bool is_released(const FileRecord& record) const {
+    return file_.has_choices() && file_.is_set(released_subject(policy_, record.htxm));
+  }
 
   void read_choices() {
-    for (const HeldRecord& record : file_.records()) {
-      Case one{&record, is_taken_back_from(grant_.reader(), file_, record)};
-      const bool is_barred = one.is_taken_back || record.terms.doctor == desk();
-      one.is_chosen = !is_barred && (open_.terms.is_chosen(record.place) || file_.is_set(released_subject(policy_, hash_of(record.terms))));
+    cases_.reserve(file_.records().size());
+    for (const FileRecord& record : file_.records()) {
+      Case one{&record, &no_facts_, is_taken_back_from(grant_.reader(), file_, record)};
+      const bool is_barred = one.is_taken_back || record.is_notice;
+      one.is_chosen = !is_barred && (open_.terms.is_chosen(record.place) || is_released(record));
       one.is_settled = is_barred || one.is_chosen || is_old(one);
       cases_.push_back(std::move(one));
     }
@@ -79,42 +80,41 @@ class GrantJudge {
   }
 
   void read_facts() {
-    for (Case& one : cases_) {
-      if (auto facts = facts_of(step_, *one.record)) {
-        one.facts = *std::move(facts);
+    for (std::size_t i = 0; i < cases_.size(); ++i) {
+      Case& one = cases_[i];
+      if (const auto* const facts = file_.facts(i)) {
+        one.facts = facts;
       } else {
         found_.awaits_analysis = one.is_settled = true;
       }
-      one.is_excluded = file_.is_excluded(*one.record);
+      one.is_excluded = one.record->excluded_since.has_value();
       match_digest(one);
-      const auto& diagnoses = one.facts.diagnoses.items;
+      const auto& diagnoses = one.facts->diagnoses.items;
       if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
-      if (one.is_chosen) add_names(shared_, one.facts);
+      if (one.is_chosen) add_names(shared_, *one.facts);
       link_versions(one);
-      for (const clinical::RecordUpdate& update : one.facts.updates.items) link_update(update);
+      for (const clinical::RecordUpdate& update : one.facts->updates.items) link_update(update);
     }
   }
 
   void match_digest(Case& one) const {
-    const auto digest = one.record->is_erased ? std::nullopt : step_.get(record_digests, hash_of(one.record->terms));
-    if (!digest) return;
+    const auto& digest = one.record->digest;
+    if (!digest || one.record->is_erased) return;
     if (withheld_digests_.contains(*digest)) one.is_named = true;
-    if (is_old(one)) return;
+    if (is_old(one) || !file_.has_choices()) return;
     if (file_.is_set(taken_back_subject(grant_.reader(), *digest))) one.is_named = true;
     if (file_.is_set(excluded_content_subject(*digest))) one.is_excluded = true;
   }
 
   // An erased record's note still says what it replaces.
   void link_versions(Case& one) {
-    const auto& note = one.record->note.value;
-    const auto replaced = note && note->replaces ? step_.get(held_records, *note->replaces) : std::nullopt;
-    if (replaced && replaced->patient == one.record->patient) one.replaced = numbered(fact_number(replaced->place));
-    if (one.replaced != nullptr) {
+    if (const auto replaced = file_.replaced_by(*one.record)) {
+      one.replaced = &cases_[*replaced];
       one.version_of.push_back(one.replaced);
       one.updated_by_identity.push_back(one.replaced);
       return;
     }
-    for (const std::uint64_t number : one.facts.version_of.items) {
+    for (const std::uint64_t number : one.facts->version_of.items) {
       if (const Case* const earlier = numbered(number)) one.version_of.push_back(earlier);
     }
   }
@@ -136,18 +136,18 @@ class GrantJudge {
       }
     } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
     for (const Case& one : batch) {
-      if (one.cover.is_in) add_names(shared_, one.facts);
+      if (one.cover.is_in) add_names(shared_, *one.facts);
     }
   }
 
   // Finds an indication among `mentions`, or a medicine, that so far only withheld records have.
   [[nodiscard]] Reason why_repeat(const Case& one, const Names& mentions) const {
-    if ((one.facts.topics & clinical::urgent_topics) != 0) return std::nullopt;
+    if ((one.facts->topics & clinical::urgent_topics) != 0) return std::nullopt;
     const auto is_withheld = [&](const auto& name) { return withheld_.contains(name); };
     const auto is_shared = [&](const auto& name) { return shared_.contains(name); };
     if (std::ranges::any_of(mentions.items, [&](const auto& name) { return is_withheld(name) && !is_shared(name); }))
       return HeldBackReason::hidden_problem;
-    for (const auto& [keys, is_given] : one.facts.ingredients.items) {
+    for (const auto& [keys, is_given] : one.facts->ingredients.items) {
       if (is_given && std::ranges::any_of(keys.items, is_withheld) && std::ranges::none_of(keys.items, is_shared))
         return HeldBackReason::updates_withheld;
     }
@@ -167,15 +167,16 @@ class GrantJudge {
   bool withhold(Case& one) {
     if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
     const Reason own = why_withheld(one);
-    one.withheld = own ? own : why_repeat(one, one.facts.mentions);
+    one.withheld = own ? own : why_repeat(one, one.facts->mentions);
     if (!one.withheld) return false;
-    for (const auto& name : one.facts.diagnoses.items) {
+    for (const auto& name : one.facts->diagnoses.items) {
       if (!open_problems_.contains(name)) hidden_problems_.insert(name);
     }
     // If repeats passed on all that they have, one withheld record would spread over the whole file.
-    if (own) withheld_.insert(one.facts.indications.items.begin(), one.facts.indications.items.end());
+    if (own) withheld_.insert(one.facts->indications.items.begin(), one.facts->indications.items.end());
     if (!own && one.withheld != HeldBackReason::hidden_problem) return true;
-    for (const auto& ingredient : one.facts.ingredients.items) withheld_.insert(ingredient.keys.items.begin(), ingredient.keys.items.end());
+    for (const auto& ingredient : one.facts->ingredients.items)
+      withheld_.insert(ingredient.keys.items.begin(), ingredient.keys.items.end());
     return true;
   }
 
@@ -194,40 +195,39 @@ class GrantJudge {
       const Reason reason = why_version_stays(one);
       return {!reason, reason};
     }
-    const auto& note = one.record->note.value;
-    if (!open_.terms.follows() || (note && note->withdraws)) return {};
+    if (!open_.terms.follows() || one.record->withdraws) return {};
     if (one.replaced != nullptr && (is_old(*one.replaced) || one.replaced->cover.held_back)) return {false, corrects_unshared};
     if (one.withheld) return {false, one.withheld};
     if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
     if (one.record->is_erased) return {};
-    if (one.facts.is_unreadable) return {false, unreadable};
+    if (one.facts->is_unreadable) return {false, unreadable};
     // Every old diagnosis of an import would update "No known problems".
     if (std::ranges::any_of(one.updated, is_covered)) {
       const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, is_covered);
       return stays ? RecordCover{false, history} : RecordCover{true};
     }
-    if ((one.facts.topics & open_.terms.topics) == 0) return {};
+    if ((one.facts->topics & open_.terms.topics) == 0) return {};
     return is_history(one) ? RecordCover{false, history} : RecordCover{true};
   }
 
   [[nodiscard]] Reason why_version_stays(const Case& one) const {
-    const auto is_labelled = [](const Case* version) { return version->facts.is_labelled; };
+    const auto is_labelled = [](const Case* version) { return version->facts->is_labelled; };
     if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
     if (one.is_named) return HeldBackReason::withheld;
-    if (has_hidden(one.facts.new_mentions)) return HeldBackReason::hidden_problem;
-    if (const Reason repeat = why_repeat(one, one.facts.new_mentions)) return repeat;
-    const auto is_newly_excluded = [&](const Case* version) { return file_.excluded_since(*version->record) > made(); };
+    if (has_hidden(one.facts->new_mentions)) return HeldBackReason::hidden_problem;
+    if (const Reason repeat = why_repeat(one, one.facts->new_mentions)) return repeat;
+    const auto is_newly_excluded = [&](const Case* version) { return version->record->excluded_since > made(); };
     if (is_newly_excluded(&one) || std::ranges::any_of(one.version_of, is_newly_excluded)) return HeldBackReason::excluded;
     return std::nullopt;
   }
 
   [[nodiscard]] Reason why_withheld(const Case& one) const {
-    if (one.facts.is_labelled) return HeldBackReason::labelled;
+    if (one.facts->is_labelled) return HeldBackReason::labelled;
     if (one.is_taken_back || one.is_named) return HeldBackReason::withheld;
     if (one.is_excluded) return HeldBackReason::excluded;
     if (std::ranges::any_of(one.updated_by_identity, [](const Case* other) { return other->withheld.has_value(); }))
       return HeldBackReason::updates_withheld;
-    if (has_hidden(one.facts.mentions)) return HeldBackReason::hidden_problem;
+    if (has_hidden(one.facts->mentions)) return HeldBackReason::hidden_problem;
     return std::nullopt;
   }
 
@@ -235,8 +235,7 @@ class GrantJudge {
   [[nodiscard]] Time made() const { return grant_.policy.not_before + request_window; }
 
   [[nodiscard]] bool is_bulk(const Case& one) const {
-    const RecordTerms& terms = one.record->terms;
-    return origin_of(terms.doctor) == RecordOrigin::system && (has_lost_cursor_ || step_.get(imported_records, hash_of(terms)));
+    return (has_lost_cursor_ || one.record->is_imported) && origin_of(one.record->terms.doctor) == RecordOrigin::system;
   }
 
   [[nodiscard]] bool is_history(const Case& one) const {
@@ -244,35 +243,35 @@ class GrantJudge {
     const RecordTerms& terms = one.record->terms;
     const std::uint64_t began = grant_.policy.not_before.value() / 1000;
     if (terms.written.value() / 1000 + late_delivery < began) return true;
-    const auto& recorded = one.facts.recorded;
+    const auto& recorded = one.facts->recorded;
     return is_bulk(one) ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
   }
 
-  [[nodiscard]] bool is_missed(const Case* one) const {
-    return one != nullptr && !one->cover.is_in && !one->record->is_erased && file_.status_of(*one->record).state == RecordState::current;
+  [[nodiscard]] static bool is_missed(const Case* one) {
+    return one != nullptr && !one->cover.is_in && !one->record->is_erased && one->record->state == RecordState::current;
   }
 
   void mark_outdated() {
     constexpr std::size_t tag_block = 16;
     std::set<std::uint16_t> tags;
     for (const Case& one : cases_) {
-      for (const clinical::RecordUpdate& update : one.facts.updates.items) {
+      for (const clinical::RecordUpdate& update : one.facts->updates.items) {
         Case* const record = update.position == clinical::RecordUpdate::no_position ? nullptr : numbered(update.record);
         if (record != nullptr && record->cover.is_in && is_missed(numbered(update.by))) record->cover.outdated.insert(update.position);
       }
-      if (one.facts.ends.items.empty() || !is_missed(&one)) continue;
-      for (const auto& code : one.facts.ends.items) tags.insert(outdated_tag(policy_, code.value));
+      if (one.facts->ends.items.empty() || !is_missed(&one)) continue;
+      for (const auto& code : one.facts->ends.items) tags.insert(outdated_tag(policy_, code.value));
     }
     for (std::uint32_t n = 0; tags.empty() || tags.size() % tag_block != 0; ++n)
       tags.insert(outdated_tag(mac(open_.fillers, {encode(n)}), {}));
     found_.outdated_tags.assign(tags.begin(), tags.end());
   }
 
-  const WriteSet& step_;
   const PatientFile& file_;
   const KnownGrant& grant_;
   OpenTerms open_;
   Bytes32 policy_;
+  clinical::RecordFacts no_facts_;
   std::vector<Case> cases_;
   std::set<RecordDigest> withheld_digests_;
   std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
@@ -283,12 +282,12 @@ class GrantJudge {
 };
 
 // Decides for a list grant, an emergency or an author.
-bool covers_record(const KnownRight& right, const PatientFile& file, const HeldRecord& record) {
+bool covers_record(const KnownRight& right, const PatientFile& file, const FileRecord& record) {
   if (const auto* const grant = std::get_if<KnownGrant>(&right.basis))
     return std::ranges::binary_search(grant->policy.records.items, record.place) && !is_taken_back_from(grant->reader(), file, record);
   if (const auto* const author = std::get_if<KnownAuthor>(&right.basis))
     return is_written_by(record.terms, file.hospital(), author->licence);
-  return record.terms.doctor != desk() && !file.is_excluded(record);
+  return record.is_for_emergencies();
 }
 
 }  // namespace
@@ -297,7 +296,8 @@ FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownR
   const auto* const grant = std::get_if<KnownGrant>(&right.basis);
   if (grant != nullptr && is_catalogue_grant(grant->policy)) return GrantJudge(step, file, *grant).cover();
   FileCover cover;
-  for (const HeldRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
+  cover.records.reserve(file.records().size());
+  for (const FileRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
   return cover;
 }
 
@@ -310,7 +310,7 @@ Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now
   if (cover.awaits_analysis) return reject(Reject::hospital_busy);
   HeldBack found;
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
-    const HeldRecord& record = file.records()[i];
+    const FileRecord& record = file.records()[i];
     if (const auto reason = cover.records[i].held_back; reason && !record.is_erased) found.records.items.push_back({record.place, *reason});
     if (cover.records[i].is_in && !open->terms.is_chosen(record.place)) found.added.items.push_back(record.place);
   }

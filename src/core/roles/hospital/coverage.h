@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/roles/grant_messages.h"
+#include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/rights.h"
 
 namespace caduceus::roles {

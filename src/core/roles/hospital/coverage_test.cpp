@@ -143,7 +143,7 @@ TEST_F(CoverageTest, APlainFileIsJudgedAsAChartReadsIt) {
   grant({{1, 1}}, only_results);
   store({"MSH|allergy", "MSH|diagnosis", result("HIV viral load")});
   const std::map<std::string, std::string> readings{{"MSH|allergy", allergy_to("Latex")}, {"MSH|diagnosis", problem("HIV", label())}};
-  const auto read = [&](const HeldRecord& record) { return SecretBytes(as_bytes(bodies.at(record.body))); };
+  const auto read = [&](const FileRecord& record) { return SecretBytes(as_bytes(bodies.at(record.body))); };
   const auto reading = [&](const std::string& stored) { return readings.contains(stored) ? readings.at(stored) : stored; };
   FileAnalysis analysis(step, hospital, patient, now);
   while (!analysis.is_done()) ASSERT_TRUE(analysis.advance(read, reading));
@@ -338,7 +338,7 @@ TEST_F(CoverageTest, ANewResultIsTheOnlyRecordThatIsRead) {
     EXPECT_EQ(states().find('-'), std::string::npos);
     EXPECT_LE(std::exchange(bodies_read, 0), size + 1);
     measure();
-    EXPECT_EQ(ask()->items.items.size(), 1U);
+    EXPECT_EQ(ask()->items.items.size(), 2U) << "it, and the result that is no longer the latest";
     EXPECT_EQ(bodies_read, 1U);
   }
 }

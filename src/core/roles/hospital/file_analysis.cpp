@@ -1,50 +1,37 @@
 #include "core/roles/hospital/file_analysis.h"
 
-#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_history.h"
 
 namespace caduceus::roles {
 namespace {
 
 constexpr std::uint64_t most_analysed_bytes = 128U << 20U;  // of one record
 
-bool is_picture(std::string_view media_type) {
-  return media_type.starts_with("image/") || media_type.starts_with("video/") ||
-         clinical::is_among(media_type, {"application/pdf", "application/dicom"});
-}
-
-clinical::AnalysedRecord to_analyse(const WriteSet& step, const HeldRecord& record) {
+clinical::AnalysedRecord to_analyse(const FileRecord& record, const clinical::RecordFacts* facts) {
   using enum clinical::Content;
-  clinical::AnalysedRecord one{{}, record.place.batch, record.media_type.value.starts_with("text/")};
+  clinical::AnalysedRecord one{{}, record.place.batch, record.medium == Medium::text};
   clinical::Source& source = one.source;
-  source.id = to_hex(hash_of(record.terms));
+  source.id = to_hex(record.htxm);
   source.hospital = record.terms.hospital.name.value;
   source.title = record.title.value;
   source.written = static_cast<clinical::Seconds>(record.terms.written.value() / 1000);
   source.sequence = fact_number(record.place);
-  source.content = record.media_type.value.starts_with("application/fhir+json") ? fhir : document;
+  source.content = record.medium == Medium::fhir ? fhir : document;
   if (record.size > most_analysed_bytes && (one.is_text || source.content == fhir)) source.content = unreadable;
-  if (const auto& note = record.note.value; note && note->replaces) {
-    one.replaces = to_hex(*note->replaces);
-    if (note->withdraws) source.content = notice;
-  }
-  one.facts = facts_of(step, record);
+  if (record.replaces) one.replaces = to_hex(*record.replaces);
+  if (record.replaces && record.withdraws) source.content = notice;
+  if (facts != nullptr) one.facts = *facts;
   return one;
 }
 
-std::vector<clinical::AnalysedRecord> to_analyse(const WriteSet& step, const PatientFile& file) {
+std::vector<clinical::AnalysedRecord> to_analyse(const PatientFile& file) {
   std::vector<clinical::AnalysedRecord> all;
   all.reserve(file.records().size());
-  for (const HeldRecord& record : file.records()) all.push_back(to_analyse(step, record));
+  for (const FileRecord& record : file.records()) all.push_back(to_analyse(record, file.facts(all.size())));
   return all;
 }
 
 }  // namespace
-
-std::optional<clinical::RecordFacts> facts_of(const WriteSet& step, const HeldRecord& record) {
-  auto facts = step.get(record_facts, {record.patient, record.place});
-  if (!facts && (record.is_erased || record.terms.doctor == desk())) facts.emplace();
-  return facts;
-}
 
 void reduce_erased_facts(WriteSet& step, const Identity& patient) {
   std::map<RecordPlace, clinical::RecordFacts> all;
@@ -59,13 +46,15 @@ void reduce_erased_facts(WriteSet& step, const Identity& patient) {
 }
 
 FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
-    : file_(step, hospital, patient), finder_(to_analyse(step, file_), static_cast<clinical::Seconds>(now.value() / 1000)) {}
+    : patient_(patient), now_(now), file_(step, hospital, patient) {}
 
 Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading& reading) {
-  return finder_.advance([&](std::size_t i) -> Checked<SecretBytes> {
-    const HeldRecord& record = file_.records()[i];
-    const clinical::AnalysedRecord& one = finder_.records()[i];
-    const bool is_read = !record.is_erased && !is_picture(record.media_type.value) && record.size <= most_analysed_bytes;
+  if (!finder_) finder_.emplace(to_analyse(file_), static_cast<clinical::Seconds>(now_.value() / 1000));
+  if (finder_->is_done()) return {};
+  return finder_->advance([&](std::size_t i) -> Checked<SecretBytes> {
+    const FileRecord& record = file_.records()[i];
+    const clinical::AnalysedRecord& one = finder_->records()[i];
+    const bool is_read = !record.is_erased && record.medium != Medium::picture && record.size <= most_analysed_bytes;
     Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
     if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
     if (bytes && !one.facts) described_.insert(i);
@@ -76,15 +65,18 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
 
 void FileAnalysis::keep(WriteSet& step) const {
   for (const std::size_t i : described_) {
-    const HeldRecord& record = file_.records()[i];
-    if (record_at(step, record.patient, record.place)) step.put(record_facts, {record.patient, record.place}, *finder_.records()[i].facts);
+    const FileRecord& record = file_.records()[i];
+    if (record_at(step, patient_, record.place)) step.put(record_facts, {patient_, record.place}, *finder_->records()[i].facts);
   }
+  if (!described_.empty()) note_file_change(step, patient_);
 }
 
 Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read, Time now) {
   FileAnalysis analysis(step, hospital, patient, now);
   while (!analysis.is_done()) TRY_VOID(analysis.advance(read, [](std::string stored) { return stored; }));
   analysis.keep(step);
+  while (extend_outline(step, patient) == OutlineState::growing) {
+  }
   return {};
 }
 

@@ -1,7 +1,7 @@
 #include "core/roles/hospital/handed_reads.h"
 
 #include "core/crypto/hash.h"
-#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/patient_file.h"
 
 namespace caduceus::roles {
 
@@ -11,11 +11,11 @@ Checked<AskMarks::Answer> marks_for(const WriteSet& step, const AskMarks& ask, c
   if (!emergency.handover) return reject(Reject::handover_other);
   if (distance(view.now, ask.ts3) > request_window) return reject(Reject::request_time);
   const Bytes32& slot = emergency.slot.value();
-  const PatientFile file(step, view.hospital, ask.patient);
+  const PatientFile file(step, view.hospital, ask.patient, PatientFile::Facts::skipped);
   AskMarks::Answer marks;
   for (const RecordPlace& place : ask.records.items) {
     const auto found = record_at(step, ask.patient, place);
-    const bool is_covered = found && found->second.terms.doctor != desk() && !file.is_excluded(found->second);
+    const bool is_covered = found && file.at(place).is_for_emergencies();
     const SecretKey token = is_covered ? emergency_token(found->second.factor, slot)
                                        : derive_key(KeyHash::hsk, "void-mark", {encode_secret(link).expose(), slot, encode(place)});
     marks.items.push_back(emergency_mark(token, emergency.reader, ask.ts3));

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/patient_file.h"
 
 namespace caduceus::roles {
 namespace {
@@ -62,12 +63,13 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
     return read;
   }
   read.records = records_at(step, patient, request.scope.records.items, request.time);
-  const PatientFile file(step, self, patient);
+  const PatientFile file(step, self, patient, PatientFile::Facts::skipped);
   for (auto& [htxm, record] : read.records) {
     if (record.is_erased) continue;
+    const FileRecord& filed = file.at(record.place);
     // Releases that know no status would show a withdrawn record as current.
-    record.is_erased = file.is_excluded(record) || file.status_of(record).state == RecordState::withdrawn;
-    if (file.is_excluded(record)) htxm = {};
+    record.is_erased = filed.excluded_since || filed.state == RecordState::withdrawn;
+    if (filed.excluded_since) htxm = {};
   }
   TRY_VOID(check_any_is_here(read.records));
   read.forms.takes_unbound = !step.get(retired_tokens, patient);

@@ -2,60 +2,20 @@
 
 #include <algorithm>
 
-#include "core/roles/grant_messages.h"
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/patient_file.h"
+#include "core/roles/hospital/rights.h"
 
 namespace caduceus::roles {
 
-PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient) : hospital_(std::move(hospital)) {
-  std::vector<TransactionHash> all;
-  step.for_each_under(records_by_place, encode(patient), [&](const auto& /*place*/, const TransactionHash& htxm) {
-    all.push_back(htxm);
-    return true;
-  });
-  for (const TransactionHash& htxm : all) {
-    auto record = step.get(held_records, htxm);
-    CHECK(record.has_value());
-    const auto& note = record->note.value;
-    if (note && note->replaces) revisions_.add(htxm, *note->replaces, note->withdraws);
-    records_.push_back(*std::move(record));
-  }
-  for (const Exclusion& one : exclusions_of(step, patient)) {
-    if (one.is_excluded) excluded_.emplace(one.subject, one.time);
-  }
-  if (!excluded_.empty()) exclude_copies(step);
-}
-
-// After a restore, a hidden record comes again under another htxM. A duplicate that the patient had, and did not hide, stays.
-void PatientFile::exclude_copies(const WriteSet& step) {
-  for (const HeldRecord& record : records_) {
-    const TransactionHash htxm = hash_of(record.terms);
-    const auto digest = step.get(record_digests, htxm);
-    const auto choice = digest ? excluded_.find(excluded_content_subject(*digest)) : excluded_.end();
-    if (choice != excluded_.end() && choice->second < record.terms.written)
-      excluded_.emplace(revisions_.first_version(htxm), choice->second);
-  }
-}
-
-std::optional<Time> PatientFile::excluded_since(const HeldRecord& record) const {
-  if (excluded_.empty()) return std::nullopt;
-  std::optional<Time> since;
-  for (const Bytes32& subject : subjects_of(record.terms, hospital_, revisions_)) {
-    if (const auto found = excluded_.find(subject); found != excluded_.end())
-      since = std::min(found->second, since.value_or(found->second));
-  }
-  return since;
-}
-
 void note_file_change(WriteSet& step, const Identity& patient) {
-  const auto version = step.get(file_versions, patient);
-  if (!version) return;
-  step.put(file_versions, patient, *version + 1);
-  step.put(changed_files, patient, Byte{1});
+  const std::uint64_t version = step.get(file_versions, patient).value_or(0) + 1;
+  step.put(file_versions, patient, version);
+  if (version % outline_row_records == 0 || step.has_under(known_rights, encode(patient))) step.put(changed_files, patient, Byte{1});
 }
 
 std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record) {

@@ -2,8 +2,6 @@
 // emergency may read (docs/protocol.md §5, §7). The work follows that patient's records and accesses, and nobody else's.
 #pragma once
 
-#include <map>
-
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
@@ -16,36 +14,11 @@ inline constexpr Table<std::pair<Identity, Bytes32>, Exclusion> excluded_subject
 inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> erased_records{hospital_table::erased_records};
 inline constexpr Table<TransactionHash, Byte> listed_emergencies{hospital_table::listed_emergencies};  // by htxU
 inline constexpr Table<Byte, IdentifierSystems> identifier_systems{hospital_table::identifier_systems};  // one, under 0
-// Counts the changes to each patient's file since its first catalogue. `changed_files` waits for prompt_readers().
+// Counts the changes to each patient's file. `changed_files` waits for prompt_readers() and extend_outline().
 inline constexpr Table<Identity, std::uint64_t> file_versions{hospital_table::file_versions};
 inline constexpr Table<Identity, Byte> changed_files{hospital_table::changed_files};
 
-// A patient's records at this hospital, with what they say of each other and what the patient has excluded.
-class PatientFile {
- public:
-  PatientFile(const WriteSet& step, Identity hospital, const Identity& patient);
-
-  [[nodiscard]] StatedStatus status_of(const HeldRecord& record) const { return revisions_.status_of(record.terms); }
-  // Returns since when the patient has had a record left out of emergencies.
-  [[nodiscard]] std::optional<Time> excluded_since(const HeldRecord& record) const;
-  [[nodiscard]] bool is_excluded(const HeldRecord& record) const { return excluded_since(record).has_value(); }
-
-  [[nodiscard]] bool is_set(const Bytes32& subject) const { return excluded_.contains(subject); }
-
-  [[nodiscard]] const Identity& hospital() const { return hospital_; }
-  [[nodiscard]] const std::vector<HeldRecord>& records() const { return records_; }
-  [[nodiscard]] const Revisions& revisions() const { return revisions_; }
-
- private:
-  void exclude_copies(const WriteSet& step);
-
-  Identity hospital_;
-  std::vector<HeldRecord> records_;  // by place
-  Revisions revisions_;
-  std::map<Bytes32, Time> excluded_;
-};
-
-// Counts a change to a patient's records or choices, if a catalogue depends on them.
+// Counts a change to a patient's records or choices.
 void note_file_change(WriteSet& step, const Identity& patient);
 
 // Returns the words by which an emergency finds a record.

@@ -34,12 +34,17 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
 }
 
 Checked<void> spend_uses(WriteSet& step, const Policy& policy, const GrantTerms& terms, std::span<const RecordPlace> records) {
-  constexpr Table<std::pair<PolicyKey, std::uint32_t>, std::uint32_t> spent_runs{hospital_table::spent_runs};
+  constexpr std::uint32_t row_records = 256;
+  using Row = std::array<std::uint16_t, row_records>;
+  constexpr Table<std::pair<PolicyKey, std::uint32_t>, Row> spent_uses{hospital_table::spent_uses};
   const PolicyKey key{policy.patient, policy_hash(policy)};
-  const auto spent = [&](std::uint32_t run) { return step.get(spent_runs, {key, run}).value_or(0); };
-  const std::vector<std::uint32_t> runs = terms.runs_spent(records);
-  if (std::ranges::any_of(runs, [&](std::uint32_t run) { return spent(run) >= policy.uses; })) return reject(Reject::grant_used_up);
-  for (const std::uint32_t run : runs) step.put(spent_runs, {key, run}, spent(run) + 1);
+  std::map<std::uint32_t, Row> rows;
+  for (const std::uint32_t position : terms.positions_spent(records)) {
+    const auto [row, is_new] = rows.try_emplace(position / row_records);
+    if (is_new) row->second = step.get(spent_uses, {key, row->first}).value_or(Row{});
+    if (++row->second.at(position % row_records) > policy.uses) return reject(Reject::grant_used_up);
+  }
+  for (const auto& [number, row] : rows) step.put(spent_uses, {key, number}, row);
   return {};
 }
 

@@ -33,7 +33,7 @@ struct SharingRead {
 std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& request, const GrantMemory& before,
                                        const GrantMemory& to_persist, Time now);
 
-// Counts a new request under a catalogue grant against each run of chosen records that it names (§17). Errors: grant_used_up.
+// Counts a new request under a catalogue grant against each chosen record that it names (§17). Errors: grant_used_up.
 [[nodiscard]] Checked<void> spend_uses(WriteSet& step, const Policy& policy, const GrantTerms& terms, std::span<const RecordPlace> records);
 
 // Ends a policy of the patient's, whether it was ever used or not. REQUIRES: her signature was verified.

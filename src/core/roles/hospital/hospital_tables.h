@@ -103,7 +103,7 @@
   X(228, disputes_indexed, backed_up)          \
   X(229, team_grants, backed_up)               \
   X(230, team_grant_bodies, backed_up)         \
-  X(231, spent_runs, backed_up)                \
+  X(231, spent_uses, backed_up)                \
   X(232, intake_rows, backed_up)               \
   X(233, intake_counts, backed_up)             \
   X(234, noted_intake_records, backed_up)      \
@@ -121,11 +121,13 @@
   X(247, right_readers, backed_up)             \
   X(248, granted_terms, backed_up)             \
   X(249, catalogue_heads, backed_up)           \
-  X(250, catalogue_rows, backed_up)            \
+  X(250, rights_by_reader, backed_up)          \
   X(251, catalogue_changes, backed_up)         \
   X(252, file_versions, backed_up)             \
   X(253, changed_files, backed_up)             \
   X(254, record_facts, backed_up)              \
+  X(224, outlined_records, backed_up)          \
+  X(225, outlined_facts, backed_up)            \
   X(255, imported_records, backed_up)          \
   X(7, sealed_backup_days, retired)            \
   X(27, openings_of_days, retired)

@@ -1,9 +1,8 @@
 #include "core/roles/hospital/protocol_3_readers.h"
 
-#include <ranges>
 #include <set>
 
-#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/logged_entry.h"
 
@@ -38,7 +37,7 @@ Readings readings_of(const WriteSet& step, const Identity& patient) {
 std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings, const PatientFile& file) {
   const auto found = readings.find(record.place);
   if (found == readings.end()) return {};
-  const Time until = file.excluded_since(record).value_or(Time(UINT64_MAX));
+  const Time until = file.at(record.place).excluded_since.value_or(Time(UINT64_MAX));
   std::set<Identity> all;
   for (const auto& [doctor, time] : found->second) {
     if (time == Time(0) || time < until) all.insert(doctor);
@@ -55,7 +54,7 @@ void add_erased(const WriteSet& step, const Identity& hospital, const Identity& 
   });
   if (erased.empty()) return;
   const Readings readings = readings_of(step, patient);
-  const PatientFile file(step, hospital, patient);
+  const PatientFile file(step, hospital, patient, PatientFile::Facts::skipped);
   for (const TransactionHash& htxm : erased) {
     const auto record = step.get(held_records, htxm);
     if (!record || ended.erased.items.size() == EndedRights::most_erased) continue;
@@ -71,18 +70,19 @@ ListedRecord listed(const HeldRecord& record, const Identity& hospital, const By
 
 }  // namespace
 
-EmergencyList emergency_list(const PatientFile& file, const Bytes32& slot) {
+EmergencyList emergency_list(WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot) {
+  const PatientFile file(step, hospital, patient);
+  if (file.outgrows_outline()) step.put(changed_files, patient, Byte{1});
   EmergencyList list;
-  for (const HeldRecord& record : std::views::reverse(file.records())) {
-    if (record.terms.doctor == desk() || file.is_excluded(record)) continue;
-    const StatedStatus status = file.status_of(record);
-    const bool is_listed = status.state == RecordState::current && !record.is_erased;
+  for (const clinical::Ranked& ranked : rank_file(file, [&](std::size_t i) { return file.records()[i].is_for_emergencies(); })) {
+    const FileRecord& record = file.records()[ranked.record];
+    const bool is_listed = record.state == RecordState::current && !record.is_erased;
     if ((is_listed ? list.current.items.size() : list.ended.items.size()) == EmergencyList::most) {
       list.is_all = false;
     } else if (is_listed) {
-      list.current.items.push_back(listed(record, file.hospital(), slot));
-    } else if (has_ended(status.state)) {
-      list.ended.items.push_back(status);
+      list.current.items.push_back(listed(step.get(held_records, record.htxm).value(), hospital, slot));
+    } else if (has_ended(record.state)) {
+      list.ended.items.push_back(file.revisions().status_of(record.terms));
     }
   }
   return list;
@@ -101,8 +101,9 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
     const bool was_read = record->patient == ask.patient && readings.contains(record->place);
     if (!is_author && !was_read) continue;
     if (files.size() == most_files && !files.contains(record->patient)) continue;
-    const PatientFile& file = files.try_emplace(record->patient, step, hospital, record->patient).first->second;
-    if (is_author || readers_of(*record, readings, file).contains(doctor)) all.push_back(file.status_of(*record));
+    const PatientFile& file =
+        files.try_emplace(record->patient, step, hospital, record->patient, PatientFile::Facts::skipped).first->second;
+    if (is_author || readers_of(*record, readings, file).contains(doctor)) all.push_back(file.revisions().status_of(record->terms));
   }
   return all;
 }
@@ -124,7 +125,7 @@ void notify_readers(WriteSet& step, const Identity& hospital, const TransactionH
   CHECK(record.has_value());
   const Readings readings = readings_of(step, record->patient);
   if (!readings.contains(record->place)) return;
-  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient)))
+  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient, PatientFile::Facts::skipped)))
     notify(step, {doctor, NewStatus{htxm}});
 }
 

@@ -18,7 +18,7 @@ void notify_readers(WriteSet& step, const Identity& hospital, const TransactionH
 // Returns the keyslot among `slots` under which the proof was made. Errors: Reject::emergency_marks.
 [[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,
                                              const Bytes32& proof);
-// Lists what an emergency may read, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
-[[nodiscard]] EmergencyList emergency_list(const PatientFile& file, const Bytes32& slot);
+// Lists what an emergency may read, the best first, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
+[[nodiscard]] EmergencyList emergency_list(WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot);
 
 }  // namespace caduceus::roles

@@ -16,6 +16,7 @@ constexpr std::uint64_t authorship_memory = 90ULL * 86'400'000;  // ms
 bool add_reader(WriteSet& step, const KnownRight& right, const Identity& reader) {
   if (step.get(right_readers, {right.id, reader})) return false;
   step.put(right_readers, {right.id, reader}, {right.patient});
+  step.put(rights_by_reader, {reader, {right.patient, right.id}}, Byte{1});
   return true;
 }
 
@@ -55,6 +56,16 @@ std::vector<KnownRight> rights_to(const WriteSet& step, const Identity& patient)
   return all;
 }
 
+std::vector<PatientRight> rights_of_reader(const WriteSet& step, const Identity& reader, std::size_t most) {
+  std::vector<PatientRight> all;
+  step.for_each_under(rights_by_reader, encode(reader), [&](auto key, Byte /*value*/) {
+    all.push_back(std::move(key.second));
+    return all.size() < most;
+  });
+  return all;
+}
+
+// StampCache::note() names the tables that this reads.
 Checked<void> check_in_force(const WriteSet& step, const Policy& policy, Time now) {
   if (now >= policy.expires) return reject(Reject::grant_expired);
   if (is_revoked(step, {policy.patient, policy_hash(policy)})) return reject(Reject::grant_revoked);

@@ -46,20 +46,24 @@ struct RightReader {
 struct OpenTerms {
   GrantTerms terms{};
   Withheld withheld{};
-  SecretKey fillers{};  // draws the tags that pad a catalogue's last page
+  SecretKey fillers{};  // draws the tags that pad a catalogue's pages
 
   static auto fields(auto& self, auto visit) { return visit(self.terms, self.withheld, self.fillers); }
 };
 // Errors: those of check_terms() and open_withheld().
 [[nodiscard]] Checked<OpenTerms> open_terms(const Policy& policy, const GrantTerms& terms, const AgreedKeys& link);
 
-inline constexpr Table<std::pair<Identity, RightId>, KnownRight> known_rights{hospital_table::known_rights};
+using PatientRight = std::pair<Identity, RightId>;
+inline constexpr Table<PatientRight, KnownRight> known_rights{hospital_table::known_rights};
 inline constexpr Table<std::pair<RightId, Identity>, RightReader> right_readers{hospital_table::right_readers};
+inline constexpr Table<std::pair<Identity, PatientRight>, Byte> rights_by_reader{hospital_table::rights_by_reader};
 inline constexpr Table<RightId, OpenTerms> granted_terms{hospital_table::granted_terms};
 
 // Returns nothing for a list grant, and for terms that nobody has shown.
 [[nodiscard]] std::optional<OpenTerms> terms_of(const WriteSet& step, const Policy& policy);
 [[nodiscard]] std::vector<KnownRight> rights_to(const WriteSet& step, const Identity& patient);
+// Returns the rights that this reader has shown, whether or not they still hold.
+[[nodiscard]] std::vector<PatientRight> rights_of_reader(const WriteSet& step, const Identity& reader, std::size_t most);
 // Errors: grant_revoked, also after the link was replaced; grant_expired, name_replaced, representation_ended.
 [[nodiscard]] Checked<void> check_in_force(const WriteSet& step, const Policy& policy, Time now);
 

@@ -6,10 +6,11 @@
 #include "core/clinical/frozen_folding.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/console_page.h"
-#include "core/roles/hospital/file_analysis.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/patient_file.h"
 
 namespace caduceus::roles {
 namespace {
@@ -226,6 +227,7 @@ void release_record(WriteSet& step, const HeldRecord& record) {
   step.erase(records_by_place, {record.patient, record.place});
   SearchIndexWriter(step).remove(record);
   step.erase(record_facts, {record.patient, record.place});
+  drop_outline(step, record.patient);
   note_file_change(step, record.patient);
 }
 

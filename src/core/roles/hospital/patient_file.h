@@ -1,0 +1,94 @@
+// Reads all of a patient's records at this hospital, with what they say of each other and what the patient has excluded.
+// A long file comes from its *outline*: a cache of its analysed beginning, with many records in a row. The records after
+// the outline are read one by one, so storing a record never touches it.
+#pragma once
+
+#include <map>
+
+#include "core/clinical/record_facts.h"
+#include "core/crypto/catalogue_grant.h"
+#include "core/roles/hospital/hospital_records.h"
+
+namespace caduceus::roles {
+
+// A row goes when its record gets another number.
+inline constexpr Table<std::pair<Identity, RecordPlace>, clinical::RecordFacts> record_facts{hospital_table::record_facts};
+// Returns the number by which facts name a record.
+[[nodiscard]] constexpr std::uint64_t fact_number(const RecordPlace& place) { return std::uint64_t{place.batch} << 32U | place.index; }
+
+enum class Medium : std::uint8_t { fhir, text, picture, other };
+constexpr bool is_known(Medium medium) { return medium <= Medium::other; }
+
+// Has what deciding about a record needs of its HeldRecord and of other tables. It has no secret.
+struct FileRecord {
+  RecordPlace place{};
+  TransactionHash htxm{};
+  RecordTerms terms{};
+  Bytes32 body{};
+  Text<0, 256> title{};
+  Medium medium = Medium::other;
+  std::uint64_t size = 0;
+  bool is_erased = false;
+  bool is_notice = false;  // the hospital's own
+  bool is_imported = false;
+  std::optional<RecordDigest> digest{};
+  std::optional<TransactionHash> replaces{};
+  bool withdraws = false;
+  clinical::RankedEntry keywords{};
+  // These follow from the rest of the file, and are not stored.
+  RecordState state = RecordState::current;
+  std::optional<Time> excluded_since{};  // from emergencies
+
+  [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_notice,
+                 self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords);
+  }
+};
+
+class PatientFile {
+ public:
+  enum class Facts : std::uint8_t { read, skipped };
+
+  PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts facts = Facts::read);
+
+  [[nodiscard]] const Identity& hospital() const { return hospital_; }
+  [[nodiscard]] const std::vector<FileRecord>& records() const { return records_; }  // by number
+  [[nodiscard]] const Revisions& revisions() const { return revisions_; }
+  // Returns null for a record that awaits its analysis. REQUIRES: the facts were read.
+  [[nodiscard]] const clinical::RecordFacts* facts(std::size_t i) const { return facts_.at(i) ? &*facts_[i] : nullptr; }
+
+  // Finds a record by its fact_number().
+  [[nodiscard]] std::optional<std::size_t> index_of(std::uint64_t number) const;
+  // Finds the record that this one corrects or withdraws.
+  [[nodiscard]] std::optional<std::size_t> replaced_by(const FileRecord& record) const;
+  // REQUIRES: the file has this record.
+  [[nodiscard]] const FileRecord& at(const RecordPlace& place) const { return records_[index_of(fact_number(place)).value()]; }
+
+  [[nodiscard]] bool has_choices() const { return !choices_.empty(); }
+  [[nodiscard]] bool is_set(const Bytes32& subject) const { return choices_.contains(subject); }
+  [[nodiscard]] bool outgrows_outline() const { return outgrows_outline_; }
+
+ private:
+  void find_states();
+  void exclude_copies();
+  void find_exclusions();
+
+  Identity hospital_;
+  std::vector<FileRecord> records_;
+  std::vector<std::optional<clinical::RecordFacts>> facts_;
+  Revisions revisions_;
+  std::map<TransactionHash, std::optional<std::size_t>> replaced_;
+  std::map<Bytes32, Time> choices_;
+  bool outgrows_outline_ = false;
+};
+
+constexpr std::size_t outline_row_records = 32;
+
+enum class OutlineState : std::uint8_t { complete, growing, awaits_analysis };
+// Adds a bounded number of full rows to the outline.
+[[nodiscard]] OutlineState extend_outline(WriteSet& step, const Identity& patient);
+// Has to be called when a stored record is erased or moved.
+void drop_outline(WriteSet& step, const Identity& patient);
+
+}  // namespace caduceus::roles

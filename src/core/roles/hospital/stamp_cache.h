@@ -1,0 +1,25 @@
+// Remembers the stamps of catalogues in memory, so that a doctor's round without news checks no right again.
+#pragma once
+
+#include "core/roles/hospital/rights.h"
+
+namespace caduceus::roles {
+
+class StampCache {
+ public:
+  // Does as catalogue_stamp(). REQUIRES: the right is among rights_of_reader().
+  [[nodiscard]] Checked<CatalogueStamp> stamp_of(WriteSet& step, const PatientRight& right, const ReaderView& view);
+  // Forgets what this step may change. It has to see every step that is written.
+  void note(const WriteSet& step);
+
+ private:
+  static constexpr std::size_t most = 1U << 18U;  // of about 150 bytes
+
+  struct Known {
+    Checked<CatalogueStamp> stamp{};
+    Time until{};
+  };
+  std::map<PatientRight, Known> known_;
+};
+
+}  // namespace caduceus::roles
