@@ -457,16 +457,17 @@ Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& rig
   return roles::answer_query(step, query, view, room);
 }
 
-void Parties::list(Id reader, const agent::RightKey& key, ReaderChart& found) {
+void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, ReaderChart& found) {
   constexpr std::size_t endless = 200;
   Step step(*agents_.at(reader));
   bool goes_on = is_up(people().number_of(key.hospital));
   if (!goes_on && bug_ != "hide-outage") agent::note_failure(step, key);
-  for (std::size_t trips = 1; goes_on; ++trips) {
+  for (std::size_t trips = 1; goes_on && pages > 0; ++trips) {
     CHECK(trips < endless);
     found.round_trips = std::max(found.round_trips, trips);
     const agent::Right right = step.get(agent::reader_rights, key).value();
-    const roles::CatalogueQuery query = agent::next_query(right);
+    roles::CatalogueQuery query = agent::next_query(right);
+    if (pages == 1 || rng_.below(4) == 0) query.page_size = static_cast<std::uint16_t>(1 + rng_.below(4));
     auto page = answer(reader, right, query);
     if (!page) {
       goes_on = agent::take_result(step, key, query, Refusal::of(page.error()), now());
@@ -477,6 +478,7 @@ void Parties::list(Id reader, const agent::RightKey& key, ReaderChart& found) {
       if (bug_ == "drop-earlier-versions") item.earlier = {};
     }
     if (bug_ == "keep-gone-record") std::erase_if(page->items.items, [](const roles::CatalogueItem& item) { return !item.terms; });
+    --pages;
     if (bug_ == "drop-outdated-tags") page->outdated_tags = {};
     goes_on = agent::take_result(step, key, query, *std::move(page), now());
   }
@@ -512,12 +514,17 @@ void Parties::fetch(Id reader, const agent::Right& right, const RecordPlaces& pl
   agent::note_read(step, right.key, files, {}, now());
 }
 
-ReaderChart Parties::refresh(Id reader) {
+ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   roles::MemoryTables& disk = *agents_.at(reader);
   const auto basis = [&] { return agent::chart_basis(WriteSet(disk), people().hospital(employer_of(reader)), the_patient(), now()); };
+  // A node analyses in the background, which changes ranks. A partial load also meets records that are not analysed.
+  for (Id h = 0; h < hospital_count && (pages > 1 || rng_.below(2) == 0); ++h) {
+    Step step(*hospitals_.at(h).disk);
+    analyse(step, people().hospital(h));
+  }
   ReaderChart found;
   for (const agent::Right& right : agent::rights_of(WriteSet(disk), the_patient())) {
-    if (right.is_in_force(now())) list(reader, right.key, found);
+    if (right.is_in_force(now())) list(reader, right.key, pages, found);
   }
   if (rng_.below(2) == 0) {
     Step step(disk);
@@ -561,6 +568,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
     if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
   }
+  found.waits_for_urgent = basis.waiting.is_urgent;
   found.lacks_records = !basis.ended.empty() || basis.lacks_gone;
 }
 

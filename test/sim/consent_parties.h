@@ -34,6 +34,7 @@ struct ReaderChart {
   std::set<Id> silent_hospitals{};
   std::set<Id> cut_off_hospitals{};
   bool lacks_records = false;  // that it once had
+  bool waits_for_urgent = false;
   std::size_t round_trips = 0;  // at the slowest hospital
 };
 
@@ -62,7 +63,8 @@ class Parties {
 
   void open_emergency(Id reader);
   void restore_reader(Id reader);
-  [[nodiscard]] ReaderChart refresh(Id reader);
+  // Lists up to this many pages of each right, and fetches what they name.
+  [[nodiscard]] ReaderChart refresh(Id reader, std::size_t pages = SIZE_MAX);
 
   // Returns the reads that were served, without those of which a restore has left no trace outside SUP.
   [[nodiscard]] std::set<Read> served_reads() const;
@@ -98,7 +100,7 @@ class Parties {
   void tell_choices();
   void deliver(const roles::patient::GrantView& grant);
   [[nodiscard]] Checked<roles::CataloguePage> answer(Id reader, const roles::agent::Right& right, const roles::CatalogueQuery& query);
-  void list(Id reader, const roles::agent::RightKey& key, ReaderChart& found);
+  void list(Id reader, const roles::agent::RightKey& key, std::size_t pages, ReaderChart& found);
   void fetch(Id reader, const roles::agent::Right& right, const RecordPlaces& places);
   void read_chart(const roles::agent::ChartBasis& basis, ReaderChart& found) const;
 

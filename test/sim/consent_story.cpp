@@ -14,12 +14,15 @@ std::string field(const std::string& name, std::optional<Id> value) { return val
 
 class Story {
  public:
-  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), parties_(model_, ~seed, bug) {}
+  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), glances_(seed ^ UINT32_MAX), parties_(model_, ~seed, bug) {}
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
     const std::vector<Event> events = draw_mix();
-    for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) (this->*events[below(events.size())])();
+    for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) {
+      (this->*events[below(events.size())])();
+      if (glances_.below(6) == 0) glance(glances_.below(reader_count));
+    }
     if (report_.why.empty()) finish();
     return std::move(report_);
   }
@@ -252,14 +255,32 @@ class Story {
     parties_.restore_reader(reader);
   }
 
-  void look() { check_reader(below(reader_count)); }
-  void check_reader(Id reader) {
-    const ReaderChart chart = parties_.refresh(reader);
-    log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
+  // Loads one small page of each right, so that other events come between the pages of a listing.
+  void glance(Id reader) {
+    const ReaderChart chart = parties_.refresh(reader, 1);
+    log("one page" + field("reader", reader) + " shows " + listed(chart.shown));
+    check_pages(reader, chart);
+    had_.at(reader) = chart.shown;
+    for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
+      const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
+      if (!is_urgent || !parties_.is_up(at(r).hospital) || !model_.may_see(reader, r)) continue;
+      const bool is_right =
+          chart.shown.contains(r) ? !model_.is_replaced(r, false) : model_.is_replaced(r, false) || model_.is_replaced(r, true);
+      expect(is_right, "a partial chart has the right allergies, medicines and problems, or says so", r);
+    }
+  }
+  void check_pages(Id reader, const ReaderChart& chart) {
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
     ever_named_.insert(chart.named.begin(), chart.named.end());
     for (const Id r : chart.removed) expect(model_.may_see(reader, r) || ever_named_.contains(r), "only a listed record is removed", r);
     ever_named_.insert(chart.removed.begin(), chart.removed.end());
+  }
+
+  void look() { check_reader(below(reader_count)); }
+  void check_reader(Id reader) {
+    const ReaderChart chart = parties_.refresh(reader);
+    log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
+    check_pages(reader, chart);
     for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
     for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
     for (Id r = 0; r < model_.records.size(); ++r) {
@@ -350,6 +371,7 @@ class Story {
   }
 
   SeededRng rng_;
+  SeededRng glances_;  // They fall between the events, and change none of them.
   Model model_;
   Parties parties_;
   StoryReport report_;

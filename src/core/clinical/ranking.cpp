@@ -88,7 +88,7 @@ class RecordRanker {
 
   void weigh(std::size_t i) {
     const RankInput& record = records_[i];
-    if (record.is_unread && !record.has_ended) raise(i, Rank::unknown);
+    if (record.is_unread) raise(i, record.has_ended ? Rank::finished : Rank::unknown);
     if (std::ranges::any_of(record.entries, is_urgent, &RankedEntry::rank)) {
       raise(i, Rank::finished);
       for (const RankInput::Update& update : record.updates) raise(update.by, Rank::finished);
