@@ -93,7 +93,7 @@ wallet_unit(linked client
   client/network/ chain_reader joining network_file node_client receipt_file sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
-  client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+  client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs consent_upkeep following granting record_readings shared_list sharing_offers
     error_reports own_documents

@@ -147,7 +147,7 @@ caduceus_library(records
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/patient_submissions.h records/service_signers.h records/record_intake.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
-          records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
+          records/record_vault.h records/record_calls.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h
           records/record_lookups.h records/directory_exchange.h records/record_notifications.h
@@ -158,7 +158,7 @@ caduceus_library(records
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
-          records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
+          records/record_streams.cpp records/record_vault.cpp records/record_calls.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
           records/record_front_desk.cpp
           records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
@@ -176,7 +176,7 @@ caduceus_test(records CHEAP_ARGON2
           records/record_callers_test.cpp records/record_history_test.cpp records/record_endings_test.cpp records/record_renewals_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
           records/record_lookups_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp
-          records/record_vault_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
+          records/record_vault_test.cpp records/record_calls_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk doctor_roles threshold_world)
 
 caduceus_library(hospital

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('locks'));
@@ -89,9 +89,11 @@ async function newCardCancels({ scanned }) {
   await net.of('new-phone', 'patient', 'recover', '--code-file', code, '--at', net.network.hospitals.h2.records);
   const card = (...args) => net.of('new-phone', 'patient', 'emergency', 'card', ...args);
   assert.equal((await card()).code, readFileSync(net.path('first'), 'utf8'));
+  for (const name of miners) await net.daemon(name).stop();
   assert.ok((await card('--new', '--patience', '0', '--out', net.path('second'))).locks_pending);
   await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
   await assert.rejects(emergency('dr-okafor', ...byCard('second')), /card_pending/);
+  for (const name of miners) await net.start(name);
   await isActive('new-phone');
   await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
   await opens('dr-okafor', byCard('second'));
@@ -127,6 +129,18 @@ async function changeOutlivesItsDevice() {
   await opens('dr-lee', byCard('fourth'));
 }
 
+// Every node restarts before a block is mined, so only the hospitals' disks have the change.
+async function hospitalsCompleteRenewal() {
+  for (const name of miners) await net.daemon(name).stop();
+  const renewed = await net.of('next-phone', 'patient', 'emergency', 'card', '--renew', '--patience', '0', '--out', net.path('fifth'));
+  assert.deepEqual([renewed.locks_pending, renewed.locks_handed_over, renewed.card_waits], [true, true, false]);
+  await opens('dr-chen', byCard('fourth'));
+  for (const name of hospitals) await net.daemon(name).stop();
+  for (const name of [...hospitals, ...miners]) await net.start(name);
+  await until('the new card works', () => opens('dr-garcia', byCard('fifth')).then(() => true, () => false));
+  await assert.rejects(emergency('dr-chen', ...byCard('fourth')), /card_cancelled/);
+}
+
 async function main() {
   await net.up();
   const invented = async (finger, touches) => dirname((await net.touches(finger, touches))[0]);
@@ -142,6 +156,7 @@ async function main() {
     newCardCancels,
     devicesAgree,
     changeOutlivesItsDevice,
+    hospitalsCompleteRenewal,
   ]) {
     await step({ enrolled, scanned, strangers });
     console.log(`ok ${step.name}`);

@@ -55,6 +55,9 @@ void add_threshold(const Corpus& corpus) {
   ask("valid_finish", roles::FinishComparison{{}, {run.opened.blindings.items}});
   ask("valid_choices", roles::SetChoices{card, {1, Time(2), roles::Handle{3}, {}}, card.signature});
   ask("valid_lookup", roles::LookUp{request});
+  roles::KeepCalls keep;
+  keep.calls.items.push_back({{{Role::patient_med, {std::string(64, 'a')}, 1}, 0, {"emr-index"}, {{2}}, {}}, {}});
+  ask("valid_calls", keep);
   add("valid_lock_slot", run.locked);
   corpus.add("scan_code", "valid_card", roles::card_code({threshold::the_patient, 1, {}}).expose());
   corpus.add("scan_code", "valid_finger", roles::finger_code(threshold::Scan::of({threshold::ScanKind::finger, 2}, Bytes(256))).expose());

@@ -72,6 +72,10 @@ class IssuingWorld : public testing::Test {
     void submit(SupTransaction /*transaction*/, std::function<void(const sup::Reply&)> /*then*/) override {}
     [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem /*item*/) override { return reject(Reject::hospital_busy); }
     [[nodiscard]] Fate fate_of(const TransactionHash& /*htxm*/) const override { return Fate::absent; }
+    [[nodiscard]] Fate fate_of_number(const Call& /*call*/) const override { return Fate::absent; }
+    [[nodiscard]] Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> /*calls*/) const override {
+      return reject(Reject::pool_full);
+    }
     [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& /*account*/) const override { return {}; }
     [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return false; }
     [[nodiscard]] std::optional<Slot> newest_slot(const Identity& /*signer*/, std::uint8_t /*device*/, Epoch /*from*/) const override {

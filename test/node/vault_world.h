@@ -42,6 +42,10 @@ struct SharedChains final : ChainAccess {
     ++fates_asked;
     return fate;
   }
+  [[nodiscard]] Fate fate_of_number(const Call& /*call*/) const override { return fate; }
+  [[nodiscard]] Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> calls) const override {
+    return std::vector(calls.begin(), calls.end());
+  }
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& /*account*/) const override { return named; }
   [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return fate == Fate::final; }
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity&, std::uint8_t, Epoch) const override { return std::nullopt; }

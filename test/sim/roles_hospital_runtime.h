@@ -69,6 +69,10 @@ class HospitalChains final : public ChainAccess {
   [[nodiscard]] Identity account_of(const NetworkId& net, const Identity& patient) const override;
   [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem item) override;
   [[nodiscard]] Fate fate_of(const TransactionHash& htxm) const override;
+  [[nodiscard]] Fate fate_of_number(const Call& /*call*/) const override { return Fate::absent; }
+  [[nodiscard]] Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> /*calls*/) const override {
+    return reject(Reject::pool_full);
+  }
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& account) const override;
   [[nodiscard]] bool is_spent(const Identity& signer, const Slot& slot) const override;
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity& signer, std::uint8_t device, Epoch from) const override;

@@ -3,7 +3,9 @@
 #include <thread>
 
 #include "client/patient/emergency_choices.h"
+#include "client/patient/index_order.h"
 #include "client/patient/record_readings.h"
+#include "client/patient/slot_holders.h"
 #include "client/patient/wallet.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
@@ -14,134 +16,70 @@
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/record_queue.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
 
-// Fetches the slot that a recovered wallet lacks.
-Result<roles::EncodedSlot> bytes_of_slot(Wallet& wallet, const Bytes32& slot, std::span<const Identity> places) {
-  roles::WriteSet step = wallet.step();
-  if (auto own = step.get(pat::own_slots, Byte{0}); own && roles::hash_of_slot(*own) == slot) return *std::move(own);
-  for (const Identity& hospital : places) {
-    auto response = wallet.hospitals().exchange(hospital, roles::about_slot(roles::AskSlot{wallet.self().identity(), slot, {}}));
-    auto* const given = response ? std::get_if<roles::HolderAnswer>(&*response) : nullptr;
-    if (given == nullptr) continue;
-    roles::EncodedSlot fetched{std::move(given->message.value)};
-    if (roles::hash_of_slot(fetched) != slot) continue;
-    step.put(pat::own_slots, Byte{0}, fetched);
-    TRY_VOID(wallet.commit(step));
-    return fetched;
-  }
-  return wallet.fail(Phrase::slot_is_lost);
-}
-
-// The slot's bytes go only to a hospital that lacks them, and `had_it` becomes false then.
-Result<void> leave_slot_at(Wallet& wallet, const Identity& hospital, roles::KeepSlot keep, std::span<const Identity> places, bool& had_it) {
-  TRY(const auto answer, wallet.hospitals().try_ask<roles::Done>(hospital, roles::about_slot(keep)));
-  wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-  const auto* const refusal = std::get_if<Refusal>(&answer);
-  if (refusal == nullptr) return {};
-  if (refusal->reason.value != name(Reject::keyslot_unknown)) return RecordsClient::unexpected(hospital, *refusal);
-  had_it = false;
-  TRY(keep.slot, bytes_of_slot(wallet, keep.hash, places));
-  TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, roles::about_slot(keep)));
-  return {};
-}
-
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t calls_at_once = med::PoolLimits{}.account_calls;
 
-// Reads a value of her index on MED.
+constexpr std::size_t operations_of_round = 4 * med::IndexLimits::operations;
+
 template <class T>
-Result<std::optional<T>> stored(Wallet& wallet, const Bytes& key) {
-  TRY(const std::optional<Bytes> bytes, stored_on_med(wallet, key));
+Result<std::optional<T>> index_value(const Wallet& wallet, const std::optional<Bytes>& bytes) {
   if (!bytes) return std::nullopt;
   auto value = decode<T>(*bytes);
   if (!value) return wallet.refused(Phrase::not_published, value.error());
   return std::optional<T>(*std::move(value));
 }
 
-// IndexRoom says how many operations one round may add to the calls that wait.
-struct IndexRoom {
-  std::size_t operations = 0;
-  bool is_extended = false;
-};
-// Asks MED whether a call may have several operations only if several are due, or if the index needs the higher limit.
-Result<IndexRoom> room_for(Wallet& wallet, std::size_t due) {
-  constexpr std::size_t most_full_calls = 4;
-  const std::size_t calls = calls_at_once - std::min(calls_at_once, pat::calls_to_submit(wallet.step()).size());
-  if (due == 0 || calls == 0 || (due == 1 && pat::room_in_index(wallet.step(), false) > 0)) return IndexRoom{calls, false};
-  TRY(const auto since, wallet.med().state(med::StateKey::extended()));
-  return IndexRoom{since ? std::min(calls, most_full_calls) * med::IndexLimits::operations : calls, since.has_value()};
+Result<std::optional<med::IndexRecord>> stored_index(Wallet& wallet) {
+  TRY(const PatientAccount* const account, wallet.account());
+  TRY(const auto bytes, stored_on_med(wallet, med::index_record_key(account->key.identity.name.value)));
+  return index_value<med::IndexRecord>(wallet, bytes);
 }
 
-// Makes calls for these, and for the slot, as far as there is room.
-Result<void> add_calls(Wallet& wallet, std::uint64_t next, std::span<const pat::RecordToIndex> records, bool is_extended = false) {
+Result<std::vector<std::optional<SealedEntry>>> stored_entries(Wallet& wallet, std::span<const roles::EntryId> ids) {
+  std::vector<std::optional<SealedEntry>> entries;
+  if (ids.empty()) return entries;
   TRY(const PatientAccount* const account, wallet.account());
-  roles::WriteSet step = wallet.step();
-  const auto added = pat::add_calls(step, {wallet.net(), account->key, is_extended}, next, records, calls_at_once, wallet.rng());
-  if (!added) return wallet.refused(Phrase::not_published, added.error());
-  TRY_VOID(wallet.commit(step));
-  return submit_calls(wallet);
-}
-
-Result<std::optional<SealedEntry>> stored_entry(Wallet& wallet, const roles::EntryId& id) {
-  TRY(const PatientAccount* const account, wallet.account());
-  return stored<SealedEntry>(wallet, med::index_entry_key(account->key.identity.name.value, id));
-}
-
-// Writes, deletes or confirms the hospitals' own entries, as far as there is room for calls.
-Result<void> settle_hospital_entries(Wallet& wallet, std::uint64_t next) {
-  TRY(const PatientAccount* const account, wallet.account());
-  roles::WriteSet step = wallet.step();
-  for (const Identity& hospital : pat::hospital_entries_due(step)) {
-    if (pat::calls_to_submit(step).size() >= calls_at_once) break;
-    TRY(const auto there, stored_entry(wallet, roles::hospital_entry_id(pat::vault_of(step)->key, hospital)));
-    pat::settle_hospital_entry(step, {wallet.net(), account->key}, next, hospital, there, wallet.rng());
+  std::vector<Bytes> keys;
+  for (const roles::EntryId& id : ids)
+    keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_entry_key(account->key.identity.name.value, id)));
+  TRY(const auto values, wallet.med().states(keys));
+  for (const auto& bytes : values) {
+    TRY(entries.emplace_back(), index_value<SealedEntry>(wallet, bytes));
   }
-  return wallet.commit(step);
+  return entries;
+}
+
+Result<pat::IndexSize> index_size(Wallet& wallet) {
+  TRY(const auto index, stored_index(wallet));
+  TRY(const auto since, wallet.med().state(med::StateKey::extended()));
+  return pat::IndexSize{index ? index->entries : 0, since.has_value()};
 }
 
 bool has_several_devices(const Wallet& wallet) { return pat::devices_of(wallet.step()).size() > 1; }
 
-// Takes over entries that another device wrote, or that a restored wallet has forgotten: MED never takes one that is
-// there already, nor any call after it.
-Result<void> adopt_entries(Wallet& wallet) {
-  roles::WriteSet step = wallet.step();
-  const auto vault = pat::vault_of(step);
-  const bool is_searching = has_several_devices(wallet) && pat::calls_to_submit(step).empty();
-  if (!vault || (!is_searching && pat::records_to_index(step).empty())) return {};
-  TRY(const PatientAccount* const account, wallet.account());
-  const std::uint32_t longest_gap = is_searching ? 8 : 0;  // of entries that were deleted again
-  for (std::uint32_t next = step.get(pat::next_entry, pat::only).value_or(0), n = next; n <= next + longest_gap; ++n) {
-    TRY(const auto there, stored_entry(wallet, roles::entry_id(vault->key, n)));
-    if (!there) continue;
-    pat::adopt_entry(step, {wallet.net(), account->key}, n, *there);
-    next = n + 1;
-    step.put(pat::next_entry, pat::only, next);
-  }
-  return wallet.commit(step);
-}
-
-Result<bool> is_operation_overtaken(Wallet& wallet, const med::IndexOperation& operation, bool is_number_used) {
-  if (const auto id = pat::entry_changed_by(operation)) {
-    TRY(const auto there, stored_entry(wallet, *id));
-    return pat::is_overtaken(operation, is_number_used, there);
-  }
-  const auto* const named = std::get_if<med::SetSlot>(&operation);
-  if (named == nullptr || !is_number_used) return false;
-  TRY(const PatientAccount* const account, wallet.account());
-  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
-  return !index || !index->slot || index->slot->slot != named->slot;
-}
-
 Result<bool> is_call_overtaken(Wallet& wallet, const Call& call, bool is_number_used) {
-  for (const med::IndexOperation& operation : pat::operations_in(call)) {
-    TRY(const bool is_lost, is_operation_overtaken(wallet, operation, is_number_used));
-    if (is_lost) return true;
+  const std::vector<med::IndexOperation> operations = pat::operations_in(call);
+  std::vector<roles::EntryId> ids;
+  for (const med::IndexOperation& operation : operations) {
+    if (const auto id = pat::entry_changed_by(operation)) ids.push_back(*id);
+  }
+  TRY(const auto entries, stored_entries(wallet, ids));
+  auto there = entries.begin();
+  for (const med::IndexOperation& operation : operations) {
+    const auto* const named = std::get_if<med::SetSlot>(&operation);
+    if (named == nullptr && pat::is_overtaken(operation, is_number_used, *there++)) return true;
+    // A later call of this wallet may have replaced an earlier slot.
+    if (named == nullptr || !is_number_used || pat::vault_of(wallet.step())->call != call.number) continue;
+    TRY(const auto index, stored_index(wallet));
+    if (!index || !index->slot || index->slot->slot != named->slot) return true;
   }
   return false;
 }
@@ -161,34 +99,6 @@ std::set<Identity> older_hospitals(Wallet& wallet, std::span<const pat::HeldReco
   return all;
 }
 
-// Writes as many entries as there is room for calls: of records that have none, and then of those whose entry is out
-// of date.
-Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
-  const roles::WriteSet step = wallet.step();
-  std::vector<pat::HeldRecord> missing = pat::records_to_index(step);
-  std::vector<pat::HeldRecord> written = pat::records_to_write_anew(step);
-  TRY(const IndexRoom room, room_for(wallet, missing.size() + written.size()));
-  if (room.operations == 0 || !pat::has_room_for_entries(step)) return add_calls(wallet, next, {});
-  missing.resize(std::min({missing.size(), room.operations, pat::room_in_index(step, room.is_extended)}));
-  const std::set<Identity> older = older_hospitals(wallet, missing, written);
-  written = pat::records_to_write_anew(step, older);
-  written.resize(std::min(written.size(), room.operations - missing.size()));
-
-  std::vector<pat::RecordToIndex> records;
-  const auto add = [&](pat::HeldRecord& record, std::uint32_t version) {
-    auto words = record_keywords(step, record);
-    const bool has_slot_token = !older.contains(record.name().hospital);
-    records.push_back({std::move(record), std::move(words), version, has_slot_token});
-  };
-  for (pat::HeldRecord& record : missing) add(record, 1);
-  for (pat::HeldRecord& record : written) {
-    const std::uint32_t n = step.get(pat::indexed_records, record.htxm())->n;
-    TRY(const auto there, stored_entry(wallet, roles::entry_id(pat::vault_of(step)->key, n)));
-    add(record, there ? there->version + 1 : 1);
-  }
-  return add_calls(wallet, next, records, room.is_extended);
-}
-
 // Tells hospitals that they are to take no older tokens any more. One that does not answer, or runs release 0.1.0, is
 // told the next time.
 Result<void> retire_tokens(Wallet& wallet) {
@@ -205,37 +115,179 @@ Result<void> retire_tokens(Wallet& wallet) {
   return {};
 }
 
-// Gives the new keyslot to the hospitals that are to hold it.
-Result<void> hand_out_slot(Wallet& wallet) {
-  const auto vault = pat::vault_of(wallet.step());
-  if (!vault->slot.keyslot) return leave_slot(wallet);
-  for (const Identity& holder : vault->holders.items) {
-    TRY_VOID(wallet.hospitals().ask<roles::Done>(holder, roles::StoreKeyslot{*vault->slot.keyslot}));
+// Makes the calls that can follow one final state of MED.
+class IndexRound {
+ public:
+  static Result<IndexRound> begin(Wallet& wallet) {
+    TRY(const std::uint64_t next, next_call(wallet));
+    TRY_VOID(check_slot(wallet));
+    TRY(const pat::IndexSize size, index_size(wallet));
+    TRY(const PatientAccount* const account, wallet.account());
+    return IndexRound(wallet, {wallet.net(), account->key, size.is_extended}, next, size);
   }
-  roles::WriteSet step = wallet.step();
-  pat::slot_is_held(step);
-  return wallet.commit(step);
-}
 
-// Deletes as many old entries as there is room for calls.
-Result<void> delete_old_entries(Wallet& wallet, std::uint64_t next) {
-  TRY(const PatientAccount* const account, wallet.account());
-  roles::WriteSet step = wallet.step();
-  pat::leave_out_replaced(step);
-  TRY(const IndexRoom room, room_for(wallet, pat::entries_to_delete(step).size()));
-  std::vector<roles::EntryId> ids;
-  for (const roles::EntryId& id : pat::entries_to_delete(step, room.is_extended)) {
-    if (ids.size() == room.operations) break;
-    TRY(const auto there, stored_entry(wallet, id));
-    if (there) {
-      ids.push_back(id);
-    } else {
-      step.erase(pat::old_entries, id);  // a wallet that was restored has forgotten that it went
-    }
+  // Takes a pending slot as far as it can go without a block.
+  Result<void> switch_slot() {
+    const bool is_matching = pat::has_matching_slot(wallet_.step());
+    if (!is_matching) TRY_VOID(settle_hospital_entries());
+    if (pat::is_slot_due(wallet_.step())) TRY_VOID(hand_out_slot(wallet_));
+    const auto vault = pat::vault_of(wallet_.step());
+    if (vault->is_on_med || !vault->is_held) return {};
+    if (!vault->call) TRY_VOID(add_slot_calls());
+    return is_matching ? hand_over_calls(wallet_) : Result<void>();
   }
-  pat::delete_entries(step, {wallet.net(), account->key, room.is_extended}, next, ids, wallet.rng());
-  return wallet.commit(step);
-}
+
+  // Writes, deletes or confirms the hospitals' own entries, as far as there is room for calls.
+  Result<void> settle_hospital_entries() {
+    TRY(const auto due, hospital_entries_due());
+    roles::WriteSet step = wallet_.step();
+    for (const pat::StoredHospitalEntry& one : due) {
+      if (pat::calls_to_submit(step).size() >= calls_at_once) break;
+      pat::settle_hospital_entry(step, account_, next_, one.hospital, one.stored, wallet_.rng());
+    }
+    return wallet_.commit(step);
+  }
+
+  // Deletes a page of old entries, and writes a page of new ones.
+  Result<void> update_entries() {
+    if (room_for_operations() == 0 || !pat::has_room_for_entries(wallet_.step())) return {};
+    TRY(const bool knows_all, adopt_entries());
+    if (!knows_all) return {};
+    roles::WriteSet step = wallet_.step();
+    pat::leave_out_replaced(step);
+    std::vector<pat::HeldRecord> missing = pat::records_to_index(step);
+    const std::size_t room = pat::room_in_index(step, size_);
+    const bool is_idle = !step.has_under(pat::calls, {});
+    if (is_idle && (missing.size() > room || (missing.size() < room && step.has_under(pat::index_overflow, {})))) {
+      std::vector<pat::HeldRecord> all = pat::indexable_records(step);
+      put_best_first(step, all, wall_clock());
+      pat::keep_best(step, all, size_);
+      missing = pat::records_to_index(step);
+    }
+    TRY_VOID(wallet_.commit(step));
+    // A slot of version 1 or 2 waits for all entries, so its predecessor's have to make room.
+    TRY_VOID(delete_old_entries(is_idle ? missing.size() - std::min(missing.size(), room) : 0));
+    return write_entries(std::move(missing));
+  }
+
+ private:
+  IndexRound(Wallet& wallet, pat::MedAccount account, std::uint64_t next, pat::IndexSize size)
+      : wallet_(wallet), account_(account), next_(next), size_(size) {}
+
+  [[nodiscard]] std::size_t room_for_operations() const {
+    const std::size_t calls = calls_at_once - std::min(calls_at_once, pat::calls_to_submit(wallet_.step()).size());
+    return size_.is_extended ? std::min(calls * med::IndexLimits::operations, operations_of_round) : calls;
+  }
+
+  Result<std::vector<std::optional<SealedEntry>>> numbered_entries(std::span<const std::uint32_t> numbers) {
+    const auto vault = pat::vault_of(wallet_.step());
+    std::vector<roles::EntryId> ids;
+    for (const std::uint32_t n : numbers) ids.push_back(roles::entry_id(vault->key, n));
+    return stored_entries(wallet_, ids);
+  }
+
+  Result<std::vector<pat::StoredHospitalEntry>> hospital_entries_due() {
+    std::vector<pat::StoredHospitalEntry> due;
+    std::vector<roles::EntryId> ids;
+    for (const Identity& hospital : pat::hospital_entries_due(wallet_.step())) {
+      due.push_back({hospital, {}});
+      ids.push_back(roles::hospital_entry_id(pat::vault_of(wallet_.step())->key, hospital));
+    }
+    TRY(auto entries, stored_entries(wallet_, ids));
+    for (std::size_t i = 0; i < due.size(); ++i) due[i].stored = std::move(entries[i]);
+    return due;
+  }
+
+  // Takes over entries that another device wrote, or that a restored wallet has forgotten: MED never takes one that is
+  // there already, nor any call after it. Returns false if that has to go on in the next round.
+  Result<bool> adopt_entries() {
+    constexpr std::size_t page = 256, most_pages = 8, longest_gap = 9;
+    const std::size_t ahead =
+        std::min(pat::records_to_index(wallet_.step()).size(), operations_of_round) + (has_several_devices(wallet_) ? longest_gap : 0);
+    if (ahead == 0 || size_.entries == 0) return true;
+    for (std::size_t pages = 0; pages < most_pages; ++pages) {
+      roles::WriteSet step = wallet_.step();
+      const std::vector<std::uint32_t> numbers = pat::entries_to_compare(step, ahead, page);
+      TRY(const auto entries, numbered_entries(numbers));
+      const bool has_found = pat::take_compared(step, account_, numbers, entries);
+      TRY_VOID(wallet_.commit(step));
+      if (!has_found && numbers.size() < page) return true;
+    }
+    return false;
+  }
+
+  // Keeps the best `most` of these records, as far as the index has room. A few that all fit need no ranking.
+  void choose(roles::WriteSet& step, std::vector<pat::HeldRecord>& missing, std::size_t most) const {
+    most = std::min(most, pat::room_in_index(step, size_));
+    if (most > 0 && missing.size() > std::min(most, calls_at_once / 2)) put_best_first(step, missing, wall_clock());
+    missing.resize(std::min(missing.size(), most));
+  }
+
+  Result<void> add_slot_calls() {
+    std::vector<pat::HeldRecord> page;
+    // A first slot replaces no index, so its entries may follow it.
+    if (wallet_.step().has_under(pat::old_entries, {})) {
+      TRY_VOID(delete_old_entries(pat::shortage_in_index(wallet_.step(), size_)));
+      TRY(const bool knows_all, adopt_entries());
+      if (knows_all && pat::has_matching_slot(wallet_.step())) page = pat::records_to_index(wallet_.step());
+    }
+    TRY(const auto hospitals, hospital_entries_due());
+    roles::WriteSet step = wallet_.step();
+    choose(step, page, pat::first_index_page);
+    std::vector<pat::RecordToIndex> records;
+    const std::vector<Identity> linked = pat::visited(step);
+    for (const pat::HeldRecord& record : page) {
+      // A hospital that has lost the link must not hold up the card.
+      if (std::ranges::count(linked, record.name().hospital) > 0) records.push_back({record, record_keywords(step, record)});
+    }
+    const auto added = pat::add_slot_calls(step, account_, next_, records, hospitals, wallet_.rng());
+    if (!added) return wallet_.refused(Phrase::not_published, added.error());
+    wallet_.calls_offered = {};
+    return wallet_.commit(step);
+  }
+
+  Result<void> delete_old_entries(std::size_t shortage) {
+    roles::WriteSet step = wallet_.step();
+    std::vector<roles::EntryId> old = pat::entries_to_delete(step, shortage), ids;
+    old.resize(std::min(old.size(), room_for_operations()));
+    TRY(const auto entries, stored_entries(wallet_, old));
+    for (std::size_t i = 0; i < old.size(); ++i) {
+      if (entries[i]) ids.push_back(old[i]);
+      step.erase(pat::old_entries, old[i]);
+    }
+    pat::delete_entries(step, account_, next_, ids, wallet_.rng());
+    return wallet_.commit(step);
+  }
+
+  // Writes entries of records that have none, and then of those whose entry is out of date.
+  Result<void> write_entries(std::vector<pat::HeldRecord> missing) {
+    const std::size_t room = room_for_operations();
+    std::vector<pat::HeldRecord> written = pat::records_to_write_anew(wallet_.step());
+    const std::set<Identity> older = older_hospitals(wallet_, missing, written);
+    roles::WriteSet step = wallet_.step();
+    choose(step, missing, room);
+    if (!older.empty()) written = pat::records_to_write_anew(step, older);
+    written.resize(std::min(written.size(), room - missing.size()));
+    std::vector<std::uint32_t> numbers;
+    for (const pat::HeldRecord& record : written) numbers.push_back(step.get(pat::indexed_records, record.htxm())->n);
+    TRY(const auto entries, numbered_entries(numbers));
+
+    std::vector<pat::RecordToIndex> records;
+    const auto add = [&](const pat::HeldRecord& record, std::uint32_t version) {
+      records.push_back({record, record_keywords(step, record), version, !older.contains(record.name().hospital)});
+    };
+    for (const pat::HeldRecord& record : missing) add(record, 1);
+    for (std::size_t i = 0; i < written.size(); ++i) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
+    const auto added = pat::add_calls(step, account_, next_, records, calls_at_once, wallet_.rng());
+    if (!added) return wallet_.refused(Phrase::not_published, added.error());
+    return wallet_.commit(step);
+  }
+
+  Wallet& wallet_;
+  pat::MedAccount account_;
+  std::uint64_t next_;
+  pat::IndexSize size_;
+};
 
 // Says whether all is handed in. What is in a block is waited for until that is anchored; what is in none is not, nor
 // is what is only written anew.
@@ -243,30 +295,38 @@ bool is_published(const roles::WriteSet& step) {
   const auto vault = pat::vault_of(step);
   const bool is_awaited = std::ranges::any_of(
       pat::records_of(step), [](const pat::HeldRecord& one) { return one.on_med && !one.on_med->is_final && !one.erased; });
-  return !is_awaited && vault->call && pat::records_to_index(step).empty() && pat::entries_to_delete(step).empty() &&
+  return !is_awaited && vault->call && pat::records_to_index(step).empty() && !step.has_under(pat::old_entries, {}) &&
          pat::hospital_entries_due(step).empty();
 }
 
 // Says whether nothing is left to do, as far as the wallet knows by itself.
 bool is_up_to_date(roles::WriteSet step) {
+  if (!pat::vault_of(step)->is_on_med || step.has_under(pat::calls, {})) return false;
+  if (pat::is_loading(step)) return true;
   pat::leave_out_replaced(step);  // the step is dropped
-  return pat::count_outside_index(step) == 0 && pat::vault_of(step)->is_on_med && pat::calls_to_submit(step).empty() &&
-         pat::records_to_write_anew(step).empty() && pat::entries_to_delete(step).empty() && pat::hospitals_to_tell(step).empty() &&
-         pat::hospital_entries_due(step).empty();
+  return pat::count_outside_index(step) == 0 && pat::records_to_write_anew(step).empty() && pat::entries_to_delete(step).empty() &&
+         pat::hospitals_to_tell(step).empty() && pat::hospital_entries_due(step).empty();
+}
+
+bool has_reached(const roles::WriteSet& step, Until until) {
+  const bool is_active = pat::vault_of(step)->is_on_med;
+  const bool is_long =
+      pat::is_loading(step) || pat::records_to_index(step).size() + pat::entries_to_delete(step).size() > operations_of_round;
+  if (until != Until::handed_in && is_active && is_long) return true;
+  return is_published(step) && (until != Until::active || (is_active && !step.has_under(pat::calls, {})));
 }
 
 Result<void> make_round(Wallet& wallet) {
-  TRY_VOID(look_at_records(wallet));
-  TRY(const std::uint64_t next, next_call(wallet));
-  TRY_VOID(check_slot(wallet));
-  // A new keyslot waits for these calls, as it does for the entries of records.
-  TRY_VOID(settle_hospital_entries(wallet, next));
-  if (pat::is_slot_due(wallet.step())) TRY_VOID(hand_out_slot(wallet));
-  TRY_VOID(adopt_entries(wallet));
-  TRY_VOID(delete_old_entries(wallet, next));
+  const bool has_all_records = !pat::is_loading(wallet.step());
+  if (has_all_records) TRY_VOID(look_at_records(wallet));
+  TRY(IndexRound round, IndexRound::begin(wallet));
   auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
-  TRY_VOID(write_entries(wallet, next));
-  TRY_VOID(retire_tokens(wallet));
+  TRY_VOID(round.switch_slot());
+  TRY_VOID(round.settle_hospital_entries());
+  const auto updated = has_all_records ? round.update_entries() : Result<void>();
+  TRY_VOID(submit_calls(wallet));
+  TRY_VOID(updated);
+  if (has_all_records) TRY_VOID(retire_tokens(wallet));
   return kept;
 }
 
@@ -288,32 +348,9 @@ Result<void> undo_overtaken_calls(Wallet& wallet, std::uint64_t next) {
   return {};
 }
 
-Result<void> leave_slot(Wallet& wallet) {
-  TRY(const roles::Card card, wallet.card());
-  const pat::SlotSetting setting{wallet.chains().hospitals(), card.relay};
-  const auto vault = pat::vault_of(wallet.step());
-  const std::vector<Identity> places = pat::places_for_slot(*vault, setting);
-  std::vector<Identity> keepers;
-  std::string troubles;
-  for (const Identity& hospital : places) {
-    if (keepers.size() == med::IndexLimits::holders) break;
-    bool had_it = vault->is_held && std::ranges::count(vault->holders.items, hospital) > 0;
-    const auto left = leave_slot_at(wallet, hospital, {card, vault->slot.matching, {}}, places, had_it);
-    if (left || had_it) keepers.push_back(hospital);
-    if (!left) troubles += "\n  " + wallet.say(left.error());
-  }
-  roles::WriteSet step = wallet.step();
-  const auto kept = pat::slot_is_kept(step, setting, keepers, troubles.empty(), wall_clock());
-  TRY_VOID(wallet.commit(step));
-  if (!kept)
-    return wallet.fail(Phrase::too_few_keepers, {std::to_string(keepers.size()), std::to_string(setting.least_keepers()), troubles});
-  return {};
-}
-
 Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet) {
   TRY_VOID(next_call(wallet));
-  TRY(const PatientAccount* const account, wallet.account());
-  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
+  TRY(const auto index, stored_index(wallet));
   const auto vault = pat::vault_of(wallet.step());
   const bool is_named = index && index->slot;
   if (!vault && !is_named) return threshold::Locks();
@@ -330,28 +367,12 @@ Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet) {
 Result<void> check_slot(Wallet& wallet) {
   const auto vault = pat::vault_of(wallet.step());
   if (!vault || !vault->is_on_med) return {};
-  TRY(const PatientAccount* const account, wallet.account());
-  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
+  TRY(const auto index, stored_index(wallet));
   if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
   roles::WriteSet step = wallet.step();
   pat::remember_token_slot(step, index->slot->slot);
   TRY_VOID(wallet.commit(step));
   return wallet.fail(Phrase::newer_slot);
-}
-
-void deposit_slot(Wallet& wallet) {
-  const auto card = wallet.card();
-  const auto vault = pat::vault_of(wallet.step());
-  bool had_it = false;
-  for (const Identity& hospital : vault->holders.items) {
-    if (!card || leave_slot_at(wallet, hospital, {*card, vault->slot.matching, {}}, {}, had_it)) return;
-  }
-}
-
-bool is_slot_upkeep_due(Wallet& wallet) {
-  if (!pat::has_matching_slot(wallet.step())) return false;
-  const auto card = wallet.card();
-  return card && pat::is_upkeep_due(wallet.step(), {wallet.chains().hospitals(), card->relay}, wall_clock());
 }
 
 void look_for_custody(Wallet& wallet) {
@@ -368,11 +389,19 @@ Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
   return NodeClient(wallet.chains().member().credentials(), {{hospital, address}}, roles::most_record_response).protocol();
 }
 
+Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
+  if (!pat::vault_of(step)) return {};
+  TRY(const pat::IndexSize size, index_size(wallet));
+  pat::retire_unknown_entries(step, size);
+  std::vector<pat::HeldRecord> all = pat::indexable_records(step);
+  put_best_first(step, all, wall_clock());
+  return {};
+}
+
 Result<void> publish_slot(Wallet& wallet) {
-  TRY_VOID(hand_out_slot(wallet));
-  TRY(const std::uint64_t next, next_call(wallet));
-  TRY_VOID(settle_hospital_entries(wallet, next));
-  return add_calls(wallet, next, {});
+  TRY(IndexRound round, IndexRound::begin(wallet));
+  TRY_VOID(round.switch_slot());
+  return submit_calls(wallet);
 }
 
 // A round leaves open what it began before a block of MED was final, so rounds follow each other.
@@ -380,13 +409,15 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (!pat::vault_of(wallet.step())) return {};
   TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
-  if (is_once && is_up_to_date(wallet.step()) && !is_slot_upkeep_due(wallet)) return {};
+  if (is_once && (wallet.index_settled == wallet.version() || is_up_to_date(wallet.step())) && !is_slot_upkeep_due(wallet)) {
+    wallet.index_settled = wallet.version();
+    return {};
+  }
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
   while (true) {
     TRY_VOID(make_round(wallet));
-    const bool is_active = pat::vault_of(wallet.step())->is_on_med && pat::calls_to_submit(wallet.step()).empty();
-    if (is_once || (is_published(wallet.step()) && (is_active || until == Until::handed_in))) return {};
+    if (is_once || has_reached(wallet.step(), until)) return {};
     if (Clock::now() > end) return wallet.fail(Phrase::publish_slow);
     const std::size_t missing = pat::count_outside_index(wallet.step());
     if (told != missing)

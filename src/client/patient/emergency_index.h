@@ -8,16 +8,6 @@
 
 namespace caduceus {
 
-// Leaves a patient's keyslot of version 3 at the hospitals (docs/protocol.md §13).
-// Asks the members to keep the slot, until as many have it as MED can name. One that had it before and does not answer
-// now stays named. Failure: fewer than 2k − 1 have it; neither the wallet nor a hospital has its bytes.
-[[nodiscard]] Result<void> leave_slot(Wallet& wallet);
-// Tries to leave a new slot at one hospital before it is due, so that a recovered wallet can finish the change.
-// REQUIRES: no earlier slot is on its way to MED; a hospital keeps only one that MED does not name.
-void deposit_slot(Wallet& wallet);
-// Says whether leave_slot() is due again, for a slot that is on MED.
-[[nodiscard]] bool is_slot_upkeep_due(Wallet& wallet);
-
 // Asks SUP whether the hospitals hold the vault's key, for as long as that would be news to a patient with an older slot.
 void look_for_custody(Wallet& wallet);
 
@@ -29,8 +19,12 @@ void look_for_custody(Wallet& wallet);
 // what it writes. Readings by tokens of the newer slot are hers all the same.
 [[nodiscard]] Result<void> check_slot(Wallet& wallet);
 
-// Until says what is waited for: that all calls are handed in, or also that a final block names the keyslot.
-enum class Until : std::uint8_t { handed_in, active };
+// Until says what is waited for.
+enum class Until : std::uint8_t {
+  handed_in,  // MED has been given all calls
+  replaced,  // likewise, or the keyslot is final and a long index is left to later syncs
+  active,  // likewise, but the calls of a short index are final, too
+};
 
 // Puts into the index what is missing, writes anew what is out of date, and takes out what was corrected, withdrawn or
 // erased. MED takes so many calls of an account at a time; the rest goes as these become final, for as long as
@@ -38,8 +32,10 @@ enum class Until : std::uint8_t { handed_in, active };
 // Without biometrics there is no index, and nothing is done.
 [[nodiscard]] Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience, Until until = Until::handed_in);
 
-// Gives a new keyslot to the hospitals that are to hold it, and then to MED, without waiting for a block. REQUIRES: the
-// slot is due (is_slot_due()).
+// Does the slow part of a change of keyslot, in the step that will make the change: ranks the records for the first page, and
+// notes the entries to delete.
+[[nodiscard]] Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step);
+// Gives a new keyslot that is due to its holders and to MED, without waiting for a block.
 [[nodiscard]] Result<void> publish_slot(Wallet& wallet);
 // Returns the protocol that a hospital's program speaks: 1 is that of release 0.1.0, which cannot hold a keyslot of
 // today.

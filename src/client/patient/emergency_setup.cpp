@@ -1,6 +1,7 @@
 #include "client/patient/emergency_setup.h"
 
 #include "client/network/custody_reader.h"
+#include "client/patient/devices.h"
 #include "client/patient/emergency_choices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
@@ -39,12 +40,11 @@ struct LockChange {
     // MED names the slot's keepers, so they are drawn by chance: they are to say nothing of where the patient is treated.
     if (first.empty() && before) first = before->holders.items;
     if (const auto members = wallet.chains().hospitals(); first.empty()) first = {members[wallet.rng().bytes<1>()[0] % members.size()]};
+    TRY_VOID(prepare_new_vault(wallet, step));
     if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wall_clock(), wallet.rng()))
       return wallet.fail(Phrase::too_many_locks);
     TRY_VOID(wallet.commit(step));
-    TRY_VOID(tell_choices(wallet));
-    if (before && before->is_on_med) deposit_slot(wallet);
-    return {};
+    return tell_choices(wallet);
   }
 };
 
@@ -60,7 +60,11 @@ struct WaitOption {
 // The change is stored, so what fails from here on is tried again by each sync.
 Reported<EmergencySetupOutput> activate(Wallet& wallet, WaitOption wait) {
   Reported<EmergencySetupOutput> report;
-  const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(wait.seconds), Until::active);
+  auto done = publish_slot(wallet);
+  // The patient's other devices take the change from the backup, and stop writing the earlier index.
+  keep_recoverable(wallet, report.troubles);
+  if (note_device(wallet)) share_changes(wallet);
+  if (done) done = bring_index_up_to_date(wallet, std::chrono::seconds(wait.seconds), Until::active);
   if (!done) report.troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));
   keep_recoverable(wallet, report.troubles);
   report.output = say_emergency_setup(wallet, report);
@@ -69,6 +73,7 @@ Reported<EmergencySetupOutput> activate(Wallet& wallet, WaitOption wait) {
 
 struct EmergencyCardInput {
   bool is_new = false;
+  bool is_renewed = false;
   bool is_offline = false;
   std::filesystem::path out;
   ReplaceOption replace;
@@ -76,7 +81,9 @@ struct EmergencyCardInput {
 
   void declare(const Command& command) {
     const auto anew = command.add_flag("--new", is_new, "Create a new card, which cancels the old one");
-    command.add_flag("--offline", is_offline, "Only show the card, if there is one").excludes(anew);
+    const auto renew =
+        command.add_flag("--renew", is_renewed, "Create a new card; the old one works until the new one does").excludes(anew);
+    command.add_flag("--offline", is_offline, "Only show the card, if there is one").excludes(anew).excludes(renew);
     command.add_option("--out", out, "Write the code to this file instead of showing it").makes_file();
     replace.declare(command);
     wait.declare(command);
@@ -92,11 +99,13 @@ struct EmergencyCardOutput {
 
 Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
   Reported<EmergencyCardOutput> report;
-  if (!input.is_offline && !input.is_new) TRY_VOID(follow_other_devices(wallet));
-  if (!input.is_offline && (input.is_new || input.replace.is_given || !pat::own_card(wallet.step()))) {
+  const bool replaces_card = input.is_new || input.is_renewed;
+  if (!input.is_offline && !replaces_card) TRY_VOID(follow_other_devices(wallet));
+  if (!input.is_offline && (replaces_card || input.replace.is_given || !pat::own_card(wallet.step()))) {
     TRY(LockChange change, LockChange::begin(wallet, input.replace));
-    if (!input.is_new && std::ranges::count(change.locks.names(), threshold::ScanKind::card, &threshold::LockName::kind) > 0)
+    if (!replaces_card && std::ranges::count(change.locks.names(), threshold::ScanKind::card, &threshold::LockName::kind) > 0)
       return wallet.fail(Phrase::card_is_elsewhere);
+    if (!input.is_renewed) pat::cancel_cards(change.step, change.locks);
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());
     const auto activated = activate(wallet, input.wait);
@@ -199,8 +208,14 @@ EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report) {
   const std::vector<threshold::LockName> locks = pat::own_locks(wallet.step());
   const bool is_pending = vault && !vault->is_on_med;
   report.say(wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks));
-  if (is_pending) report.say(wallet.say(Phrase::slot_is_pending));
-  EmergencySetupOutput output{{}, is_pending, pat::setup_of(wallet.step()).changed, say_choices(wallet, report)};
+  const bool is_handed_over = pat::is_handed_over(wallet.step());
+  if (is_pending) report.say(wallet.say(is_handed_over ? Phrase::slot_is_handed_over : Phrase::slot_is_pending));
+  EmergencySetupOutput output{{},
+                              is_pending,
+                              is_handed_over,
+                              pat::is_card_waiting(wallet.step()),
+                              pat::setup_of(wallet.step()).changed,
+                              say_choices(wallet, report)};
   for (const threshold::LockName& lock : locks) output.locks.push_back(patient_lock(lock));
   return output;
 }

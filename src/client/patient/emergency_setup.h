@@ -31,9 +31,11 @@ struct ReplaceOption {
 struct EmergencySetupOutput {
   std::vector<PatientLock> locks;
   bool locks_pending = false;
+  bool locks_handed_over = false;  // hospitals complete the pending change
+  bool card_waits = false;  // a new card will not work unless the wallet stays open
   Time locks_changed;
   Flattened<EmergencyChoicesOutput> choices;
-  CADUCEUS_KEYS(EmergencySetupOutput, locks, locks_pending, locks_changed, choices);
+  CADUCEUS_KEYS(EmergencySetupOutput, locks, locks_pending, locks_handed_over, card_waits, locks_changed, choices);
 };
 
 // Says and returns the locks, whether they are active yet, and the choices. It asks nobody.

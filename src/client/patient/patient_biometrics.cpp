@@ -92,6 +92,7 @@ Result<int> make_vault(Wallet& wallet, const threshold::Scan& scan, std::vector<
     if (!custody) TRY_VOID(prepare(wallet, holder));
   }
   roles::WriteSet made = wallet.step();
+  TRY_VOID(prepare_new_vault(wallet, made));
   const auto enrolled =
       custody ? pat::enrol_by_matching(made, wallet.self(), custody->vault().public_key(), scans, holders, wallet.rng())
               : pat::enrol_biometrics(made, wallet.self(), scans, holders, wallet.rng()).map([](const roles::StoreKeyslot&) {});
@@ -108,11 +109,9 @@ Result<Reported<BiometricsOutput>> enrol(Wallet& wallet, const EnrolInput& input
   }
   if (holders.size() > med::IndexLimits::holders) return wallet.refused(Phrase::not_enrolled, Reject::index_holders);
   TRY(const int version, make_vault(wallet, scan, holders, input.replace));
-  if (pat::is_slot_due(wallet.step())) {
-    TRY_VOID(publish_slot(wallet));
-  } else {
-    TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(usual_patience)));
-  }
+  TRY_VOID(publish_slot(wallet));
+  if (wallet.step().has_under(pat::old_entries, {}))
+    TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(usual_patience), Until::replaced));
   const auto vault = pat::vault_of(wallet.step());
   std::vector<std::string> keepers;
   for (const Identity& holder : vault->holders.items) keepers.push_back(short_name(holder));

@@ -72,7 +72,7 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
     all.push_back(wallet.say(Phrase::warns_no_index));
   } else if (const auto vault = pat::vault_of(wallet.step());
              !vault->is_on_med && vault->slot.hash() == pat::setup_of(wallet.step()).slot) {
-    all.push_back(wallet.say(Phrase::warns_locks_pending));
+    all.push_back(wallet.say(pat::is_handed_over(wallet.step()) ? Phrase::slot_is_handed_over : Phrase::warns_locks_pending));
   } else if (missing > 0) {
     all.push_back(wallet.say(Phrase::warns_not_in_index, {std::to_string(missing)}));
   }

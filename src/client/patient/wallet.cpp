@@ -10,7 +10,7 @@
 #include "core/med/emr_index.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/emergency_scan.h"
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_locks.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -197,6 +197,7 @@ Result<std::uint64_t> next_call(Wallet& wallet) {
   TRY_VOID(undo_overtaken_calls(wallet, next));
   roles::WriteSet step = wallet.step();
   pat::calls_are_final(step, next);
+  if (const auto vault = pat::vault_of(step); vault && vault->is_on_med) pat::note_handed_over(step);
   TRY_VOID(wallet.commit(step));
   return next;
 }

@@ -76,6 +76,8 @@ class Wallet final : public Session {
   Time names_asked;  // when refresh_names() last asked
   Time readings_tried{};  // when renew_readings() last went through all records
   Time consents_troubled;  // when look_after_consents() last failed
+  Time calls_offered;  // when the holders were last asked to complete a change of slot
+  std::optional<std::uint64_t> index_settled;  // the version() at which the index was up to date
   Time slot_compared;  // when follow_other_devices() last found all well
   Time backup_fetched;  // when it last looked for a keyslot or a code that another device has announced
 

@@ -45,6 +45,7 @@
   X(holder_wanted, "name at least one hospital with --holder")                                                                                                                                                        \
   X(no_such_lock, "{0} is not set up. You have: {1}")                                                                                                                                                                 \
   X(locks_label, "opens in an emergency")                                                                                                                                                                             \
+  X(slot_is_handed_over, "Not active yet: the hospitals complete it in a few minutes, even if you close the app.")                                                                                                    \
   X(slot_is_pending, "Not active yet: it takes a few minutes. Sync until this line is gone.")                                                                                                                         \
   X(choices_wait,                                                                                                                                                                                                     \
     "Not confirmed yet by {0}: there a cancelled card may still work, and your choice about being found does not apply yet. Sync again later.")                                                                       \

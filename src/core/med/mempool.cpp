@@ -81,6 +81,22 @@ std::vector<ItemId> Mempool::ids(std::size_t most) const {
   return ids;
 }
 
+Checked<std::vector<SignedCall>> Mempool::missing_calls(std::span<const SignedCall> calls, const State& state,
+                                                        const BlockPlace& next) const {
+  Transition after(state, next);
+  std::vector<SignedCall> missing;
+  for (const SignedCall& one : calls) {
+    const std::uint64_t first = state.next_call(one.call.account);
+    if (one.call.number < first) continue;
+    TRY_VOID(after.apply(one.call));
+    if (contains(id_of(one.call)) || one.call.number - first >= limits_.account_calls) continue;
+    const auto waiting = calls_.find(one.call.account);
+    if (waiting != calls_.end() && waiting->second.contains(one.call.number)) return reject(Reject::call_number);
+    missing.push_back(one);
+  }
+  return missing;
+}
+
 void Mempool::remove(std::map<ItemId, Entry>::iterator entry) {
   if (const auto* bundle = std::get_if<SignedBundle>(&entry->second.item)) {
     bytes_ -= entry->second.size;
@@ -137,8 +153,13 @@ std::vector<const Mempool::Entry*> Mempool::in_turn(const State& parent, const B
   }
   std::ranges::stable_sort(turns, {}, [](const auto& turn) { return turn.first; });
   auto turn = turns.begin();
+  std::map<Identity, std::map<std::uint64_t, ItemId>::const_iterator> next_calls;
   for (const Entry*& entry : order) {
     if (std::holds_alternative<SignedBundle>(entry->item)) entry = (turn++)->second;
+    if (const auto* call = std::get_if<SignedCall>(&entry->item)) {
+      auto& next = next_calls.try_emplace(call->call.account, calls_.at(call->call.account).begin()).first->second;
+      entry = &items_.at((next++)->second);
+    }
   }
   return order;
 }

@@ -53,6 +53,11 @@ class Mempool {
   [[nodiscard]] std::vector<ItemId> ids(std::size_t most) const;
   [[nodiscard]] std::size_t size() const { return items_.size(); }
 
+  // Checks that these calls of one account will follow the state, and returns those that add() would take now. Calls whose
+  // numbers the state has used are skipped. Errors: Reject::call_number if another call waits under a number; Transition's.
+  [[nodiscard]] Checked<std::vector<SignedCall>> missing_calls(std::span<const SignedCall> calls, const State& state,
+                                                               const BlockPlace& next) const;
+
   // Drops what is on chain after a block, or has become invalid.
   void sweep(const State& state, const BlockPlace& next);
 
@@ -76,7 +81,7 @@ class Mempool {
   [[nodiscard]] ItemId keep(const ItemId& id, Item item);
   // Returns what may go into a block above this state. It is in the order of arrival, but each bundle's place goes to
   // the bundle whose turn it is: the one that would be done first if all hospitals filled the block at once, each as
-  // fast as the others.
+  // fast as the others. An account's calls take their places in the order of their numbers.
   [[nodiscard]] std::vector<const Entry*> in_turn(const State& parent, const BlockPlace& place) const;
   void remove(std::map<ItemId, Entry>::iterator entry);
 

@@ -125,6 +125,24 @@ TEST_F(med_mempool, a_call_that_the_contract_refuses_gives_up_its_number) {
   EXPECT_TRUE(add(pool, call(0, 0)));
 }
 
+TEST_F(med_mempool, calls_that_arrive_out_of_order_share_a_block) {
+  Mempool pool;
+  for (const std::uint64_t number : {2U, 0U, 1U}) ASSERT_TRUE(add(pool, call(0, number)));
+  EXPECT_EQ(mine(pool).calls.items.size(), 3U);
+}
+
+TEST_F(med_mempool, kept_calls_are_missing_unless_they_wait_are_mined_or_cannot_succeed) {
+  const std::vector calls{call(0, 0), call(0, 1), call(0, 2)};
+  Mempool pool({.account_calls = 2});
+  ASSERT_TRUE(add(pool, calls[0]));
+  EXPECT_EQ(pool.missing_calls(calls, state, next).value(), std::vector{calls[1]});
+  EXPECT_THAT(pool.missing_calls(std::span(calls).subspan(1), state, next), refused_as(Reject::call_number));
+  mine(pool);
+  EXPECT_EQ(pool.missing_calls(calls, state, next).value(), (std::vector{calls[1], calls[2]}));
+  ASSERT_TRUE(add(pool, call(0, 2)));  // another device's, under another nonce
+  EXPECT_THAT(pool.missing_calls(calls, state, next), refused_as(Reject::call_number));
+}
+
 TEST_F(med_mempool, evidence_has_its_limit) {
   Mempool pool({.evidence = 1});
   ASSERT_TRUE(add(pool, evidence(0)));

@@ -15,7 +15,7 @@ caduceus_library(roles
   USES med sup clinical)
 
 caduceus_library(hospital_roles
-  HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
+  HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/kept_calls.h hospital/hospital_enrolment.h
           hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
@@ -28,7 +28,7 @@ caduceus_library(hospital_roles
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
-  SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
+  SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp

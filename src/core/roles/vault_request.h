@@ -5,6 +5,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/crypto/vault.h"
+#include "core/med/signing.h"
 #include "core/roles/lookup.h"
 #include "core/roles/record_request.h"
 #include "core/threshold/comparison.h"
@@ -86,8 +87,17 @@ struct LookUp {
   EmergencyRequest request;  // of kind "open", about sought_by() the handle
   static auto fields(auto& self, auto visit) { return visit(self.request); }
 };
+// A patient's: the hospital is to submit these calls to MED until they are final. The last one names a slot that the
+// hospital has. Answered by Done.
+struct KeepCalls {
+  static constexpr std::size_t most = 64;
 
-using VaultRequest = std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison, SetChoices, LookUp>;
+  List<med::SignedCall, most, 1> calls;
+  static auto fields(auto& self, auto visit) { return visit(self.calls); }
+};
+
+using VaultRequest =
+    std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison, SetChoices, LookUp, KeepCalls>;
 [[nodiscard]] inline AskVaultHolder about_vault(const VaultRequest& request) { return {{encode(request)}}; }
 
 // Returns the locks of a slot of either version, without verifying them. Errors: as decode().

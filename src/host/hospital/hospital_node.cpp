@@ -66,6 +66,17 @@ ChainAccess::Fate LocalChains::fate_of(const TransactionHash& htxm) const {
   return Fate::absent;
 }
 
+ChainAccess::Fate LocalChains::fate_of_number(const Call& call) const {
+  const med::Chain& chain = med_.node().node().chain();
+  if (call.number < chain.state(chain.anchor().hash).next_call(call.account)) return Fate::final;
+  return call.number < chain.state(chain.best().hash).next_call(call.account) ? Fate::in_block : Fate::absent;
+}
+
+Checked<std::vector<med::SignedCall>> LocalChains::missing_calls(std::span<const med::SignedCall> calls) const {
+  const med::Node& node = med_.node().node();
+  return node.pool().missing_calls(calls, node.chain().state(node.chain().best().hash), node.chain().place_above(node.chain().best()));
+}
+
 std::vector<Bytes32> LocalChains::keyslots_of(const Identity& account) const {
   const med::Chain& chain = med_.node().node().chain();
   std::vector<Bytes32> found;

@@ -58,6 +58,8 @@ class LocalChains : public ChainAccess {
   void speak(Bytes word, std::function<void(const sup::Reply&)> then) override { sup_.speak(std::move(word), std::move(then)); }
   [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem item) override { return med_.node().submit(std::move(item)); }
   [[nodiscard]] Fate fate_of(const TransactionHash& htxm) const override;
+  [[nodiscard]] Fate fate_of_number(const Call& call) const override;
+  [[nodiscard]] Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> calls) const override;
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& account) const override;
   [[nodiscard]] bool is_spent(const Identity& signer, const Slot& slot) const override;
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity& signer, std::uint8_t device, Epoch from) const override;

@@ -68,6 +68,10 @@ class ChainAccess {
   // Returns H(Keyslot) that MED names under a patient's account: the one after the newest block here, and the one before it for as long as no
   // final block has the new one. A patient without an index has none.
   [[nodiscard]] virtual std::vector<Bytes32> keyslots_of(const Identity& account) const = 0;
+  // Says where a call under this one's account and number is, which may be another call.
+  [[nodiscard]] virtual Fate fate_of_number(const Call& call) const = 0;
+  // Does med::Mempool::missing_calls() on the best branch here.
+  [[nodiscard]] virtual Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> calls) const = 0;
   // Tells whether MED will never have what this signer signs under this slot: it is used, its epoch is over, or the signer retired.
   [[nodiscard]] virtual bool is_spent(const Identity& signer, const Slot& slot) const = 0;
   // Returns the newest slot of an epoch from this one on that the signer used on the device, on MED's best branch here.

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_shares.h"
 #include "host/records/record_access.h"
 #include "host/records/record_admin.h"
+#include "host/records/record_calls.h"
 #include "host/records/record_lookups.h"
 #include "host/records/record_vault_parts.h"
 
@@ -315,7 +316,7 @@ void RecordComparisons::on(const RecordCall& call, roles::FinishComparison finis
 
 struct RecordVault::Parts {
   Parts(RecordContext& shared, RecordLetters& mail, std::function<bool()> has_room)
-      : context(shared), letters(mail), slots(shared, std::move(has_room)), comparisons(shared, slots, mail) {}
+      : context(shared), letters(mail), slots(shared, std::move(has_room)), comparisons(shared, slots, mail), calls(shared) {}
 
   void on(const RecordCall& call, roles::KeepSlot keep) { slots.on(call, std::move(keep)); }
   void on(const RecordCall& call, const roles::AskSlot& ask) { slots.on(call, ask); }
@@ -323,6 +324,7 @@ struct RecordVault::Parts {
   void on(const RecordCall& call, roles::BeginComparison begin) { comparisons.on(call, std::move(begin)); }
   void on(const RecordCall& call, roles::FinishComparison finish) { comparisons.on(call, std::move(finish)); }
   void on(const RecordCall& call, const roles::SetChoices& set) { slots.on(call, set); }
+  void on(const RecordCall& call, roles::KeepCalls keep) { calls.on(call, std::move(keep)); }
   void on(const RecordCall& call, const roles::LookUp& ask) { answer_lookup(context, letters, call, ask.request); }
   void on(const RecordCall& call, const roles::AskOpenings& ask) {
     if (call.caller.role != Role::patient) return context.refuse(call, Reject::caller_other);
@@ -333,6 +335,7 @@ struct RecordVault::Parts {
   RecordLetters& letters;
   RecordSlots slots;
   RecordComparisons comparisons;
+  RecordCalls calls;
 };
 
 RecordVault::RecordVault(RecordContext& context, RecordLetters& letters, std::function<bool()> has_room)
@@ -340,7 +343,10 @@ RecordVault::RecordVault(RecordContext& context, RecordLetters& letters, std::fu
 
 RecordVault::~RecordVault() = default;
 
-void RecordVault::start() { parts_->slots.watch(); }
+void RecordVault::start() {
+  parts_->slots.watch();
+  parts_->calls.watch();
+}
 
 void RecordVault::on(RecordCall call, roles::AskVaultHolder ask) {
   context_.work([ask = std::move(ask)](RecordContext::Worker& /*own*/) { return decode<roles::VaultRequest>(ask.message.value); },

@@ -12,7 +12,7 @@ import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
 import { Fingers } from "./fingers.tsx";
-import type { Setup } from "./lock_change.tsx";
+import { type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, recordAddress, useChart, useReport } from "./operations.ts";
 
@@ -51,7 +51,7 @@ function State({ status, onChange }: Setup) {
   );
   const hospitals = formatList(status.unconfirmed_choices.map(hospitalName));
   if (hospitals) return warning(say("not_active"), say("choices_wait", { hospitals }));
-  if (status.locks_pending) return warning(say("not_active"), say("not_active_why"));
+  if (status.locks_pending) return warning(say("not_active"), whyPending(status));
   if (!status.has_biometrics)
     return warning(say("would_see_nothing"), say("first_card_why"), <MakeCard status={status} onChange={onChange} />);
   if (status.enrol_again) {

@@ -1,7 +1,7 @@
 // The emergency card, on paper and for the lock screen.
 import { useEffect, useState } from "preact/hooks";
 import { formatDate } from "../format.ts";
-import { Button, Qr, Troubles } from "../parts/index.ts";
+import { Button, Qr, Tick, Troubles } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
 import { ConfirmedChange, type Setup } from "./lock_change.tsx";
@@ -10,9 +10,23 @@ import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
 import { useRepresented } from "./representative.tsx";
 
+function ReplaceCard({ onChange }: Pick<Setup, "onChange">) {
+  const [isLost, setLost] = useState(false);
+  const replace = async () => {
+    await call("emergency-card", { ...(isLost ? { new: true } : { renew: true }), patience: 0 });
+    setLost(false);
+    await onChange();
+  };
+  return (
+    <ConfirmedChange label={say("new_card")} effect={say(isLost ? "lost_card_why" : "new_card_why")} change={replace}>
+      <Tick label={say("card_is_lost")} isTicked={isLost} onTick={setLost} />
+    </ConfirmedChange>
+  );
+}
+
 export function MakeCard({ status, onChange }: Setup) {
   const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
-  if (status.locks.includes("card")) return <ConfirmedChange label={say("new_card")} effect={say("new_card_why")} change={make} />;
+  if (status.locks.includes("card")) return <ReplaceCard onChange={onChange} />;
   if (status.enrol_again) return <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />;
   return (
     <Button kind="main" onPress={make}>
@@ -26,11 +40,12 @@ export function EmergencyCard({ status, onChange }: Setup) {
   const [showsNumber, setShowsNumber] = useState(false);
   const name = useRepresented();
   const hasCard = status.locks.includes("card");
-  const version = hasCard && status.locks_changed;
+  const version = hasCard && !status.card_waits && status.locks_changed;
   useEffect(() => {
-    if (!version) return setCard(undefined);
+    setCard(undefined);
+    if (!version) return;
     call("emergency-card", { offline: true }).then(
-      ({ report }) => setCard(report),
+      ({ report }) => setCard(report.card_waits ? undefined : report),
       (reason: Error) => setCard({ error: reason.message }),
     );
   }, [version]);
@@ -39,6 +54,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
     <section class={card?.code || showsNumber ? "year on-paper" : "year"}>
       <h2>{name ? say("card_of", { name }) : say("emergency_card")}</h2>
       <Troubles of={{ error: card?.error }} />
+      {status.card_waits && <p role="status">{say("card_waits")}</p>}
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
       <p>{name ? say("their_card_is_key", { name }) : say("card_is_key")}</p>
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}

@@ -1,4 +1,5 @@
 // What the parts of the emergency page share.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Button, Dialog, Form, Notice } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
@@ -9,8 +10,15 @@ export interface Setup {
   onChange: () => Promise<void>;
 }
 
+interface Change {
+  label: string;
+  effect: string;
+  change: () => Promise<unknown>;
+  children?: ComponentChildren;
+}
+
 // A button that first says what will stop working.
-export function ConfirmedChange({ label, effect, change }: { label: string; effect: string; change: () => Promise<unknown> }) {
+export function ConfirmedChange({ label, effect, change, children }: Change) {
   const [isAsking, setAsking] = useState(false);
   return (
     <>
@@ -20,6 +28,7 @@ export function ConfirmedChange({ label, effect, change }: { label: string; effe
       {isAsking && (
         <Dialog title={label} onClose={() => setAsking(false)}>
           <Form send={label} kind="danger" onSend={() => change().then(() => setAsking(false))}>
+            {children}
             <p>{effect}</p>
           </Form>
         </Dialog>
@@ -28,11 +37,13 @@ export function ConfirmedChange({ label, effect, change }: { label: string; effe
   );
 }
 
+export const whyPending = (status: Status) => say(status.locks_handed_over ? "handed_over_why" : "not_active_why");
+
 // Stands wherever a change is made, since a phone shows only a part of the page.
 export function Pending({ status }: Pick<Setup, "status">) {
   return status.locks_pending ? (
     <Notice tone="warning" title={say("not_active")}>
-      {say("not_active_why")}
+      {whyPending(status)}
     </Notice>
   ) : null;
 }

@@ -230,7 +230,10 @@ export const { say, tell, table } = wordsOf({
   usual_purpose: ["treatment", "治疗"],
 
   // Emergencies.
-  new_card_why: ["Your old card, and every photo of it, stops working at once. Keep this app open for a few minutes afterwards: until it has finished, the new card does not work either. Then print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。之后请保持本应用打开几分钟：设置完成之前，新卡也无法使用。完成后请重新打印并更换锁屏。您的指纹不受影响。"],
+  new_card_why: ["Your old card works until the new one does, in a few minutes. Print the new card, and change your lock screen. Your fingerprints stay.", "新卡将在几分钟后生效，在此之前旧卡仍可使用。请打印新卡并更换锁屏。您的指纹不受影响。"],
+  card_is_lost: ["The old card is lost, or somebody else has it", "旧卡已丢失，或在他人手中"],
+  lost_card_why: ["Your old card, and every photo of it, stops working at once. For a few minutes no card works. Print the new card, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效，几分钟内将没有可用的急救卡。请打印新卡并更换锁屏。您的指纹不受影响。"],
+  card_waits: ["Your new card appears here once the hospitals have it. Keep this app open until then.", "医院收到新卡后，新卡会显示在这里。在此之前请保持本应用打开。"],
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital}的{doctor}通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
   first_card_why: ["If you are unconscious, an emergency card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭急救卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
@@ -240,7 +243,8 @@ export const { say, tell, table } = wordsOf({
   finger_lead: ["A doctor can scan your finger to read your records. You will see who did.", "医生扫描您的指纹即可查看病历，事后您会看到是谁。"],
   looked_up: ["{doctor} of {hospital} searched for you in an emergency", "{hospital}的{doctor}在急诊中查找了您"],
   not_active: ["Your change is not active yet", "您的更改尚未生效"],
-  not_active_why: ["Keep this app open until this notice goes. That takes a few minutes, and longer if you have many records.", "请保持本应用打开，直到此提示消失。通常需要几分钟，病历较多时会更久。"],
+  not_active_why: ["Keep this app open until this notice changes. That can take a few minutes.", "请保持本应用打开，直到此提示改变。可能需要几分钟。"],
+  handed_over_why: ["You can close the app. The hospitals complete the change in a few minutes.", "您可以关闭应用，医院将在几分钟内完成更改。"],
   choices_wait: ["{hospitals} did not confirm your last change, so a cancelled card or your earlier choice about being found may still count there. This app keeps trying while it is open.", "{hospitals}尚未确认您的最新更改，已注销的卡或此前的查找设置在该院可能仍然有效。本应用打开期间会继续尝试。"],
   guarded_together: ["It takes several hospitals together to check your card or finger. Every attempt is recorded, and you see it.", "须由几家医院合作才能核验您的卡或指纹。每一次尝试都有记录，您都看得到。"],
   emergency_card: ["Your emergency card", "您的急救卡"],
@@ -287,7 +291,7 @@ export const { say, tell, table } = wordsOf({
   ],
   is_set_up: ["Emergency access is set up.", "紧急授权已设置。"],
   almost_ready: ["Almost ready", "即将就绪"],
-  not_found_yet: ["{n} new {n|record is|records are} still being made available for emergencies. Keep this app open for a few minutes.", "还有 {n} 份新病历正在加入紧急授权，请保持本应用打开几分钟。"],
+  not_found_yet: ["{n} {n|record is|records are} still being added to your emergency list, while this app is open. Doctors need that list only if a hospital cannot list your records itself.", "还有 {n} 份病历正在加入急诊清单，本应用打开时会继续进行。只有医院无法列出您的病历时，医生才需要这份清单。"],
   add_now: ["Add them now", "立即加入"],
   purse_head: ["In an emergency", "紧急情况"],
   purse_text: [

@@ -114,6 +114,13 @@ TEST(EmergencyGrouping, DoesNotDependOnTheOrderOfLearning) {
   }
 }
 
+TEST(EmergencyGrouping, EightyReadsAreOneEmergency) {
+  ConsoleWorld world;
+  world.log(world.commit(EmergencyKind::open), "ann");
+  for (int i = 0; i < 80; ++i) world.log(world.commit(EmergencyKind::read), "ann");
+  EXPECT_EQ(world.emergencies(), "ann 81, ");
+}
+
 TEST(EmergencyGrouping, HasOwnDoctorsAndOwnPatientsOnly) {
   ConsoleWorld world;
   world.put(records_by_place, {ConsoleWorld::patient("ann"), {1, 1}}, {});

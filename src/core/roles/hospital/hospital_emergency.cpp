@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/kept_calls.h"
 
 namespace caduceus::roles {
 namespace {
@@ -131,6 +132,7 @@ Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity&
     if (before) std::erase(kept, before->hash);
   }
   kept.push_back(awaited.hash);
+  if (const auto pending = step.get(kept_calls, patient)) kept.insert(kept.end(), pending->slots.items.begin(), pending->slots.items.end());
   erase_slots_but(step, patient, kept);
   put_long(step, matching_slots, {patient, slot_hash}, slot);
   step.put(awaited_slots, patient, awaited);

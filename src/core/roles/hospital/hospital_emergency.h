@@ -78,8 +78,8 @@ struct SlotSummary {
 };
 using StoredSlot = LongValue<EncodedSlot, SlotSummary>;
 
-// Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which
-// MED is yet to name.
+// Of one patient a hospital keeps the keyslots of version 3 that MED or the kept calls (kept_calls.h) name, and the newest
+// one.
 // Tables 105 to 107, all by patient.
 // With H(slot); each was verified.
 inline constexpr Table<std::pair<Identity, Bytes32>, StoredSlot> matching_slots{hospital_table::matching_slots};

@@ -47,6 +47,7 @@
   X(106, slot_cards, backed_up)                \
   X(107, awaited_slots, backed_up)             \
   X(108, comparison_attempts, backed_up)       \
+  X(112, kept_calls, backed_up)                \
   X(113, bound_keys, backed_up)                \
   X(114, excluded_subjects, backed_up)         \
   X(115, erased_records, backed_up)            \

@@ -7,6 +7,9 @@
 namespace caduceus::roles::patient {
 namespace {
 
+// By H(slot): below this number, the device has looked up each entry that it did not write.
+constexpr Table<Bytes32, std::uint32_t> compared_entries{patient_table::compared_entries};
+
 // Returns no form for an entry that has to be written again.
 std::optional<EntryForm> form_of_adopted(const WriteSet& step, const Vault& vault, const IndexEntry& entry) {
   if (step.get(records_by_hash, entry.htxm) != RecordName{entry.hospital, entry.place}) return std::nullopt;
@@ -77,6 +80,40 @@ void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, con
   }
   step.put(indexed_records, entry->htxm, IndexedRecord{n, 0, true, {form_of_adopted(step, *vault, *entry)}});
   remember_token_slot(step, vault->slot.hash());
+}
+
+std::vector<std::uint32_t> entries_to_compare(const WriteSet& step, std::size_t ahead, std::size_t most) {
+  const std::uint32_t next = step.get(next_entry, only).value_or(0);
+  Bytes is_known(next + ahead);
+  step.for_each_under(indexed_records, {}, [&](const TransactionHash& /*htxm*/, const IndexedRecord& record) {
+    if (record.n < next) is_known[record.n] = 1;
+    return true;
+  });
+  std::vector<std::uint32_t> numbers;
+  const std::uint32_t first = std::min(next, step.get(compared_entries, vault_of(step)->slot.hash()).value_or(0));
+  for (std::uint32_t n = first; n < is_known.size() && numbers.size() < most; ++n) {
+    if (is_known[n] == 0) numbers.push_back(n);
+  }
+  return numbers;
+}
+
+bool take_compared(WriteSet& step, const MedAccount& account, std::span<const std::uint32_t> numbers,
+                   std::span<const std::optional<SealedEntry>> stored) {
+  if (numbers.empty()) return false;
+  const std::vector<EntryId> changing = entries_in_calls(step);
+  std::uint32_t next = step.get(next_entry, only).value_or(0);
+  bool has_any = false;
+  for (std::size_t i = 0; i < numbers.size(); ++i) {
+    if (!stored[i]) continue;
+    has_any = true;
+    next = std::max(next, numbers[i] + 1);
+    if (std::ranges::count(changing, stored[i]->id) == 0) adopt_entry(step, account, numbers[i], *stored[i]);
+  }
+  if (has_any) step.put(next_entry, only, next);
+  const Bytes32 slot = vault_of(step)->slot.hash();
+  const std::uint32_t compared = std::min(next, numbers.back() + 1);
+  if (step.get(compared_entries, slot) != compared) step.put(compared_entries, slot, compared);
+  return has_any;
 }
 
 }  // namespace caduceus::roles::patient

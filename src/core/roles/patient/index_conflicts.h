@@ -17,4 +17,11 @@ void undo_calls(WriteSet& step, std::uint64_t first);
 // REQUIRES: the wallet has a vault.
 void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, const SealedEntry& stored);
 
+// Lists the next numbers under which MED may have entries that this device does not know: those that a backup had no room
+// for, and the first `ahead` unused ones. REQUIRES, as does the next: the wallet has a vault.
+[[nodiscard]] std::vector<std::uint32_t> entries_to_compare(const WriteSet& step, std::size_t ahead, std::size_t most);
+// Adopts what a final block has under these numbers. Returns whether it has any.
+bool take_compared(WriteSet& step, const MedAccount& account, std::span<const std::uint32_t> numbers,
+                   std::span<const std::optional<SealedEntry>> stored);
+
 }  // namespace caduceus::roles::patient

@@ -21,7 +21,7 @@ void note_device_use(WriteSet& step, const Text<0, 128>& name, Time now, Rng& rn
   Device device = before.value_or(Device{{}, now, now, 0, 0, {}});
   if (!name.value.empty()) device.name = name;
   if (distance(device.used, now) >= precision) device.used = now;
-  if (const auto vault = vault_of(step); vault && vault->is_on_med) device.keyslot_made = setup_of(step).changed;
+  if (const auto vault = vault_of(step); vault && (vault->is_on_med || is_handed_over(step))) device.keyslot_made = setup_of(step).changed;
   if (device != before) step.put(devices, *id, device);
 }
 

@@ -1,9 +1,12 @@
 #include "core/roles/patient/patient_index.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
+#include "core/base/sort_by.h"
 #include "core/crypto/hash.h"
+#include "core/med/mempool.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/index_conflicts.h"
@@ -16,10 +19,10 @@ namespace {
 
 // Limits the calls that wait, because they share a recovery backup with the wallet's tables.
 constexpr std::size_t most_waiting_bytes = 64U << 10U;
-// Leaves room in the index for the hospitals' own entries.
-constexpr std::size_t most_record_entries(bool is_extended) {
-  return (is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries) - 256;
-}
+// Is kept free for a new keyslot: one half for its first page, and the other for the hospitals' own entries.
+constexpr std::size_t index_reserve = 256;
+
+constexpr std::size_t excess_over(std::size_t count, std::size_t limit) { return count - std::min(count, limit); }
 
 struct CallMaker {
   WriteSet& step;
@@ -67,14 +70,82 @@ CallMaker calls_after(WriteSet& step, const MedAccount& account, std::uint64_t n
   return {step, account, waiting.empty() ? next : std::max(next, waiting.back().call.number + 1), rng};
 }
 
-Checked<med::PutEntry> entry_of(const WriteSet& step, const MedAccount& account, const Vault& vault, std::uint32_t n,
-                                const RecordToIndex& record, Rng& rng) {
-  const RecordName name = record.record.name();
-  TRY(const auto factors, factors_of(step, name.hospital, {&name.place, 1}));
-  SecretKey token = record.has_slot_token ? emergency_token(factors.front(), vault.slot.hash()) : emergency_token(factors.front());
-  const IndexEntry entry{
-      {entry_keywords(record.record.notice, record.keywords)}, record.record.htxm(), name.hospital, name.place, std::move(token)};
-  return med::PutEntry{seal_entry(vault.key, account.index_key(), entry_id(vault.key, n), record.version, entry, rng)};
+std::vector<med::IndexOperation> waiting_operations(const WriteSet& step) {
+  std::vector<med::IndexOperation> all;
+  for (const med::SignedCall& one : calls_to_submit(step)) {
+    for (med::IndexOperation& operation : operations_in(one.call)) all.push_back(std::move(operation));
+  }
+  return all;
+}
+
+// A deletion frees its entry only once it is final.
+std::size_t free_entries(const WriteSet& step, IndexSize size) {
+  for (const med::IndexOperation& operation : waiting_operations(step)) {
+    const auto* const written = std::get_if<med::PutEntry>(&operation);
+    if (written != nullptr && written->entry.version == 1) ++size.entries;
+  }
+  return excess_over(size.is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries, size.entries);
+}
+
+std::size_t count_index_rows(const WriteSet& step, TableId table) {
+  std::size_t count = 0;
+  step.for_each_bytes(table, {}, {}, [&](ByteView /*key*/, ByteView /*value*/) { return ++count > 0; });
+  return count;
+}
+
+// Returns the records' factors in their order. Each link is decoded once, and each batch's chain is computed once.
+Checked<std::vector<Secret<Scalar>>> factors_to_index(const WriteSet& step, std::span<const RecordToIndex> records) {
+  std::vector<std::size_t> order(records.size());
+  std::iota(order.begin(), order.end(), 0);
+  sort_by(order, [&](std::size_t i) { return records[i].record.name(); });
+  std::vector<Secret<Scalar>> all(records.size());
+  for (std::size_t done = 0; done < order.size();) {
+    const Identity hospital = records[order[done]].record.name().hospital;
+    std::vector<RecordPlace> places;
+    for (std::size_t i = done; i < order.size() && records[order[i]].record.name().hospital == hospital; ++i)
+      places.push_back(records[order[i]].record.notice.place);
+    TRY(auto factors, factors_of(step, hospital, places));
+    for (Secret<Scalar>& factor : factors) all[order[done++]] = std::move(factor);
+  }
+  return all;
+}
+
+// Writes entries in calls with numbers below `end`, until `most_bytes` wait.
+Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const RecordToIndex> records, std::uint64_t end,
+                          std::size_t most_bytes) {
+  WriteSet& step = maker.step;
+  const Bytes32 slot = vault.slot.hash();
+  TRY(const auto factors, factors_to_index(step, records));
+  std::size_t waiting_bytes = bytes_of_calls(step);
+  for (std::size_t i = 0; i < records.size() && maker.number < end && waiting_bytes < most_bytes; ++i) {
+    const RecordToIndex& one = records[i];
+    const TransactionHash htxm = one.record.htxm();
+    const auto before = step.get(indexed_records, htxm);
+    const std::uint32_t n = before ? before->n : step.get(next_entry, only).value_or(0);
+    const IndexEntry plain{{entry_keywords(one.record.notice, one.keywords)},
+                           htxm,
+                           one.record.name().hospital,
+                           one.record.notice.place,
+                           one.has_slot_token ? emergency_token(factors[i], slot) : emergency_token(factors[i])};
+    const med::IndexOperation entry =
+        med::PutEntry{seal_entry(vault.key, maker.account.index_key(), entry_id(vault.key, n), one.version, plain, maker.rng)};
+    const std::uint64_t call = maker.make_room(entry);
+    if (call >= end) break;
+    maker.append(entry);
+    if (!maker.account.is_extended) maker.close();
+    waiting_bytes += encode(entry).size();
+    const EntryForm form{one.has_slot_token, note_of(step, htxm).has_value()};
+    step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {form}});
+    if (!before) step.put(next_entry, only, n + 1);
+    if (one.has_slot_token) remember_token_slot(step, slot);
+  }
+  maker.close();
+  return {};
+}
+
+void name_slot(CallMaker& maker, Vault& vault) {
+  vault.call = maker.add(med::SetSlot{vault.slot.hash(), {vault.holders.items}});
+  maker.step.put(vaults, only, vault);
 }
 
 // Finds what is not to be in the index though MED has it: records that were erased or excluded, or that a later record of their hospital corrects or
@@ -136,12 +207,24 @@ Bytes32 name_of_token(const std::optional<SecretKey>& token) {
   return token ? mac(*token, {as_bytes("entry")}) : hash({as_bytes("no entry")});
 }
 
-// Says whether a call that waits writes or deletes this entry. A backup has the calls, so a recovered wallet knows it too:
-// MED would refuse a second call of the same version, and every call after it.
-bool has_call_for(const WriteSet& step, const EntryId& id) {
-  return std::ranges::any_of(calls_to_submit(step), [&](const med::SignedCall& one) {
-    return std::ranges::any_of(operations_in(one.call), [&](const med::IndexOperation& each) { return entry_changed_by(each) == id; });
-  });
+void add_hospital_entry(CallMaker& maker, const Vault& vault, const Identity& hospital, const std::optional<SealedEntry>& stored) {
+  WriteSet& step = maker.step;
+  auto token = wanted_token(step, vault, hospital);
+  const Bytes32 wanted = name_of_token(token);
+  if (token) remember_token_slot(step, vault.slot.hash());
+  auto there = stored ? open_entry(vault.key, maker.account.index_key(), *stored) : reject(Reject::record_unknown);
+  if (stored ? there && name_of_token(std::move(there->token)) == wanted : !token) {
+    step.put(hospital_entries, hospital, wanted);
+    return;
+  }
+  const EntryId id = hospital_entry_id(vault.key, hospital);
+  med::IndexOperation operation = med::DeleteEntry{id};
+  if (token) {
+    const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
+    operation = med::PutEntry{seal_entry(vault.key, maker.account.index_key(), id, stored ? stored->version + 1 : 1, entry, maker.rng)};
+  }
+  maker.append(operation);
+  step.put(hospital_entries, hospital, Bytes32{});
 }
 
 // Makes old entries of all, so that the index begins anew.
@@ -152,15 +235,6 @@ void retire_entries(WriteSet& step, const VaultKey& before) {
     step.erase(hospital_entries, hospital);
   }
   step.erase(next_entry, only);
-}
-
-std::vector<EntryId> all_old_entries(const WriteSet& step) {
-  std::vector<EntryId> all;
-  step.for_each_under(old_entries, {}, [&](const EntryId& id, const TransactionHash& /*htxm*/) {
-    all.push_back(id);
-    return true;
-  });
-  return all;
 }
 
 }  // namespace
@@ -205,7 +279,7 @@ void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identit
 bool is_slot_due(const WriteSet& step) {
   const auto vault = vault_of(step);
   if (!vault || vault->is_held) return false;
-  return all_old_entries(step).empty() || (records_to_index(step).empty() && calls_to_submit(step).empty());
+  return !vault->slot.keyslot || !step.has_under(old_entries, {}) || (records_to_index(step).empty() && calls_to_submit(step).empty());
 }
 
 void slot_is_held(WriteSet& step) {
@@ -228,21 +302,52 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 
 std::optional<Vault> vault_of(const WriteSet& step) { return step.get(vaults, only); }
 
-std::vector<HeldRecord> records_to_index(const WriteSet& step) {
+std::vector<HeldRecord> indexable_records(const WriteSet& step) {
   const std::set<TransactionHash> replaced = replaced_records(step);
   std::vector<HeldRecord> all = records_of(step);
-  const bool may_be_full = all.size() > most_record_entries(true);
-  std::erase_if(all, [&](const HeldRecord& record) {
-    const bool is_final = record.on_med && record.on_med->is_final;
-    return !is_final || replaced.contains(record.htxm()) || step.get(indexed_records, record.htxm());
-  });
-  if (may_be_full) all.resize(std::min(all.size(), room_in_index(step, true)));
+  std::erase_if(all, [&](const HeldRecord& one) { return !one.on_med || !one.on_med->is_final || replaced.contains(one.htxm()); });
   return all;
 }
 
-std::size_t room_in_index(const WriteSet& step, bool is_extended) {
-  const std::size_t most = most_record_entries(is_extended);
-  return most - std::min(most, all_indexed(step).size());
+std::vector<HeldRecord> records_to_index(const WriteSet& step) {
+  std::vector<HeldRecord> all = indexable_records(step);
+  std::erase_if(all, [&](const HeldRecord& one) { return step.get(indexed_records, one.htxm()) || step.get(index_overflow, one.htxm()); });
+  return all;
+}
+
+std::size_t room_in_index(const WriteSet& step, IndexSize size) {
+  const std::size_t unused = free_entries(step, size);
+  const std::size_t of_first_page = excess_over(first_index_page, count_index_rows(step, indexed_records.id));
+  return std::max(excess_over(unused, index_reserve), std::min(of_first_page, excess_over(unused, index_reserve / 2)));
+}
+
+std::size_t shortage_in_index(const WriteSet& step, IndexSize size) { return excess_over(visited(step).size(), free_entries(step, size)); }
+
+void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize size) {
+  const auto vault = vault_of(step);
+  CHECK(vault.has_value());
+  const std::size_t usable = count_index_rows(step, indexed_records.id) + count_index_rows(step, old_entries.id) + free_entries(step, size);
+  const std::size_t capacity = std::max(first_index_page, excess_over(usable, index_reserve));
+  for (std::size_t i = 0; i < ranked.size(); ++i) {
+    const TransactionHash htxm = ranked[i].htxm();
+    const bool was_left_out = step.get(index_overflow, htxm).has_value();
+    if (i < capacity) {
+      if (was_left_out) step.erase(index_overflow, htxm);
+      continue;
+    }
+    if (!was_left_out) step.put(index_overflow, htxm, true);
+    if (const auto entry = step.get(indexed_records, htxm)) make_old(step, vault->key, htxm, *entry);
+  }
+}
+
+void retire_unknown_entries(WriteSet& step, IndexSize size) {
+  const auto vault = vault_of(step);
+  std::size_t known = 0;
+  for (const TableId table : {indexed_records.id, old_entries.id, hospital_entries.id}) known += count_index_rows(step, table);
+  if (!vault || size.entries <= known) return;
+  const std::size_t end = step.get(next_entry, only).value_or(0) + (size.entries - known);
+  for (std::uint32_t n = 0; n < end; ++n) step.put(old_entries, entry_id(vault->key, n), TransactionHash{});
+  for (const Identity& hospital : visited(step)) step.put(old_entries, hospital_entry_id(vault->key, hospital), TransactionHash{});
 }
 
 std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older) {
@@ -270,40 +375,21 @@ std::size_t count_outside_index(const WriteSet& step) {
   const auto all = records_of(step);
   return static_cast<std::size_t>(std::ranges::count_if(all, [&](const HeldRecord& record) {
     const auto entry = step.get(indexed_records, record.htxm());
-    return !(entry && entry->is_on_med) && !replaced.contains(record.htxm());
+    return !(entry && entry->is_on_med) && !replaced.contains(record.htxm()) && !step.get(index_overflow, record.htxm());
   }));
 }
 
-bool has_room_for_entries(const WriteSet& step) { return bytes_of_calls(step) < most_waiting_bytes; }
+bool has_room_for_entries(const WriteSet& step) {
+  return bytes_of_calls(step) < most_waiting_bytes && waiting_operations(step).size() < first_index_page;
+}
 
 Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const RecordToIndex> records,
                         std::size_t most, Rng& rng) {
   auto vault = vault_of(step);
   if (!vault) return reject(Reject::keyslot_unknown);
   CallMaker maker = calls_after(step, account, next, rng);
-  if (vault->is_held && !vault->call && maker.number < next + most) {
-    vault->call = maker.add(med::SetSlot{vault->slot.hash(), {vault->holders.items}});
-    step.put(vaults, only, *vault);
-  }
-  std::size_t waiting_bytes = bytes_of_calls(step);
-  for (const RecordToIndex& record : records) {
-    if (maker.number >= next + most || waiting_bytes >= most_waiting_bytes) break;
-    const TransactionHash htxm = record.record.htxm();
-    const auto before = step.get(indexed_records, htxm);
-    const std::uint32_t n = before ? before->n : step.get(next_entry, only).value_or(0);
-    TRY(const med::IndexOperation entry, entry_of(step, account, *vault, n, record, rng));
-    const std::uint64_t call = maker.make_room(entry);
-    if (call >= next + most) break;
-    maker.append(entry);
-    if (!account.is_extended) maker.close();
-    waiting_bytes += encode(entry).size();
-    const EntryForm form{record.has_slot_token, note_of(step, htxm).has_value()};
-    step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {form}});
-    if (!before) step.put(next_entry, only, n + 1);
-    if (record.has_slot_token) remember_token_slot(step, vault->slot.hash());
-  }
-  maker.close();
-  return {};
+  if (vault->is_held && !vault->call && maker.number < next + most) name_slot(maker, *vault);
+  return add_entries(maker, *vault, records, next + most, most_waiting_bytes);
 }
 
 std::vector<Identity> hospital_entries_due(const WriteSet& step) {
@@ -312,10 +398,12 @@ std::vector<Identity> hospital_entries_due(const WriteSet& step) {
   std::set<Identity> all;
   for (const Identity& hospital : visited(step)) all.insert(hospital);
   for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
+  // MED would refuse a second call of the same version, and every call after it. A backup has the calls.
+  const std::vector<EntryId> changing = entries_in_calls(step);
   std::vector<Identity> due;
   for (const Identity& hospital : all) {
     const bool is_right = step.get(hospital_entries, hospital) == name_of_token(wanted_token(step, *vault, hospital));
-    if (!is_right && !has_call_for(step, hospital_entry_id(vault->key, hospital))) due.push_back(hospital);
+    if (!is_right && std::ranges::count(changing, hospital_entry_id(vault->key, hospital)) == 0) due.push_back(hospital);
   }
   return due;
 }
@@ -324,22 +412,22 @@ void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint6
                            const std::optional<SealedEntry>& stored, Rng& rng) {
   const auto vault = vault_of(step);
   CHECK(vault.has_value());
-  auto token = wanted_token(step, *vault, hospital);
-  const Bytes32 wanted = name_of_token(token);
-  if (token) remember_token_slot(step, vault->slot.hash());
-  auto there = stored ? open_entry(vault->key, account.index_key(), *stored) : reject(Reject::record_unknown);
-  if (stored ? there && name_of_token(std::move(there->token)) == wanted : !token) {
-    step.put(hospital_entries, hospital, wanted);
-    return;
-  }
-  const EntryId id = hospital_entry_id(vault->key, hospital);
-  med::IndexOperation operation = med::DeleteEntry{id};
-  if (token) {
-    const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
-    operation = med::PutEntry{seal_entry(vault->key, account.index_key(), id, stored ? stored->version + 1 : 1, entry, rng)};
-  }
-  calls_after(step, account, next, rng).add(operation);
-  step.put(hospital_entries, hospital, Bytes32{});
+  CallMaker maker = calls_after(step, account, next, rng);
+  add_hospital_entry(maker, *vault, hospital, stored);
+  maker.close();
+}
+
+Checked<void> add_slot_calls(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const RecordToIndex> records,
+                             std::span<const StoredHospitalEntry> hospitals, Rng& rng) {
+  auto vault = vault_of(step);
+  if (!vault) return reject(Reject::keyslot_unknown);
+  CallMaker maker = calls_after(step, account, next, rng);
+  // As many calls as MED's pool takes at once can share a block.
+  const std::size_t for_records = excess_over(med::PoolLimits{}.account_calls, account.is_extended ? 1 : hospitals.size() + 1);
+  TRY_VOID(add_entries(maker, *vault, records, maker.number + for_records, 2 * most_waiting_bytes));
+  for (const StoredHospitalEntry& one : hospitals) add_hospital_entry(maker, *vault, one.hospital, one.stored);
+  name_slot(maker, *vault);
+  return {};
 }
 
 void leave_out_replaced(WriteSet& step) {
@@ -351,16 +439,20 @@ void leave_out_replaced(WriteSet& step) {
   }
 }
 
-std::vector<EntryId> entries_to_delete(const WriteSet& step, bool is_extended) {
-  std::vector<EntryId> all = all_old_entries(step);
+std::vector<EntryId> entries_to_delete(const WriteSet& step, std::size_t shortage) {
   const auto vault = vault_of(step);
-  if (vault && vault->call) return all;
-  // A new keyslot is due once the old entries are gone. It must not wait for records that find no room.
-  if (!is_extended && room_in_index(step, false) == 0) return all;
-  const std::size_t both = all.size() + records_of(step).size() + visited(step).size();
-  const std::size_t too_many =
-      both - std::min<std::size_t>(both, is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries);
-  all.resize(std::min(all.size(), too_many));
+  const std::size_t most = vault && vault->is_on_med ? SIZE_MAX : shortage;
+  const std::vector<EntryId> changing = entries_in_calls(step);
+  const std::set<TransactionHash> excluded = excluded_records(step);
+  const auto turn_of = [&](const TransactionHash& htxm) { return htxm == TransactionHash{} ? 2 : excluded.contains(htxm) ? 0 : 1; };
+  std::vector<EntryId> all;
+  for (const int turn : {0, 1, 2}) {
+    step.for_each_under(old_entries, {}, [&](const EntryId& id, const TransactionHash& htxm) {
+      if (all.size() == most) return false;
+      if (turn_of(htxm) == turn && std::ranges::count(changing, id) == 0) all.push_back(id);
+      return true;
+    });
+  }
   return all;
 }
 
@@ -379,6 +471,14 @@ void delete_entries(WriteSet& step, const MedAccount& account, std::uint64_t nex
 
 std::vector<med::IndexOperation> operations_in(const Call& call) {
   return med::operations_of(call).value_or(std::vector<med::IndexOperation>());
+}
+
+std::vector<EntryId> entries_in_calls(const WriteSet& step) {
+  std::vector<EntryId> all;
+  for (const med::IndexOperation& operation : waiting_operations(step)) {
+    if (const auto id = entry_changed_by(operation)) all.push_back(*id);
+  }
+  return all;
 }
 
 std::vector<med::SignedCall> calls_to_submit(const WriteSet& step) {

@@ -86,6 +86,17 @@ inline constexpr Table<EntryId, TransactionHash> old_entries{patient_table::old_
 // it: MED says it again.
 inline constexpr Table<Identity, Bytes32> hospital_entries{patient_table::hospital_entries};
 
+// The records for which a full index has no room. Their hospitals list them all the same.
+inline constexpr Table<TransactionHash, bool> index_overflow{patient_table::index_overflow};
+
+constexpr std::size_t first_index_page = 64;  // entries that go to MED together with a new keyslot
+
+// What a final block says of the index's size. It includes entries that this device does not know.
+struct IndexSize {
+  std::size_t entries = 0;
+  bool is_extended = false;
+};
+
 // Her account on MED.
 struct MedAccount {
   const NetworkId& net;
@@ -101,7 +112,8 @@ struct MedAccount {
                                                      std::vector<Identity> holders, Rng& rng);
 // Puts a new VK and its slot in the place of those before, as enrol_biometrics() says.
 void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identity> holders);
-// Whether the holders are to get the slot. There it takes the place of the one before, which is good until all entries stand on MED under the new VK.
+// Whether the holders are to get the slot. One of version 1 or 2 replaces its predecessor there at once, so it waits until all
+// entries stand on MED under the new VK.
 [[nodiscard]] bool is_slot_due(const WriteSet& step);
 // Notes that all holders have it.
 void slot_is_held(WriteSet& step);
@@ -111,10 +123,18 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 
 // Lists the records that are to get an entry. A final block of MED has them, since what no doctor signed is never there; they were not erased, and
-// no later record corrects or withdraws them, and the patient has not excluded them. The list ends where an extended index is full.
+// no later record corrects or withdraws them, and the patient has not excluded them. Those that keep_best() left out are not listed.
 [[nodiscard]] std::vector<HeldRecord> records_to_index(const WriteSet& step);
 // Counts the records that the index can still take. MED refuses a call beyond that, and then every later one: even one that deletes.
-[[nodiscard]] std::size_t room_in_index(const WriteSet& step, bool is_extended);
+[[nodiscard]] std::size_t room_in_index(const WriteSet& step, IndexSize size);
+// Counts the entries that have to go before the hospitals' entries of a new keyslot fit.
+[[nodiscard]] std::size_t shortage_in_index(const WriteSet& step, IndexSize size);
+// Lists the records that have an entry, or may get one.
+[[nodiscard]] std::vector<HeldRecord> indexable_records(const WriteSet& step);
+// Takes these, the best first, and gives up those for which there will be no room. REQUIRES: no calls wait.
+void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize size);
+// Before begin_vault(), makes old entries of those under the present VK that this device may not know.
+void retire_unknown_entries(WriteSet& step, IndexSize size);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
 [[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older = {});
@@ -129,7 +149,7 @@ struct RecordToIndex {
   std::uint32_t version = 1;  // one above the entry's on MED, where there is one
   bool has_slot_token = true;  // or one that a hospital of release 0.1.0 takes
 };
-// Returns false while the calls that wait are as long as a recovery backup allows.
+// Returns false while a page of operations waits, or as many bytes as a recovery backup allows.
 [[nodiscard]] bool has_room_for_entries(const WriteSet& step);
 // Makes calls for MED: that the slot is held, if that is new; entries for these records, as far as `most` calls wait at a time. `next` is the
 // number of the account's call after MED's newest final block. Errors: Reject::keyslot_unknown (no biometrics enrolled), and factors_of()'s.
@@ -142,15 +162,27 @@ struct RecordToIndex {
 // REQUIRES: biometrics are enrolled.
 void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const Identity& hospital,
                            const std::optional<SealedEntry>& stored, Rng& rng);
+struct StoredHospitalEntry {
+  Identity hospital;
+  std::optional<SealedEntry> stored;  // in a final block
+};
+// Makes the calls that switch to a held slot: entries for these records as far as they fit, and then one call with the
+// hospitals' entries and the slot. So the earlier slot works until this one does. Errors: as add_calls().
+[[nodiscard]] Checked<void> add_slot_calls(WriteSet& step, const MedAccount& account, std::uint64_t next,
+                                           std::span<const RecordToIndex> records, std::span<const StoredHospitalEntry> hospitals,
+                                           Rng& rng);
 // Makes old entries of those whose records were erased, corrected, withdrawn or excluded.
 void leave_out_replaced(WriteSet& step);
-// Lists the old entries that are to go now: all, once the new slot is on its way to MED; before that, as many as leave no room for the new ones.
-[[nodiscard]] std::vector<EntryId> entries_to_delete(const WriteSet& step, bool is_extended = false);
+// Lists the old entries that are to go now: all, once the slot is final; before that only `shortage`. Excluded records
+// come first, and hospitals last.
+[[nodiscard]] std::vector<EntryId> entries_to_delete(const WriteSet& step, std::size_t shortage = 0);
 // Makes a call for that. REQUIRES: MED has the entry, since it never takes a call that deletes another one, nor any after it.
 void delete_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const EntryId& id, Rng& rng);
 void delete_entries(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const EntryId> ids, Rng& rng);
 // Returns the operations of one of the wallet's own calls.
 [[nodiscard]] std::vector<med::IndexOperation> operations_in(const Call& call);
+// Lists the entries that the waiting calls write or delete.
+[[nodiscard]] std::vector<EntryId> entries_in_calls(const WriteSet& step);
 // Lists the calls in their order; they are the same bytes until they are final.
 [[nodiscard]] std::vector<med::SignedCall> calls_to_submit(const WriteSet& step);
 // Notes that a final block has the account's calls below this number.

@@ -1,5 +1,6 @@
 #include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_records.h"
 #include "test/patient_wallet.h"
 
@@ -173,10 +174,11 @@ TEST_F(IndexTest, enrolling_again_locks_the_index_under_another_key) {
   change([](WriteSet& one) { slot_is_held(one); });
   EXPECT_FALSE(is_slot_due(view()));
   ASSERT_TRUE(add(7));
-  const auto old = entries_to_delete(view());
+  EXPECT_TRUE(entries_to_delete(view()).empty()) << "another device may still overtake the slot";
+  const auto old = entries_to_delete(view(), 3);
   ASSERT_EQ(old.size(), 3U);
   change([&](WriteSet& one) { delete_entry(one, account, 7, old.front(), world.rng); });
-  EXPECT_EQ(entries_to_delete(view()).size(), 2U);
+  EXPECT_EQ(entries_to_delete(view(), 3).size(), 2U);
   const auto after = operations(7);
   ASSERT_EQ(after.size(), 2U);
   EXPECT_EQ(std::get<med::SetSlot>(after[0]).slot, keyslot_hash(slot));
@@ -410,13 +412,13 @@ TEST_F(IndexTest, a_holder_that_has_gone_is_replaced_and_the_keyslot_is_due_agai
 }
 
 TEST_F(IndexTest, an_index_is_full_sooner_until_it_is_extended) {
-  const std::size_t room = room_in_index(view(), false);
+  const std::size_t room = room_in_index(view(), {});
   ASSERT_LT(room, med::IndexLimits::entries);
   change([&](WriteSet& one) {
     for (std::uint32_t n = 0; n < room; ++n) one.put(indexed_records, world.rng.bytes<32>(), IndexedRecord{n, 0, true, {}});
   });
-  EXPECT_EQ(room_in_index(view(), false), 0U);
-  EXPECT_EQ(room_in_index(view(), true), med::IndexLimits::extended_entries - med::IndexLimits::entries);
+  EXPECT_EQ(room_in_index(view(), {room, false}), 0U);
+  EXPECT_EQ(room_in_index(view(), {room, true}), med::IndexLimits::extended_entries - med::IndexLimits::entries);
 }
 
 TEST_F(IndexTest, an_extended_index_gets_several_entries_in_a_call_and_a_lost_call_makes_all_due_again) {
@@ -441,6 +443,140 @@ TEST_F(IndexTest, an_extended_index_gets_several_entries_in_a_call_and_a_lost_ca
   EXPECT_EQ(calls_to_submit(view()).size(), 2U);
   change([](WriteSet& one) { undo_calls(one, 2); });
   EXPECT_EQ(entries_to_delete(view()).size(), ids.size());
+}
+
+// Runs the wallet's calls through MED's contract.
+struct IndexOnMed final : med::StorageView {
+  std::map<Bytes, Bytes> values;
+  bool has_extension = true;
+  std::uint64_t next = 0;
+
+  [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+    const auto found = values.find(Bytes(key.begin(), key.end()));
+    return found == values.end() || found->second.empty() ? std::nullopt : std::optional(found->second);
+  }
+  [[nodiscard]] bool is_extended() const override { return has_extension; }
+  void run(const Call& call) {
+    EXPECT_EQ(call.number, next++);
+    for (const med::StorageChange& one : must(med::run_emr_index(*this, call))) values[one.key] = one.value;
+  }
+};
+
+struct CardChangeTest : IndexTest {
+  IndexOnMed chain;
+  threshold::Locks locks;
+  std::map<Bytes32, VaultKey> vault_keys;  // by H(slot)
+
+  void SetUp() override {
+    account.is_extended = true;
+    visit();
+    take_all(80);
+    for (std::uint32_t i = 1; i <= 80; ++i) anchor({1, i});
+    renew();
+    mine();
+  }
+  void renew() {
+    change([&](WriteSet& one) {
+      draw_card(one, self.identity(), G1::generator(), locks, Sharing::now, world.rng);
+      ASSERT_TRUE(enrol_locks(one, self, G1::generator(), locks, {hospital_id}, Sharing::now, world.rng));
+      ASSERT_TRUE(is_slot_due(one));
+      slot_is_held(one);
+      std::vector<RecordToIndex> page;
+      for (HeldRecord& record : records_to_index(one)) page.push_back({std::move(record), {}});
+      page.resize(first_index_page);
+      ASSERT_TRUE(add_slot_calls(one, account, chain.next, page, std::array{StoredHospitalEntry{hospital_id, {}}}, world.rng));
+      vault_keys.emplace(vault_of(one)->slot.hash(), vault_of(one)->key.copy());
+    });
+  }
+  void mine() {
+    for (const med::SignedCall& one : calls_to_submit(view())) chain.run(one.call);
+    are_final(chain.next);
+  }
+  std::optional<SealedEntry> stored(const EntryId& id) {
+    const auto bytes = chain.get(med::index_entry_key(key.identity.name.value, id));
+    return bytes ? std::optional(must(decode<SealedEntry>(*bytes))) : std::nullopt;
+  }
+  Bytes32 named() { return must(decode<med::IndexRecord>(chain.get(med::index_record_key(key.identity.name.value)).value())).slot->slot; }
+  void forget_entries() {
+    change([](WriteSet& one) {
+      for (const HeldRecord& record : records_of(one)) one.erase(indexed_records, record.htxm());
+      one.put(next_entry, only, std::uint32_t{40});
+    });
+  }
+};
+
+TEST_F(CardChangeTest, a_card_works_after_every_prefix_of_two_renewals) {
+  for (const bool is_extended : {true, false}) {
+    account.is_extended = chain.has_extension = is_extended;
+    renew();
+    EXPECT_EQ(calls_to_submit(view()).size(), is_extended ? 3U : 16U);
+    renew();
+    EXPECT_EQ(setup_of(view()).choices.least_card, 0U);
+    EXPECT_TRUE(entries_to_delete(view()).empty());
+    for (const med::SignedCall& one : calls_to_submit(view())) {
+      chain.run(one.call);
+      const VaultKey& vault = vault_keys.at(named());
+      const IndexEntry entry = must(open_entry(vault, account.index_key(), stored(hospital_entry_id(vault, hospital_id)).value()));
+      EXPECT_EQ(entry.token.expose(), list_token(at_hospital->factors(), named()).expose());
+      EXPECT_TRUE(stored(entry_id(vault, 0)));
+    }
+    are_final(chain.next);
+    EXPECT_EQ(named(), vault_of(view())->slot.hash());
+    EXPECT_FALSE(entries_to_delete(view()).empty());
+  }
+}
+
+TEST_F(CardChangeTest, a_new_card_waits_for_its_hand_over_and_an_overtaken_change_is_due_again) {
+  change(note_handed_over);
+  const std::uint32_t before = own_card(view()).value().number;
+  renew();
+  EXPECT_GT(own_card(view()).value().number, before);
+  EXPECT_TRUE(is_card_waiting(view()));
+  change(note_handed_over);
+  EXPECT_TRUE(is_handed_over(view()));
+  EXPECT_FALSE(is_card_waiting(view()));
+  change([&](WriteSet& one) { undo_calls(one, chain.next); });
+  EXPECT_FALSE(is_handed_over(view()));
+  EXPECT_FALSE(vault_of(view())->call);
+  EXPECT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
+}
+
+TEST_F(CardChangeTest, a_full_index_gives_up_its_worst_entry_and_has_room_for_a_new_card) {
+  const IndexSize full{room_in_index(view(), {0, true}), true};
+  EXPECT_EQ(room_in_index(view(), full), 0U);
+  std::vector<HeldRecord> ranked = indexable_records(view());
+  std::rotate(ranked.begin(), ranked.end() - 1, ranked.end());  // the newest record is an allergy
+  change([&](WriteSet& one) { keep_best(one, ranked, full); });
+  EXPECT_EQ(entries_to_delete(view()), std::vector{entry_id(vault_keys.at(named()), 63)});
+  EXPECT_EQ(records_to_index(view()).at(0).htxm(), ranked.front().htxm());
+  EXPECT_EQ(count_outside_index(view()), 1U);
+
+  change([&](WriteSet& one) { begin_vault(one, VaultKey(), {}, {hospital_id}); });
+  EXPECT_EQ(room_in_index(view(), full), first_index_page);
+  EXPECT_EQ(shortage_in_index(view(), full), 0U);
+  EXPECT_EQ(shortage_in_index(view(), {med::IndexLimits::extended_entries, true}), 1U);
+}
+
+TEST_F(CardChangeTest, entries_that_a_backup_lacks_are_adopted_in_pages) {
+  forget_entries();
+  std::size_t pages = 0;
+  for (bool has_found = true; has_found; ++pages) {
+    const std::vector<std::uint32_t> numbers = entries_to_compare(view(), 16, 16);
+    std::vector<std::optional<SealedEntry>> entries;
+    for (const std::uint32_t n : numbers) entries.push_back(stored(entry_id(vault_keys.at(named()), n)));
+    change([&](WriteSet& one) { has_found = take_compared(one, account, numbers, entries); });
+  }
+  EXPECT_EQ(pages, 5U);
+  EXPECT_EQ(records_to_index(view()).size(), 16U);
+  EXPECT_TRUE(records_to_write_anew(view()).empty());
+}
+
+TEST_F(CardChangeTest, entries_that_a_backup_lacks_are_deleted_after_a_change) {
+  forget_entries();
+  change([](WriteSet& one) { retire_unknown_entries(one, {first_index_page + 1, true}); });
+  renew();
+  mine();
+  EXPECT_EQ(std::ranges::count_if(entries_to_delete(view()), [&](const EntryId& id) { return stored(id).has_value(); }), 65);
 }
 
 }  // namespace

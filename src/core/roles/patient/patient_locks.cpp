@@ -17,6 +17,37 @@ struct SentChoices {
 };
 constexpr Table<Identity, SentChoices> sent_choices{patient_table::sent_choices};  // by hospital
 
+struct HandedChange {
+  std::optional<SignatureNonce> call;  // identifies the one that names the slot, while it waits
+  std::uint32_t card = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.call, self.card); }
+  friend bool operator==(const HandedChange&, const HandedChange&) = default;
+};
+constexpr Table<Byte, HandedChange> handed_change{patient_table::handed_change};  // one, under 0
+
+HandedChange present_change(const WriteSet& step) {
+  HandedChange change;
+  const auto vault = vault_of(step);
+  if (const auto naming = vault && vault->call ? step.get(calls, *vault->call) : std::nullopt) change.call = naming->call.nonce;
+  if (const auto card = own_card(step)) change.card = card->number;
+  return change;
+}
+
+// Takes the cards out, and returns the lowest number above all earlier cards.
+std::uint32_t remove_cards(EmergencySetup& setup, threshold::Locks& locks) {
+  std::vector<LockName> all = locks.names();
+  if (setup.card) all.push_back(setup.card->lock());
+  std::uint32_t above = setup.choices.least_card;
+  for (const LockName& one : all) {
+    if (one.kind != ScanKind::card) continue;
+    above = std::max(above, one.number + 1);
+    locks.remove(one);
+  }
+  setup.card.reset();
+  return above;
+}
+
 }  // namespace
 
 EmergencySetup setup_of(const WriteSet& step) { return step.get(emergency_setups, only).value_or(EmergencySetup()); }
@@ -38,21 +69,13 @@ std::optional<EmergencyCard> own_card(const WriteSet& step) {
 
 void cancel_cards(WriteSet& step, threshold::Locks& locks) {
   EmergencySetup setup = setup_of(step);
-  std::vector<LockName> all = locks.names();
-  if (setup.card) all.push_back(setup.card->lock());
-  for (const LockName& one : all) {
-    if (one.kind != ScanKind::card) continue;
-    setup.choices.least_card = std::max(setup.choices.least_card, one.number + 1);
-    locks.remove(one);
-  }
-  setup.card.reset();
+  setup.choices.least_card = remove_cards(setup, locks);
   step.put(emergency_setups, only, setup);
 }
 
 void draw_card(WriteSet& step, const Identity& patient, const G1& holders_key, threshold::Locks& locks, Time now, Rng& rng) {
-  cancel_cards(step, locks);
   EmergencySetup setup = setup_of(step);
-  EmergencyCard card{patient, std::max(setup.choices.least_card, static_cast<std::uint32_t>(now.value() / 1000)), {}};
+  EmergencyCard card{patient, std::max(remove_cards(setup, locks), static_cast<std::uint32_t>(now.value() / 1000)), {}};
   rng.fill(card.secret.expose());
   CHECK(locks.put(threshold::make_lock(patient, holders_key, card.scan(), rng)).has_value());
   setup.card = std::move(card);
@@ -71,6 +94,21 @@ Checked<void> enrol_locks(WriteSet& step, const PatientSelf& self, const G1& hol
   step.put(emergency_setups, only, setup);
   begin_matching_vault(step, std::move(key), slot, std::move(first));
   return {};
+}
+
+void note_handed_over(WriteSet& step) {
+  const HandedChange change = present_change(step);
+  if (step.get(handed_change, only) != change) step.put(handed_change, only, change);
+}
+
+bool is_handed_over(const WriteSet& step) {
+  const HandedChange change = present_change(step);
+  return change.call && step.get(handed_change, only) == change;
+}
+
+bool is_card_waiting(const WriteSet& step) {
+  const auto card = own_card(step);
+  return card && !vault_of(step)->is_on_med && step.get(handed_change, only).value_or(HandedChange()).card != card->number;
 }
 
 void choose_handles(WriteSet& step, const std::optional<Handle>& by_number, const std::optional<Handle>& by_name, Time now) {

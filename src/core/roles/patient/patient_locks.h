@@ -25,13 +25,21 @@ inline constexpr Table<Byte, EmergencySetup> emergency_setups{patient_table::eme
 // Returns the card of own_locks(), if this wallet has its secret.
 [[nodiscard]] std::optional<EmergencyCard> own_card(const WriteSet& step);
 
-// Draws a card, puts its lock among these, and cancels all earlier cards. enrol_locks() has to follow in the same step.
+// Draws a card, and puts its lock in the place of an earlier one, which works until MED names the new slot. enrol_locks() has
+// to follow in the same step.
 void draw_card(WriteSet& step, const Identity& patient, const G1& holders_key, threshold::Locks& locks, Time now, Rng& rng);
 // Takes the card's lock out, and cancels all cards.
 void cancel_cards(WriteSet& step, threshold::Locks& locks);
 // Does what enrol_by_matching() does, with a slot of version 4. Errors: Reject::too_long.
 [[nodiscard]] Checked<void> enrol_locks(WriteSet& step, const PatientSelf& self, const G1& holders_key, threshold::Locks locks,
                                         std::vector<Identity> first, Time now, Rng& rng);
+
+// Notes that hospitals complete the pending change of slot, or that it is final.
+void note_handed_over(WriteSet& step);
+// Says whether hospitals complete the pending change while the wallet is closed.
+[[nodiscard]] bool is_handed_over(const WriteSet& step);
+// Says whether the card is new, and will not work unless the wallet stays open.
+[[nodiscard]] bool is_card_waiting(const WriteSet& step);
 
 // Chooses by what the patient may be found. Without either, nobody finds them.
 void choose_handles(WriteSet& step, const std::optional<Handle>& by_number, const std::optional<Handle>& by_name, Time now);

@@ -32,6 +32,7 @@ struct patient_matching : PatientTest {
 TEST_F(patient_matching, the_later_card_wins_whichever_device_stored_its_backup_last) {
   const auto make_card_at = [&](WriteSet& device, Time now) {
     threshold::Locks locks;
+    cancel_cards(device, locks);
     draw_card(device, self.identity(), G1::generator(), locks, now, world.rng);
     ASSERT_TRUE(enrol_locks(device, self, G1::generator(), locks, members(1).members, now, world.rng));
   };

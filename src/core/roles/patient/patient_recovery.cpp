@@ -116,6 +116,11 @@ BackedUpTables::BackedUpTables(const Tables& tables, std::size_t room) : tables_
   }
 }
 
+std::size_t BackedUpTables::left_out() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(left_out_, [](const auto& row) { return row.first != indexed_records.id && row.first != old_entries.id; }));
+}
+
 bool BackedUpTables::has(TableId table, ByteView key) const {
   return std::ranges::find(backed_up, table) != backed_up.end() && !left_out_.contains({table, {key.begin(), key.end()}});
 }

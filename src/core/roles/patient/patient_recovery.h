@@ -73,7 +73,8 @@ class BackedUpTables final : public Tables {
   void for_each_from(TableId table, ByteView first, const Visit& visit) const override;
 
   // Counts the entries for which there was no room.
-  [[nodiscard]] std::size_t left_out() const { return left_out_.size(); }
+  // Rows of the emergency index do not count: the index works without them.
+  [[nodiscard]] std::size_t left_out() const;
 
  private:
   [[nodiscard]] bool has(TableId table, ByteView key) const;

@@ -70,6 +70,10 @@
   X(104, own_slots, cache, per_device)                                                        \
   X(110, custody_seen, cache, per_device)                                                     \
   X(112, hospital_entries, cache, per_device)                                                 \
+  X(233, index_ranks, cache, per_device)                                                      \
+  X(234, index_overflow, cache, per_device)                                                   \
+  X(235, compared_entries, cache, per_device)                                                 \
+  X(236, handed_change, cache, per_device)                                                    \
   X(176, held_entries, cache, per_device)                                                     \
   X(177, held_statement, cache, per_device)                                                   \
   X(224, held_hospital_names, cache, per_device)                                              \
