@@ -43,7 +43,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/sharing_offers.h
+          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
@@ -57,7 +57,7 @@ caduceus_library(patient_client
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/author_logs.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
-          patient/record_readings.cpp patient/sharing_offers.cpp
+          patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp

@@ -146,7 +146,7 @@ caduceus_library(records
   HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/successor_tokens.h records/key_issuer.h records/record_access.h
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/patient_submissions.h records/service_signers.h records/record_intake.h
-          records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
+          records/record_letters.h records/record_pages.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h
@@ -157,7 +157,7 @@ caduceus_library(records
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/successor_tokens.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
-          records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
+          records/record_letters.cpp records/record_pages.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
           records/record_front_desk.cpp
@@ -175,7 +175,7 @@ caduceus_test(records CHEAP_ARGON2
           records/record_catalogues_test.cpp
           records/record_callers_test.cpp records/record_history_test.cpp records/record_endings_test.cpp records/record_renewals_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
-          records/record_lookups_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp
+          records/record_lookups_test.cpp records/record_pages_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp
           records/record_vault_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk doctor_roles threshold_world)
 

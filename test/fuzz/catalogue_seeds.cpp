@@ -26,6 +26,8 @@ void add_catalogues(const Corpus& corpus) {
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, content.grant.terms}), "widened");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskTeamGrants{w.licence, patient}), "valid_team");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskReading{{1, 2}, {3}}), "valid_reading");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskOwnOrder{RecordPlace{1, 2}}), "valid_own_order");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskOwnPage{{{{1, 2}}}, {3}}), "valid_own_page");
 
   std::vector<roles::CatalogueQuery> queries;
   const auto show = [&](const roles::ShownRight& right) { queries.push_back({roles::right_id(right, doctor.identity), {}, right}); };

@@ -109,7 +109,7 @@ bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, s
 
 void deliver_team_grants(Wallet& wallet, std::vector<std::string>& troubles) {
   std::set<Identity> silent;
-  for (pat::HeldGrant& held : pat::grants_of(wallet.step())) {
+  for (pat::HeldGrant& held : pat::grants_of(wallet.step(), wall_clock())) {
     if (held.policy.doctor != care_team() || held.policy.expires <= wall_clock()) continue;
     const pat::GrantView grant = pat::view_of(wallet.step(), std::move(held));
     const Identity& team = grant.reader();
@@ -149,10 +149,14 @@ std::size_t check_coverage(Wallet& wallet, std::vector<std::string>& troubles) {
 std::size_t look_after_consents(Wallet& wallet, std::vector<std::string>& troubles) {
   constexpr std::uint64_t pause = 60'000;  // ms
   if (distance(wallet.consents_troubled, wall_clock()) < pause || own_representation(wallet.step()).has_ended(wall_clock())) return 0;
+  if (!wallet.has_changed(wallet.last_round.consents_checked)) return 0;
   const std::size_t before = troubles.size();
   deliver_team_grants(wallet, troubles);
   const std::size_t answered = check_coverage(wallet, troubles);
-  if (troubles.size() > before) wallet.consents_troubled = wall_clock();
+  if (troubles.size() > before) {
+    wallet.consents_troubled = wall_clock();
+    wallet.last_round.consents_checked = 0;
+  }
   return answered;
 }
 

@@ -126,7 +126,7 @@ Result<Reported<UsedDeskCode>> run_use_code(Wallet& wallet, const UseDeskCodeInp
   TRY_VOID(present_desk_code(wallet, invitation, input.is_confirmed));
   TRY(const Visited visited, visit_hospital(wallet, invitation.hospital));
   Reported report(UsedDeskCode{short_name(invitation.hospital), visited.is_first});
-  const auto synced = sync(wallet, true);
+  const auto synced = sync(wallet, {.asks_all = true});
   report.troubles = synced ? synced->troubles : std::vector{wallet.say(synced.error())};
   report.say(wallet.say(Phrase::desk_code_used, {wallet.display_name(invitation.hospital)}));
   return report;

@@ -12,7 +12,10 @@ namespace {
 namespace pat = roles::patient;
 
 roles::ExchangeRows next_replica_request(Wallet& wallet) {
-  return pat::replica_request(wallet.step(), wallet.self(), wall_clock(), wallet.rng());
+  if (!wallet.has_changed(wallet.last_round.replicated)) return {pat::replica_cursor_of(wallet.step()), {}};
+  roles::ExchangeRows request = pat::replica_request(wallet.step(), wallet.self(), wall_clock(), wallet.rng());
+  if (!request.changes.items.empty()) wallet.last_round.replicated = 0;
+  return request;
 }
 
 // Returns whether the device has seen all that the host has.

@@ -5,6 +5,7 @@
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/sharing_offers.h"
 #include "core/base/shown_text.h"
 #include "host/store/public_file.h"
@@ -149,6 +150,7 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   const bool is_unseen = input.question.empty() && input.choice.records.empty() && input.choice.seen.empty();
   const bool has_topics = input.follows || !input.team.empty() || !input.topics.empty();
   if (is_unseen && has_topics) troubles = look_first(wallet, false).troubles;
+  if (pat::is_loading(wallet.step())) finish_loading(wallet, troubles);
   TRY(ConsentPlan plan, input.question.empty() ? plan_unasked(wallet, input, wall_clock()) : plan_answer(wallet, input, wall_clock()));
   clinical::Topics& topics = plan.scope.wanted.topics;
   const clinical::Topics followed = input.topics.empty() ? usual_topics(plan.scope) : clinical::topics_named(input.topics);

@@ -5,6 +5,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
 #include "client/patient/record_history.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
 #include "core/clinical/presentation.h"
 #include "core/roles/patient/lost_records.h"
@@ -99,6 +100,7 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
   if (input.record.empty() && input.hospital.empty()) return wallet.fail(Phrase::exclusion_what);
   if (!input.record.empty()) {
     TRY(pat::HeldRecord record, find_record(wallet, input.record));
+    if (!pat::check_versions_loaded(wallet.step(), record)) return failure(loading_notice(wallet.step(), wallet.language()));
     return ExclusionTarget{record.name().hospital, pat::revisions_of(wallet.step()).first_version(record.htxm()), record};
   }
   TRY(const Identity hospital, wallet.hospital(input.hospital));
@@ -163,6 +165,7 @@ Result<Reported<ExclusionListOutput>> list_exclusions(Wallet& wallet, const Excl
   report.output.current = say_exclusions(wallet, report);
   std::vector<std::string> effects;
   if (!input.target.record.empty() || !input.target.hospital.empty()) {
+    if (pat::is_loading(wallet.step())) return failure(loading_notice(wallet.step(), wallet.language()));
     TRY(const ExclusionTarget target, target_of(wallet, input.target));
     effects = effects_of(wallet, target, report.troubles);
   }

@@ -4,6 +4,7 @@
 #include "client/patient/following.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
@@ -203,9 +204,11 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
   if (input.question.empty() && !input.is_all) return wallet.fail(Phrase::which_request);
   Reported<RecordProposal> report;
   report.troubles = look_first(wallet, input.is_offline).troubles;
+  // A sensitive record that has not come yet would mark no other record that names its diagnosis.
+  if (pat::is_loading(wallet.step())) return failure(loading_notice(wallet.step(), wallet.language()));
   TRY(const ProposalScope scope, scope_asked_for(wallet, input));
-  report.output.seen = seen_text(wallet.step());
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
+  report.output.seen = seen_text(wallet.step());
   report.output.records = proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
   report.output.following = following_options(wallet, scope, report.output.records);
   for (const ProposedRecord& one : report.output.records) {

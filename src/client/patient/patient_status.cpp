@@ -13,6 +13,7 @@
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_news.h"
+#include "core/roles/patient/record_queue.h"
 
 namespace caduceus {
 namespace {
@@ -83,7 +84,9 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
 // The numbers that JSON and people get alike.
 struct WalletCounts {
   std::size_t records = 0, anchored = 0, questions = 0, grants = 0, unsent = 0;
-  CADUCEUS_KEYS(WalletCounts, records, anchored, questions, grants, unsent);
+  std::size_t records_waiting = 0;  // to be loaded
+  bool urgent_waiting = false;  // allergies and medicines may be missing or out of date
+  CADUCEUS_KEYS(WalletCounts, records, anchored, questions, grants, unsent, records_waiting, urgent_waiting);
 };
 
 WalletCounts count(const roles::WriteSet& step) {
@@ -93,12 +96,15 @@ WalletCounts count(const roles::WriteSet& step) {
     if (record.on_med && record.on_med->is_final) ++counts.anchored;
   }
   auto uses = pat::uses_of_grants(step);
-  for (const pat::HeldGrant& grant : pat::grants_of(step)) {
+  for (const pat::HeldGrant& grant : pat::grants_of(step, wall_clock())) {
     if (pat::standing_of(grant, uses[grant.policy.id], wall_clock()) == pat::GrantStanding::in_force) ++counts.grants;
   }
   if (own_representation(step).has_ended(wall_clock())) counts.grants = 0;
   counts.questions = pat::open_questions(step).size();
   counts.unsent = pat::letters_to_send(step).size();
+  const pat::LoadingState loading = pat::loading_state(step);
+  counts.records_waiting = loading.waiting;
+  counts.urgent_waiting = loading.lacks_urgent;
   return counts;
 }
 

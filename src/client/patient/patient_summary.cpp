@@ -7,6 +7,7 @@
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/record_readings.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
@@ -96,7 +97,8 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
 
 std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, const Session* names) {
   std::vector<clinical::Coverage> all;
-  const std::size_t missing = pat::count_missing_indexed(step);
+  if (std::string notice = loading_notice(step, language); !notice.empty()) all.push_back({std::move(notice), true});
+  const std::size_t missing = all.empty() ? pat::count_missing_indexed(step) : 0;
   if (missing > 0) {
     const Failure gap("Your emergency index names records that are missing here ({0}). Ask your hospitals whether they have lost data.",
                       {std::to_string(missing)});
@@ -159,6 +161,7 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
 bool is_long_fhir(const pat::HeldRecord& record) { return is_fhir(record) && is_long(record); }
 
 LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles) {
+  finish_loading(wallet, troubles);
   const roles::Revisions revisions = pat::revisions_of(wallet.step());
   LongRecords all;
   for (const pat::HeldRecord& record : pat::records_of(wallet.step())) {

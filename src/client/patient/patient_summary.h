@@ -15,7 +15,7 @@ namespace caduceus {
 // The FHIR records that are too long to lie in the wallet, by htxM.
 using LongRecords = std::map<TransactionHash, std::string>;
 [[nodiscard]] bool is_long_fhir(const roles::patient::HeldRecord& record);
-// Fetches those that hold from their hospitals. One that does not come is counted as missing by the chart.
+// Finishes loading, and fetches those that hold from their hospitals. One that does not come is counted as missing by the chart.
 [[nodiscard]] LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles);
 // Returns a record's current reading (record_readings.h), or else its bytes. Empty if they are not here.
 [[nodiscard]] std::string held_text(const roles::WriteSet& step, const LongRecords& long_records, const TransactionHash& htxm);

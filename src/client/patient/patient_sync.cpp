@@ -13,6 +13,7 @@
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/record_readings.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet.h"
@@ -36,21 +37,26 @@ void note(const Wallet& wallet, std::vector<std::string>& troubles, const Result
   if (!done) troubles.push_back(wallet.say(done.error()));
 }
 
-// Reads one letter. A refused one is dropped, with its reason. Errors: the letter is to be read again.
-Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, const Envelope& envelope) {
+// Adds one letter to a page's step. A refused one is dropped, with its reason. `from` is the sender of the one before.
+// Errors: the letter is to be read again.
+Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, WriteSet& page, std::optional<Party>& from, const Envelope& envelope) {
   const auto letter = open_letter(wallet.self().sealing, envelope);
   if (!letter) return reject(letter.error());
   if (letter->from.role != Role::doctor && letter->from.role != Role::hospital) return reject(Reject::letter_kind);
-  TRY(const auto from, wallet.find_party(letter->from));
+  if (!from || from->key.identity != letter->from) from = page.get(pat::correspondents, letter->from);
+  if (!from) {
+    TRY(from, wallet.find_party(letter->from));
+  }
   if (!from) return reject(Reject::account_unknown);
-  WriteSet step = wallet.step();
+  const PendingTables pending(page);
+  WriteSet step(pending);
   if (const auto* const request = std::get_if<ScopedQuestion>(&letter->content); request != nullptr && request->referrer) {
     if (request->referrer->doctor.role != Role::doctor) return reject(Reject::letter_kind);
     TRY(const auto referrer, wallet.find_party(request->referrer->doctor));
     if (referrer) step.put(pat::correspondents, request->referrer->doctor, *referrer);
   }
   auto outcome = receive(step, wallet.self(), *from, *letter, wall_clock(), wallet.rng());
-  if (outcome) TRY_VOID(wallet.commit(step));
+  if (outcome) page.add(step);
   return outcome;
 }
 
@@ -73,12 +79,11 @@ void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outco
 Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const NumberedEnvelope> envelopes, Synced& synced) {
   TRY_VOID(replicate(wallet, synced.troubles));
   if (envelopes.empty()) return {};
-  for (const NumberedEnvelope& one : envelopes) {
-    TRY_VOID(take_letter(wallet, one.envelope, synced));
-    ++synced.letters;
-  }
+  TRY_VOID(take_letters(wallet, envelopes, synced));
+  synced.letters += envelopes.size();
   WriteSet step = wallet.step();
   pat::note_mail_taken(step);
+  pat::compare_after_much_mail(step);
   TRY_VOID(wallet.commit(step));
   TRY_VOID(replicate(wallet, synced.troubles));
   TRY_VOID(wallet.hospitals().ask<Done>(host, Discard{envelopes.back().number}));
@@ -103,20 +108,30 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
     if (mail.is_all || mail.envelopes.items.empty()) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-      WriteSet read = wallet.step();
-      read.put(pat::mail_read_at, Byte{0}, wall_clock());
-      return wallet.commit(read);
+      return wallet.note_mail_read();
     }
   }
   return {};
 }
 
+// A grant that expired long ago has ended by any hospital's clock.
+std::vector<pat::HeldGrant> unconfirmed_revocations(const WriteSet& step) {
+  constexpr std::uint64_t long_ago = 30ULL * 86'400'000;  // ms
+  std::vector<pat::HeldGrant> all;
+  for (pat::HeldGrant& grant : pat::grants_of(step, Time(std::max(wall_clock().value(), long_ago) - long_ago))) {
+    if (grant.revocation && !grant.revoked) all.push_back(std::move(grant));
+  }
+  return all;
+}
+
 void send_revocations(Wallet& wallet, std::vector<std::string>& troubles) {
+  if (!wallet.has_changed(wallet.last_round.revoked)) return;
   WriteSet step = wallet.step();
   pat::revoke_extensions(step, wallet.self(), wall_clock(), wallet.rng());
   if (!step.writes().empty()) note(wallet, troubles, wallet.commit(step));
-  for (const pat::HeldGrant& grant : pat::grants_of(wallet.step())) {
-    if (grant.revocation && !grant.revoked) note(wallet, troubles, send_revocation(wallet, grant.policy.id, *grant.revocation));
+  for (const pat::HeldGrant& grant : unconfirmed_revocations(wallet.step())) {
+    wallet.last_round.revoked = 0;
+    note(wallet, troubles, send_revocation(wallet, grant.policy.id, *grant.revocation));
   }
 }
 
@@ -196,28 +211,39 @@ Result<void> send_dispute_words(Wallet& wallet, const TransactionHash& htxu, con
   return wallet.commit(step);
 }
 
-Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synced) {
-  TRY(const auto outcome, read_letter(wallet, envelope));
-  count_letter(wallet, outcome, synced);
-  return {};
+Result<void> take_letters(Wallet& wallet, std::span<const NumberedEnvelope> envelopes, Synced& synced) {
+  WriteSet page = wallet.step();
+  std::optional<Party> sender;
+  for (const NumberedEnvelope& one : envelopes) {
+    const auto outcome = read_letter(wallet, page, sender, one.envelope);
+    if (!outcome) {
+      TRY_VOID(wallet.commit(page));
+      return tl::unexpected(outcome.error());
+    }
+    count_letter(wallet, *outcome, synced);
+  }
+  return wallet.commit(page);
 }
 
-Result<Synced> sync(Wallet& wallet, bool asks_all) {
+Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   Synced synced;
   TRY_VOID(note_device(wallet));
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
+  if (options.pages) load_first_pages(wallet, synced);
+  synced.is_first_page = synced.records > 0 && pat::is_loading(wallet.step());
+  if (synced.is_first_page) return synced;
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, synced);
-  compare_with_hospitals(wallet, asks_all, synced);
-  refresh_own_entries(wallet, asks_all, mail);
+  compare_with_hospitals(wallet, options, synced);
+  refresh_own_entries(wallet, options.asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   if (mail) send_revocations(wallet, synced.troubles);
-  synced.checked_grants = look_after_consents(wallet, synced.troubles);
+  if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
   TRY_VOID(mail);
-  look_after_disputes(wallet, asks_all, synced.troubles);
+  look_after_disputes(wallet, options.asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
   send_error_reports(wallet, synced.troubles);
   look_for_custody(wallet);
@@ -280,22 +306,23 @@ void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
 
 struct PatientSyncOutput {
   std::size_t letters = 0, refused = 0, records = 0, accesses = 0, replies = 0, questions = 0;
-  std::size_t anchored = 0, unconfirmed_exclusions = 0, not_in_index = 0, unsent = 0, being_revoked = 0;
+  Flattened<WalletStanding> standing{};
   Omittable<Flattened<EmergencySetupOutput>> setup{};
   bool enrol_again = false;
   std::string directory{};  // changes when a name does
   std::uint64_t replica = 0;  // changes when any device changes what they share
-  std::size_t checked_grants = 0, unconfirmed_sharing = 0, derived_again = 0;
-  CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, anchored, unconfirmed_exclusions, not_in_index,
-                unsent, being_revoked, setup, enrol_again, directory, replica, checked_grants, unconfirmed_sharing, derived_again);
+  std::size_t checked_grants = 0, derived_again = 0;
+  std::size_t records_waiting = 0;
+  bool loading = false;  // the next round will bring more of these
+  CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
+                replica, checked_grants, derived_again, records_waiting, loading);
 };
 
-// Adds what changes without a letter: a page asks again when a round has another report than the one before.
-void add_standing(const WriteSet& step, PatientSyncOutput& output) {
+// Counts what changes without a letter: a page asks again when a round has another report than the one before.
+WalletStanding count_standing(const WriteSet& step) {
+  WalletStanding output;
   const auto records = pat::records_of(step);
   const auto anchored = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return one.on_med && one.on_med->is_final; });
-  const auto grants = pat::grants_of(step);
-  const auto revoking = std::ranges::count_if(grants, [](const pat::HeldGrant& one) { return one.revocation && !one.revoked; });
   for (const Identity& hospital : pat::visited(step)) {
     for (const Exclusion& one : pat::exclusions_to_tell(step, hospital))
       ++(pat::is_about_emergencies(step, one) ? output.unconfirmed_exclusions : output.unconfirmed_sharing);
@@ -303,23 +330,28 @@ void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   for (const pat::GrantView& one : pat::open_grants(step, wall_clock())) {
     if (awaits_delivery(step, one)) ++output.unconfirmed_sharing;
   }
-  output.replica = pat::replica_cursor_of(step).number;
   output.anchored = static_cast<std::size_t>(anchored);
   output.not_in_index = pat::count_outside_index(step);
   output.unsent = pat::letters_to_send(step).size() + count_unsent_reports(step);
-  output.being_revoked = static_cast<std::size_t>(revoking);
+  output.being_revoked = unconfirmed_revocations(step).size();
+  return output;
 }
 
 struct PatientSyncInput {
   std::string device;
+  std::optional<std::uint64_t> pages;
 
-  void declare(const Command& command) { command.add_option("--device", device, "This device's name in the list of your devices"); }
+  void declare(const Command& command) {
+    command.add_option("--device", device, "This device's name in the list of your devices");
+    command.add_option("--pages", pages, "Load at most this many pages of records from each hospital, the most important first").positive();
+  }
 };
 
 Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
   TRY_VOID(note_device(wallet, input.device));
-  TRY(Synced synced, sync(wallet, wallet.is_first_round()));
-  look_after_records(wallet, synced.troubles);
+  TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));
+  const pat::LoadingState loading = pat::loading_state(wallet.step());
+  if (!synced.is_first_page) look_after_records(wallet, synced.troubles);
   Reported<PatientSyncOutput> report({synced.letters, synced.refused, synced.records, synced.accesses, synced.replies, synced.questions});
   report.say(wallet.say(Phrase::letters), synced.letters)
       .say(wallet.say(Phrase::refused_letters), synced.refused)
@@ -329,7 +361,12 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
       .say(wallet.say(Phrase::open_questions), synced.questions);
   report.output.checked_grants = synced.checked_grants;
   report.output.derived_again = synced.derived_again;
-  add_standing(wallet.step(), report.output);
+  report.output.records_waiting = loading.waiting;
+  report.output.loading = loading.is_loading;
+  if (loading.waiting > 0) report.say(loading_notice(wallet.step(), wallet.language()));
+  if (wallet.has_changed(wallet.last_round.standing_at)) wallet.last_round.standing = count_standing(wallet.step());
+  report.output.standing = wallet.last_round.standing;
+  report.output.replica = pat::replica_cursor_of(wallet.step()).number;
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();

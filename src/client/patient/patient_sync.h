@@ -45,13 +45,19 @@ struct Synced {
   std::size_t checked_grants = 0;  // whose hospitals have said what they now cover
   std::size_t derived_again = 0;  // older records
   std::size_t questions = 0;  // open ones, in all
+  bool is_first_page = false;  // a new device has stopped after it, to show it
   std::vector<std::string> troubles;  // what is to be tried again
 };
-// Reads one letter, and counts what it brought. A refused one is dropped, with its reason. Errors: it is to be read again.
-[[nodiscard]] Result<void> take_letter(Wallet& wallet, const roles::Envelope& envelope, Synced& synced);
-// Fetches and sends all that waits. With `asks_all`, every hospital is asked for what the mail lacked, whether its turn
-// has come or not. Errors: her own mail cannot be had.
-[[nodiscard]] Result<Synced> sync(Wallet& wallet, bool asks_all = false);
+// Reads letters in one commit, and counts what they brought. A refused one is dropped, with its reason. Errors: some are to
+// be read again.
+[[nodiscard]] Result<void> take_letters(Wallet& wallet, std::span<const roles::NumberedEnvelope> envelopes, Synced& synced);
+
+struct SyncOptions {
+  bool asks_all = false;  // every hospital is asked for what the mail lacked, whether its turn has come or not
+  std::optional<std::uint64_t> pages{};  // of records from each hospital; a new device stops after its first
+};
+// Fetches and sends all that waits. Errors: her own mail cannot be had.
+[[nodiscard]] Result<Synced> sync(Wallet& wallet, const SyncOptions& options = {});
 // Does a whole round, as caduceus patient sync: sync(), and then her emergency index is brought up to date, as far as
 // the chain lets it without waiting. "letters" of the report counts what was read: with 0 and no troubles, there is no
 // news. Errors: as sync().

@@ -8,6 +8,7 @@
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
@@ -41,6 +42,7 @@ Result<void> forget_lost_visit(Wallet& wallet, const Identity& hospital) {
   WriteSet step = wallet.step();
   step.erase(pat::visits, hospital);
   step.erase(pat::hospital_cursors, hospital);
+  step.erase(pat::record_queues, hospital);
   return wallet.commit(step);
 }
 
@@ -73,13 +75,13 @@ Result<void> follow(Wallet& wallet, const Identity& gone, pat::Departure departu
     // Her hospitals write again what was lost with the mailbox.
     for (const Identity& hospital : pat::visited(wallet.step())) {
       TRY_VOID(visit_hospital(wallet, hospital));
-      static_cast<void>(wallet.hospitals().exchange(hospital, roles::TellAgain{}));
+      static_cast<void>(ask_for_records_again(wallet, hospital));
     }
   }
   if (had_slot || (departure.successor && pat::visit_at(wallet.step(), gone))) {
     TRY_VOID(visit_hospital(wallet, heir));
     // What the heir wrote about the other's records before the wallet knew of the departure was refused.
-    TRY_VOID(wallet.hospitals().ask<roles::Done>(heir, roles::TellAgain{}));
+    TRY_VOID(ask_for_records_again(wallet, heir));
   }
   roles::WriteSet step = wallet.step();
   pat::replace_holder(step, gone, heir);
@@ -116,7 +118,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   const auto done = pat::visit_acknowledged(active, hospital, ack);
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
   TRY_VOID(wallet.commit(active));
-  static_cast<void>(probe_catalogue(wallet, hospital));  // sync() tries again
+  if (probe_catalogue(wallet, hospital).value_or(false)) announce_paging(wallet, hospital);  // sync() tries again
   share_changes(wallet);
   static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};
@@ -139,7 +141,7 @@ Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& inp
   static_cast<void>(replicate(wallet, troubles));
   const bool was_there = pat::visit_at(wallet.step(), hospital).has_value();
   TRY(const Visited visited, visit_hospital(wallet, hospital));
-  if (was_there) TRY_VOID(wallet.hospitals().ask<Done>(hospital, TellAgain{}));
+  if (was_there) TRY_VOID(ask_for_records_again(wallet, hospital));
   const std::string news = in_words(wallet, visited.backup);
   using State = BackupNews::State;
   const State backup = visited.backup.state;

@@ -3,6 +3,7 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/error_reports.h"
+#include "client/patient/record_pages.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
@@ -26,7 +27,7 @@ Result<bool> fetch_missed(Wallet& wallet, const Identity& hospital, const roles:
     for (std::span rest = missed; !rest.empty(); rest = rest.subspan(std::min(rest.size(), roles::AskLetters::most))) {
       const auto some = rest.first(std::min(rest.size(), roles::AskLetters::most));
       TRY(const roles::MailList mail, wallet.hospitals().ask<roles::MailList>(hospital, roles::AskLetters{{{some.begin(), some.end()}}}));
-      for (const roles::NumberedEnvelope& one : mail.envelopes.items) TRY_VOID(take_letter(wallet, one.envelope, synced));
+      TRY_VOID(take_letters(wallet, mail.envelopes.items, synced));
       if (missed.size() > roles::AskLetters::most) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.records)}));
     }
   }
@@ -59,7 +60,10 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
       continue;
     }
     pat::take_history(step, hospital, ask, page, wall_clock());
-    if (page.is_all) pat::match_resent(step, hospital, wall_clock());
+    if (page.is_all) {
+      pat::match_resent(step, hospital, wall_clock());
+      step.erase(pat::record_queues, hospital);
+    }
     TRY_VOID(wallet.commit(step));
     if (page.is_all) {
       TRY_VOID(tell_exclusions(wallet, hospital));
@@ -82,12 +86,21 @@ std::optional<std::uint64_t> try_comparing(Wallet& wallet, const Identity& hospi
   return std::nullopt;
 }
 
+// Loads pages where the hospital has them, and says whether more are left for the next round. The history brings what a
+// failed page did not, unless the hospital has stopped answering, which `is_known` then says.
+bool pauses_loading(Wallet& wallet, const Identity& hospital, std::optional<std::uint64_t> pages, Result<bool>& is_known, Synced& synced) {
+  if (!is_known.value_or(false) || !probe_catalogue(wallet, hospital).value_or(false)) return false;
+  const auto loaded = load_pages(wallet, hospital, pages.value_or(UINT64_MAX), synced);
+  if (!loaded && !wallet.hospitals().is_reached(hospital)) is_known = tl::unexpected(loaded.error());
+  return loaded && pat::queue_at(wallet.step(), hospital).is_loading();
+}
+
 void fetch_dispute_replies(Wallet& wallet, Synced& synced) {
   for (const pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
     if (!dispute.is_told || dispute.reply) continue;
     const auto mail = wallet.hospitals().ask<roles::MailList>(dispute.hospital, roles::AskLetters{{{dispute.hash()}}});
     // The next comparison tries again.
-    if (mail && !mail->envelopes.items.empty()) static_cast<void>(take_letter(wallet, mail->envelopes.items.front().envelope, synced));
+    if (mail) static_cast<void>(take_letters(wallet, mail->envelopes.items, synced));
   }
 }
 
@@ -105,13 +118,13 @@ bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
 
 }  // namespace
 
-void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
+void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& synced) {
   bool has_asked = false, lacks_accesses = false;
   for (const Identity& hospital : pat::visited(wallet.step())) {
     const Time now = wall_clock();
-    if (!is_forced && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
-    const auto is_known = wallet.hospitals().has_protocol_3(hospital);
-    if (is_known && *is_known) static_cast<void>(probe_catalogue(wallet, hospital));  // the same answer says it
+    if (!options.asks_all && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
+    auto is_known = wallet.hospitals().has_protocol_3(hospital);
+    if (pauses_loading(wallet, hospital, options.pages, is_known, synced)) continue;
     const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
     has_asked = has_asked || !is_older;
     const auto accesses = is_older ? std::nullopt : try_comparing(wallet, hospital, is_known, synced);
@@ -120,6 +133,7 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);
     lacks_accesses = lacks_accesses || (accesses && (was_away || *accesses > pat::log_head_of(step, hospital).number));
+    pat::stall_queue(step, hospital);
     cursor.asked = now;
     if (accesses) cursor.complete = now;
     step.put(pat::hospital_cursors, hospital, cursor);

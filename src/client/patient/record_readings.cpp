@@ -40,7 +40,7 @@ bool awaits_readers(std::string_view media_type, std::string_view text) {
 
 bool lacks_reading(const roles::WriteSet& step, const pat::HeldRecord& record) {
   return !record.erased && roles::origin_of(record.notice.terms.doctor) != roles::RecordOrigin::patient &&
-         !step.has_under(record_readings, encode(ReadingKey(record.htxm(), reading_version)));
+         !step.get_bytes(record_readings.id, encode(ReadingKey(record.htxm(), reading_version)));
 }
 
 }  // namespace
@@ -95,6 +95,7 @@ void renew_readings(Wallet& wallet, Synced& synced) {
   constexpr std::uint64_t longest_round = 2000, pause = 60'000;  // ms
   const Time begun = wall_clock();
   if (synced.records == 0 && distance(wallet.readings_tried, begun) < pause) return;
+  if (!wallet.has_changed(wallet.last_round.derived)) return;
   wallet.readings_tried = begun;
   roles::WriteSet step = wallet.step();
   for (const pat::HeldRecord& record : pat::records_of(step)) {
@@ -105,7 +106,10 @@ void renew_readings(Wallet& wallet, Synced& synced) {
     const auto bytes = lacks_reading(step, record) ? step.get(pat::record_bytes, record.htxm()) : std::nullopt;
     if (!bytes) continue;
     auto text = fetch_reading(wallet, record, std::string(as_text(bytes->value)));
-    if (!text) continue;
+    if (!text) {
+      wallet.last_round.derived = 0;
+      continue;
+    }
     if (*text == as_text(bytes->value)) text->clear();
     if (!text->empty()) ++synced.derived_again;
     keep_reading(step, record.htxm(), *text, begun);

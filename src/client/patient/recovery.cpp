@@ -3,6 +3,7 @@
 
 #include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
@@ -184,8 +185,7 @@ Result<void> ask_for_records(Wallet& wallet, std::vector<std::string>& troubles)
   pat::Recovery recovery = *pat::recovery_of(wallet.step());
   if (recovery.to_tell.items.empty() || distance(recovery.told, wall_clock()) < ask_every) return {};
   std::erase_if(recovery.to_tell.items, [&](const Identity& hospital) {
-    const auto answer = wallet.hospitals().exchange(hospital, roles::TellAgain{});
-    if (answer && std::holds_alternative<roles::Done>(*answer)) return true;
+    if (ask_for_records_again(wallet, hospital)) return true;
     troubles.push_back(wallet.say(Phrase::recovery_records_wait, {short_name(hospital)}));
     return false;
   });
@@ -315,7 +315,8 @@ void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles) {
   const auto recovery = pat::recovery_of(wallet.step());
   if (!recovery) return;
   add_trouble(wallet, troubles, ask_for_records(wallet, troubles));
-  if (recovery->is_due(pat::essentials_of(wallet.tables()), wanted_places(wallet), wall_clock()))
+  if (wallet.has_changed(wallet.last_round.essentials_at)) wallet.last_round.essentials = pat::essentials_of(wallet.tables());
+  if (recovery->is_due(wallet.last_round.essentials, wanted_places(wallet), wall_clock()))
     add_trouble(wallet, troubles, renew(wallet, troubles));
 }
 

@@ -5,6 +5,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -191,16 +192,19 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   const bool has_only_lists = std::ranges::none_of(consent, [](const pat::GrantView& one) { return is_catalogue_grant(one.held.policy); });
   if (has_only_lists && !pat::has_catalogue(wallet.step(), reader))
     return wallet.fail(Phrase::no_take_back_there, {wallet.display_name(reader)});
+  Reported<TakenBackRecords> report;
+  finish_loading(wallet, report.troubles);
   TRY(const pat::RecordNames names, records_named(wallet, {}, input.records));
   if (names.empty()) return wallet.fail(Phrase::nothing_chosen);
   std::set<Identity> hospitals;
   for (const pat::RecordName& name : names) hospitals.insert(name.hospital);
   for (const Identity& hospital : hospitals) TRY_VOID(require_catalogue(wallet, hospital));
 
-  Reported<TakenBackRecords> report;
   roles::WriteSet step = wallet.step();
   for (const pat::RecordName& name : names) {
-    if (!pat::take_back(step, reader, *pat::record_at(step, name), wall_clock())) return wallet.fail(Phrase::too_many_take_backs);
+    const auto taken = pat::take_back(step, reader, *pat::record_at(step, name), wall_clock());
+    if (!taken && taken.error() == Reject::too_long) return wallet.fail(Phrase::too_many_take_backs);
+    if (!taken) return wallet.refused(Phrase::not_taken_back, taken.error());
     report.output.taken_back.push_back(to_string(name));
   }
   TRY_VOID(check_take_back(wallet, step, reader, input.may_lack_updates, report.troubles));

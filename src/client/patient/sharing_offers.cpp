@@ -8,6 +8,7 @@
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_succession.h"
+#include "core/roles/patient/record_queue.h"
 #include "core/roles/patient/shared_records.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -262,7 +263,7 @@ Result<Reported<DeclinedOffer>> run_decline(Wallet& wallet, const DeclineOfferIn
 
 std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) {
   std::vector<SharingOffer> offers;
-  if (own_representation(step).has_ended(now)) return offers;
+  if (own_representation(step).has_ended(now) || pat::is_loading(step)) return offers;
   if (const auto by_reader = pat::open_grants_by_reader(step, now); !by_reader.empty()) {
     OfferFinder finder(step, now);
     for (const auto& [reader, all] : by_reader) finder.add_reader(all);

@@ -11,10 +11,16 @@
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/record_queue.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
+
+namespace pat = roles::patient;
+
 namespace {
+
+constexpr roles::Table<Byte, WalletVersion> wallet_version{roles::patient_table::wallet_version};  // one, under 0
 
 Result<std::vector<ChosenRecord>> parse(const Wallet& wallet, const std::string& text) {
   auto chosen = parse_records(text);
@@ -37,6 +43,35 @@ std::optional<RecordPlace> parse_place(std::string_view text) {
   if (!batch || !index) return std::nullopt;
   const RecordPlace place{*batch, *index};
   return place.check() ? std::optional(place) : std::nullopt;
+}
+
+// Reads one row for each.
+std::vector<Identity> hospitals_with_records(const roles::WriteSet& step) {
+  std::vector<Identity> all;
+  for (Bytes from;;) {
+    const std::size_t before = all.size();
+    step.for_each_bytes(roles::patient::held_records.id, {}, from, [&](ByteView name, ByteView /*record*/) {
+      all.push_back(decode<roles::patient::RecordName>(name)->hospital);
+      return false;
+    });
+    if (all.size() == before) return all;
+    from = encode(all.back());
+    from.resize(from.size() + sizeof(RecordPlace) + 1, 0xff);
+  }
+}
+
+// Only final records are indexed. Those of a partly loaded hospital wait, since one may be a version of an excluded record.
+std::vector<TransactionHash> unfinal_records(const roles::WriteSet& step) {
+  std::vector<TransactionHash> all;
+  for (const Identity& hospital : hospitals_with_records(step)) {
+    if (pat::is_partly_loaded(step, hospital)) continue;
+    step.for_each_under(pat::held_records, encode(hospital), [&](const pat::RecordName& /*name*/, const pat::HeldRecord& record) {
+      const bool is_final = record.on_med && record.on_med->is_final;
+      if (!is_final && !roles::is_desk_notice(record.notice.terms.doctor)) all.push_back(record.htxm());
+      return true;
+    });
+  }
+  return all;
 }
 
 }  // namespace
@@ -66,6 +101,28 @@ Result<void> Wallet::enter() {
   if (tables_) return {};
   TRY(tables_, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
   return {};
+}
+
+// The version is random, since two threads could count to the same number.
+Result<void> Wallet::commit(const roles::WriteSet& step) {
+  if (step.writes().empty()) return {};
+  roles::WriteSet whole(*tables_);
+  whole.add(step);
+  whole.put(wallet_version, roles::patient::only, *decode<WalletVersion>(random_.bytes<8>()) | 2U);
+  return tables_->write(whole);
+}
+
+WalletVersion Wallet::version() const { return step().get(wallet_version, roles::patient::only).value_or(1); }
+
+bool Wallet::has_changed(WalletVersion& seen) const {
+  const WalletVersion now = version();
+  return std::exchange(seen, now) != now;
+}
+
+Result<void> Wallet::note_mail_read() {
+  roles::WriteSet read = step();
+  read.put(roles::patient::mail_read_at, roles::patient::only, wall_clock());
+  return tables_->write(read);
 }
 
 Result<const PatientAccount*> Wallet::account() {
@@ -145,10 +202,11 @@ Result<roles::patient::HeldRecord> find_record(const Wallet& wallet, const std::
   }
   std::vector<roles::patient::HeldRecord> found;
   std::string names;
-  for (roles::patient::HeldRecord& one : roles::patient::records_of(step)) {
-    if (one.notice.place != wanted.place) continue;
-    names += (names.empty() ? "" : ", ") + to_string(one.name());
-    found.push_back(std::move(one));
+  for (const Identity& hospital : hospitals_with_records(step)) {
+    auto one = roles::patient::record_at(step, {hospital, wanted.place});
+    if (!one) continue;
+    names += (names.empty() ? "" : ", ") + to_string(one->name());
+    found.push_back(*std::move(one));
   }
   if (found.empty()) return wallet.refused(Phrase::no_bytes, Reject::record_unknown);
   if (found.size() > 1) return wallet.fail(Phrase::several_places, {to_string(wanted.place), names});
@@ -170,19 +228,24 @@ tl::expected<std::vector<ChosenRecord>, std::string> parse_records(std::string_v
   }
 }
 
-namespace pat = roles::patient;
-
 Result<void> look_at_records(Wallet& wallet) {
-  roles::WriteSet step = wallet.step();
-  for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if ((record.on_med && record.on_med->is_final) || roles::is_desk_notice(record.notice.terms.doctor)) continue;
-    TRY(const auto found, wallet.med().find(record.htxm()));
-    std::optional<pat::OnMed> now;
-    if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};
-    pat::seen_on_med(step, record.name(), now);
-    if (found && found->is_final) pat::scan_for_final_record(step, record.htxm(), found->header.sblock_height);
+  RoundMemory& known = wallet.last_round;
+  if (wallet.has_changed(known.unfinal_at)) known.unfinal = unfinal_records(wallet.step());
+  for (std::span<const TransactionHash> rest = known.unfinal; !rest.empty();) {
+    const auto page = rest.first(std::min<std::size_t>(rest.size(), med::AskPlaces::most));
+    rest = rest.subspan(page.size());
+    TRY(const auto places, wallet.med().find(page));
+    roles::WriteSet step = wallet.step();
+    for (std::size_t i = 0; i < page.size(); ++i) {
+      const auto& found = places.at(i);
+      std::optional<pat::OnMed> now;
+      if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};
+      pat::seen_on_med(step, step.get(pat::records_by_hash, page[i]).value(), now);
+      if (found && found->is_final) pat::scan_for_final_record(step, page[i], found->header.sblock_height);
+    }
+    TRY_VOID(wallet.commit(step));
   }
-  return step.writes().empty() ? Result<void>() : wallet.commit(step);
+  return {};
 }
 
 Result<std::uint64_t> next_call(Wallet& wallet) {

@@ -18,6 +18,7 @@
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/operation/operation.h"
+#include "client/patient/round_memory.h"
 #include "core/crypto/key_agreement.h"
 #include "core/roles/patient/patient_grants.h"
 #include "host/runtime/sealed_tables.h"
@@ -63,7 +64,13 @@ class Wallet final : public Session {
   [[nodiscard]] const roles::Tables& tables() const { return *tables_; }
   // Begins a step over the tables. What it writes is on disk when commit() returns.
   [[nodiscard]] roles::WriteSet step() const { return roles::WriteSet(*tables_); }
-  [[nodiscard]] Result<void> commit(const roles::WriteSet& step) { return tables_->write(step); }
+  [[nodiscard]] Result<void> commit(const roles::WriteSet& step);
+  // Changes with every commit that writes anything, whichever process makes it.
+  [[nodiscard]] WalletVersion version() const;
+  // Says whether the version differs from `seen`, which it then replaces.
+  [[nodiscard]] bool has_changed(WalletVersion& seen) const;
+  // Notes that the mailbox was read to its end. The version stays.
+  [[nodiscard]] Result<void> note_mail_read();
 
   // Finds a hospital that is or was a member, in either case of its name. Errors: there is none, and the message names
   // the members.
@@ -73,6 +80,7 @@ class Wallet final : public Session {
   // Does the same. Errors: SUP has no such account.
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
+  RoundMemory last_round;
   Time names_asked;  // when refresh_names() last asked
   Time readings_tried{};  // when renew_readings() last went through all records
   Time consents_troubled;  // when look_after_consents() last failed

@@ -164,8 +164,16 @@ void refresh_names(Wallet& wallet, bool has_news) {
   for (const Identity& one : wallet.chains().hospitals()) {
     if (wallet.hospitals().is_reached(one)) reachable.insert(one);
   }
-  for (const auto& [hospital, doctors] : names_to_ask(wallet.step(), *host, reachable, wall_clock()))
-    static_cast<void>(fetch_names(wallet, hospital, hospital == *host, doctors));
+  RoundMemory& known = wallet.last_round;
+  if (!wallet.has_changed(known.names_at)) {
+    if (reachable.contains(*host)) static_cast<void>(fetch_names(wallet, *host, true, known.names));
+    return;
+  }
+  for (const auto& [hospital, doctors] : names_to_ask(wallet.step(), *host, reachable, wall_clock())) {
+    if (hospital == *host) known.names = doctors;
+    if (!fetch_names(wallet, hospital, hospital == *host, doctors)) known.names_at = 0;
+  }
+  if (!reachable.contains(*host)) known.names_at = 0;
 }
 
 KnownNames held_names(const roles::WriteSet& step) {

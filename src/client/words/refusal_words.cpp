@@ -169,6 +169,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     // Records.
     {"record_unknown", "there is no such record at this hospital: look for its number in the list of records"},
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
+    {"records_loading", "your records have not all been loaded yet: try again when they have"},
     {"record_erased", "the hospital has erased this record, or lost it in a restore: request the others without it"},
     {"record_hash", not_the_record},
     {"answer_records", not_the_record},

@@ -140,6 +140,7 @@
   X(emergency_limit, "the patient's keyslot has reached its daily limit of requests")                             \
   X(backing_unknown, "no emergency request of this doctor waits for its signature")                               \
   X(backing_other, "the signed request is not the one that was begun")                                            \
+  X(records_loading, "the wallet is still loading records")                                                       \
   X(record_erased, "the record was erased")                                                                       \
   X(grant_unknown, "no such grant")                                                                               \
   X(agreement_unknown, "no agreement with this peer yet")                                                         \

@@ -1,5 +1,5 @@
 caduceus_library(roles
-  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
+  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h own_pages.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
           notification_request.h
           author_request.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
@@ -18,7 +18,7 @@ caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
-          hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
+          hospital/hospital_notifications.h hospital/record_mail.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/authorship.h hospital/catalogues.h hospital/coverage.h hospital/file_analysis.h
           hospital/protocol_3_readers.h hospital/rights.h hospital/team_grants.h
@@ -31,7 +31,7 @@ caduceus_library(hospital_roles
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
-          hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
+          hospital/hospital_notifications.cpp hospital/record_mail.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/authorship.cpp hospital/catalogues.cpp hospital/coverage.cpp hospital/file_analysis.cpp
           hospital/protocol_3_readers.cpp hospital/rights.cpp hospital/team_grants.cpp
@@ -60,14 +60,14 @@ caduceus_library(patient_roles
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/author_reads.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
-          patient/patient_error_reports.h patient/lost_records.h
+          patient/patient_error_reports.h patient/lost_records.h patient/record_queue.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/author_reads.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp
-          patient/patient_error_reports.cpp patient/lost_records.cpp
+          patient/patient_error_reports.cpp patient/lost_records.cpp patient/record_queue.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp
@@ -83,6 +83,7 @@ caduceus_test(roles
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp
+          patient/record_queue_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp patient/consents_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp

@@ -4,6 +4,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
 #include "core/roles/letter.h"
+#include "core/roles/own_pages.h"
 
 namespace caduceus::roles {
 
@@ -176,6 +177,7 @@ struct AskReading {
 };
 
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
-using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading>;
+using ConsentQuestion =
+    std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading, AskOwnOrder, AskOwnPage>;
 
 }  // namespace caduceus::roles

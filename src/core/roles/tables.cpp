@@ -40,6 +40,13 @@ void WriteSet::for_each_bytes(TableId table, ByteView prefix, ByteView first, co
   while (goes_on && is_own()) goes_on = visit_own();
 }
 
+void WriteSet::add(const WriteSet& other) {
+  for (const auto& [place, value] : other.writes())
+    put_bytes(place.first, place.second, value ? std::optional(SecretBytes(value->expose())) : std::nullopt);
+}
+
+std::optional<SecretBytes> PendingTables::get(TableId table, ByteView key) const { return step_.get_bytes(table, to_bytes(key)); }
+
 std::optional<SecretBytes> MemoryTables::get(TableId table, ByteView key) const {
   const auto found = entries_.find({table, to_bytes(key)});
   if (found == entries_.end()) return std::nullopt;

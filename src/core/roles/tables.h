@@ -84,6 +84,9 @@ class WriteSet {
   }
   void for_each_bytes(TableId table, ByteView prefix, ByteView first, const Tables::Visit& visit) const;
 
+  // Makes the writes of another step, too.
+  void add(const WriteSet& other);
+
   // What is to be written, in the order of tables and keys; no value: the entry goes.
   using Writes = std::map<std::pair<TableId, Bytes>, std::optional<SecretBytes>>;
   [[nodiscard]] const Writes& writes() const { return writes_; }
@@ -100,6 +103,18 @@ class WriteSet {
 
   const Tables& tables_;
   Writes writes_;
+};
+
+// The tables as a step leaves them. A step over these can be added to that step, or dropped by itself.
+class PendingTables final : public Tables {
+ public:
+  explicit PendingTables(const WriteSet& step) : step_(step) {}
+
+  [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView key) const override;
+  void for_each_from(TableId table, ByteView first, const Visit& visit) const override { step_.for_each_bytes(table, {}, first, visit); }
+
+ private:
+  const WriteSet& step_;
 };
 
 // In memory: for tests and the simulator.

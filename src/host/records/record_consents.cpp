@@ -5,9 +5,11 @@
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/handed_reads.h"
+#include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/formats/current_reading.h"
 #include "host/records/record_access.h"
+#include "host/records/record_pages.h"
 
 namespace caduceus {
 
@@ -120,6 +122,25 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskMark
   answer(call, context_.step(), [this, licence = ask.licence, view, marks](Rng& /*random*/) -> Checked<Bytes> {
     TRY_VOID(check_standing(context_.ppub(), licence, view.now, view));
     return encode(marks);
+  });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOwnOrder& ask) {
+  TRY_VOID(link_of_caller(call));
+  roles::WriteSet step = context_.step();
+  roles::set_loads_pages(step, call.caller, true);
+  answer(call, step, [order = ranked_own_records(step, context_.self(), call.caller, ask)](Rng& /*random*/) { return encode(order); });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOwnPage& ask) {
+  TRY(const auto link, link_of_caller(call));
+  roles::WriteSet step = context_.step();
+  const auto records = std::make_shared<std::vector<PagedRecord>>(plan_own_page(step, call.caller, ask, context_.now()));
+  answer(call, step, [this, link, records, nonce = ask.nonce](Rng& random) {
+    const SecretKey key = roles::own_record_key(link->agreement.keys(), {catalogue_place, nonce});
+    return seal(key, as_bytes(roles::OwnPage::associated), encode_secret(read_own_page(context_, *records)).expose(), random);
   });
   return {};
 }

@@ -1,5 +1,5 @@
 // Serves the questions of an AskConsent (core/roles/grant_messages.h): what a grant holds back, what authors have read,
-// the grants of this hospital's care team, and the current reading of a patient's own record.
+// the grants of this hospital's care team, and a patient's own records.
 #pragma once
 
 #include "core/roles/grant_messages.h"
@@ -29,6 +29,8 @@ class RecordConsents {
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskTeamPatients& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskMarks& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskReading& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOwnOrder& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOwnPage& ask);
 
   // Errors: caller_other unless the caller is a patient; visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> link_of_caller(const RecordCall& call);

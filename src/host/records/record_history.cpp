@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/record_mail.h"
 
 namespace caduceus {
 
@@ -25,7 +26,8 @@ void RecordHistory::on(RecordCall call, const roles::SetExclusion& request) {
 
 void RecordHistory::on(RecordCall call, const roles::AskHistory& ask) {
   if (const auto visit = context_.visit_of(call.caller); !visit) return context_.refuse(call, visit.error());
-  const roles::WriteSet step = context_.step();
+  roles::WriteSet step = context_.step();
+  if (roles::loads_pages(step, call.caller)) roles::set_loads_pages(step, call.caller, true);
   context_.write(step, [this, call, history = roles::history_of(step, call.caller, ask)] { context_.answer(call, history); });
 }
 

@@ -9,7 +9,9 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/record_mail.h"
 #include "host/net/callers.h"
+#include "host/records/record_pages.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -32,16 +34,7 @@ using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureRec
 Checked<roles::LetterContent> content_of(RecordContext& context, const Known& known, Rng& rng) {
   if (std::holds_alternative<std::monostate>(known)) return reject(Reject::record_erased);
   if (const auto* record = std::get_if<roles::HeldRecord>(&known)) {
-    if (record->is_erased) return reject(Reject::record_erased);
-    TRY(auto reader, or_busy(context.records().read(record->body)));
-    if (!reader) return reject(Reject::record_erased);
-    roles::RecordNotice notice{record->place, record->batch_size, record->terms, reader->salt(),
-                               record->title, record->media_type, record->size,  {}};
-    if (record->size <= roles::RecordNotice::most_inline) {
-      TRY(const RecordBody body, context.read_whole(record->body, hash_of(record->terms), {}));
-      const ByteView emr = body.emr.expose();
-      notice.emr.emplace().value.assign(emr.begin(), emr.end());
-    }
+    TRY(roles::RecordNotice notice, read_notice(context, *record));
     return notice;
   }
   if (const auto* entry = std::get_if<roles::LogEntry>(&known)) {
@@ -209,6 +202,7 @@ void RecordLetters::on(RecordCall call, const roles::TellAgain& /*ask*/) {
     if (notice.patient == call.caller) waiting.push_back(number);
     return true;
   });
+  roles::set_loads_pages(step, call.caller, false);
   roles::tell_again(step, call.caller, waiting);
   context_.write(step, [this, call] {
     send_soon();

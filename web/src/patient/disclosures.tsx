@@ -19,11 +19,12 @@ export function Disclosures({
   const [hidden, setHidden] = useKept<string[]>("hidden conditions", []);
   const [removed, setRemoved] = useKept<string[]>("removed records", []);
   const [blocked, setBlocked] = useState("");
+  const removedSet = new Set(removed);
   const picked = records.filter((one) => chosen.has(one.record));
   const told = new Set(picked.flatMap((one) => one.problems));
   const problems = [
     ...new Set(
-      records.filter((one) => one.proposed || chosen.has(one.record) || removed.includes(one.record)).flatMap((one) => one.problems),
+      records.filter((one) => one.proposed || chosen.has(one.record) || removedSet.has(one.record)).flatMap((one) => one.problems),
     ),
   ].sort();
   const known = new Set(picked.flatMap((one) => one.dangers));
@@ -32,17 +33,17 @@ export function Disclosures({
   const choose = (problem: string, isShared: boolean) => {
     const naming = records.filter((one) => one.problems.includes(problem));
     const others = hidden.filter((one) => one !== problem && !told.has(one));
-    const wereRemoved = naming.filter((one) => removed.includes(one.record));
+    const wereRemoved = naming.filter((one) => removedSet.has(one.record));
     const moving = isShared
       ? (wereRemoved.length > 0 ? wereRemoved : naming.filter((one) => one.proposed)).filter(
           (one) => !one.problems.some((name) => others.includes(name)),
         )
       : naming.filter((one) => chosen.has(one.record));
-    const names = moving.map((one) => one.record);
-    const without = (all: Iterable<string>) => [...all].filter((name) => !names.includes(name));
+    const names = new Set(moving.map((one) => one.record));
+    const without = (all: Iterable<string>) => [...all].filter((name) => !names.has(name));
     setHidden(isShared ? others : [...others, problem]);
     setRemoved(isShared ? without(removed) : [...removed, ...names]);
-    setBlocked(isShared && names.length === 0 ? problem : "");
+    setBlocked(isShared && names.size === 0 ? problem : "");
     onChoose(new Set(isShared ? [...chosen, ...names] : without(chosen)));
   };
   return (

@@ -8,6 +8,7 @@ import { Button, Card, Details, Dialog, Form, Notice, TextField } from "../parts
 import { isFinger } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { Concerns, isAlarm, sentenceOf } from "./accesses.tsx";
+import { joinPages } from "./looks.ts";
 import { type Access, call, type Dispute, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 
@@ -33,7 +34,7 @@ function emergencyOf(row: PatientEmergencyRow, all: readonly Dispute[]) {
 }
 export type Emergency = ReturnType<typeof emergencyOf>;
 
-export const recentAccesses = 50;
+export const recentAccesses = 250; // one look at 20,000 records makes about 80
 
 // Returns every emergency, and the newest other accesses.
 export function useHistory(newest = recentAccesses) {
@@ -41,7 +42,7 @@ export function useHistory(newest = recentAccesses) {
   const { accesses = [], emergencies = [], disputes = [] } = live.report ?? {};
   return {
     ...live,
-    consented: accesses.filter((one) => !one.htxu),
+    consented: joinPages(accesses.filter((one) => !one.htxu)),
     emergencies: emergencies.map((one) => emergencyOf(one, disputes)),
   };
 }

@@ -4,6 +4,7 @@ import { Loading, Shell } from "../parts/index.ts";
 import type { Path } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { HomePage, useWaiting } from "./home.tsx";
+import { LoadingNotice } from "./loading_notice.tsx";
 import { useEarlierName, useOwnName } from "./own_name.tsx";
 
 export type LaterPages = typeof import("./later_pages.tsx");
@@ -32,7 +33,12 @@ export function PatientPages({ later, news, switcher, ...more }: Input) {
     <Shell
       who={useOwnName()}
       switcher={switcher}
-      news={news}
+      news={
+        <>
+          {news}
+          <LoadingNotice />
+        </>
+      }
       redirect={currentPath}
       places={[
         { path: "home", label: say("home"), icon: "home", waiting: useWaiting(), page: () => <HomePage /> },

@@ -4,8 +4,9 @@ import { useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Details, Dialog, Loading, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Button, Details, Dialog, Loading, TextField, Tick, Troubles } from "../parts/index.ts";
 import { OriginMark } from "../records/origin.tsx";
+import { say as sayCommon } from "../words/common.ts";
 import { say as sayConsent } from "../words/consent.ts";
 import { say as sayHealth } from "../words/health.ts";
 import { say } from "../words/patient.ts";
@@ -43,6 +44,17 @@ function Preview({ of: { record: name } }: { of: ProposedRecord }) {
   return record ? <Content of={record} /> : <Loading />;
 }
 
+// Shows a long list a part at a time. A year of a laboratory feed has thousands of records.
+function Rows({ of: records, row }: { of: readonly ProposedRecord[]; row: (record: ProposedRecord) => ComponentChildren }) {
+  const [most, setMost] = useState(200);
+  return (
+    <>
+      {records.slice(0, most).map(row)}
+      {records.length > most && <Button onPress={() => setMost(2 * most)}>{sayCommon("show_more", { n: records.length - most })}</Button>}
+    </>
+  );
+}
+
 export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInput) {
   const [text, setText] = useState("");
   const [opened, setOpened] = useState<ProposedRecord>();
@@ -75,22 +87,22 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
       some.length > 0 && <Tick key={key} label={label} isTicked={n === some.length} isMixed={n > 0 && n < some.length} onTick={choose} />
     );
   };
-  const each = (some: readonly ProposedRecord[]) =>
-    some.map((one) => (
-      <div key={one.record} class="pickable">
-        {tick(
-          one.record,
-          <>
-            <RecordWords of={one} />
-            <OriginMark origin={origins.get(one.record) ?? "doctor"} />
-          </>,
-          [one],
-        )}
-        <button type="button" class="plain" aria-label={`${sayConsent("preview")}: ${one.title}`} onClick={() => setOpened(one)}>
-          {sayConsent("preview")}
-        </button>
-      </div>
-    ));
+  const row = (one: ProposedRecord) => (
+    <div key={one.record} class="pickable">
+      {tick(
+        one.record,
+        <>
+          <RecordWords of={one} />
+          <OriginMark origin={origins.get(one.record) ?? "doctor"} />
+        </>,
+        [one],
+      )}
+      <button type="button" class="plain" aria-label={`${sayConsent("preview")}: ${one.title}`} onClick={() => setOpened(one)}>
+        {sayConsent("preview")}
+      </button>
+    </div>
+  );
+  const each = (some: readonly ProposedRecord[]) => <Rows of={some} row={row} />;
   const ofYear = (number: string, i: number) => {
     const some = others.filter((one) => one.date.startsWith(number));
     const year = formatDay(number);

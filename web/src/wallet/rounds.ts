@@ -9,11 +9,13 @@ import { deviceOf } from "./browser.ts";
 import { family, type Person, readStatus, redraw, subscriberOf } from "./family.ts";
 import { resumeShutOut, updateStanding } from "./shut_out.ts";
 
-const pauses = { shown: 5000, other: 20_000, afterStop: 30_000 }; // ms; a new instance of the module is expensive
+const pauses = { shown: 5000, other: 20_000, afterStop: 30_000, loading: 1500 }; // ms; a new instance of the module is expensive
+const mostPages = 8; // of records in one round, during which the screen gets no answers
 
 interface Rounds {
   report: string; // of the last one
   next: number; // by performance.now()
+  pages: number; // doubles while records are loading, since every round redraws the screen
   isRunning: boolean;
 }
 
@@ -38,7 +40,7 @@ async function round(person: Person, state: Rounds): Promise<number> {
     if (!person.waiting) await countWaiting(person); // which needs no network
     await resumeShutOut(person);
     if (!state.report) await person.worker.ask("catch-up");
-    const input = JSON.stringify({ device: describeDevice() });
+    const input = JSON.stringify({ device: describeDevice(), pages: state.pages });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
     if (!state.report) keepPushCurrent(subscriberOf(person)).catch(() => {}); // the next unlock tries again
     const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report;
@@ -46,6 +48,8 @@ async function round(person: Person, state: Rounds): Promise<number> {
     person.troubles = troubles;
     if (hasNews && person === family.shown) hear({ news: 0 });
     if (hasNews) await countWaiting(person);
+    state.pages = report.loading ? Math.min(2 * state.pages, mostPages) : 1;
+    if (report.loading) return pauses.loading;
   } catch (error) {
     const [before] = person.troubles;
     const hasStopped = (error as CallError).status === 507;
@@ -62,7 +66,7 @@ async function round(person: Person, state: Rounds): Promise<number> {
 }
 
 async function roundIfDue(person: Person): Promise<void> {
-  const state = rounds.get(person) ?? { report: "", next: 0, isRunning: false };
+  const state = rounds.get(person) ?? { report: "", next: 0, pages: 1, isRunning: false };
   rounds.set(person, state);
   if (document.hidden || person.state !== "open" || person.fault || state.isRunning || performance.now() < state.next) return;
   const shown = () => JSON.stringify([person.troubles, person.waiting, person.status]);

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/protocol_3_readers.h"
+#include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/record_origin.h"
 
@@ -102,12 +103,7 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     hold_record(step, htxm, held);
     if (one.upload.digest) step.put(record_digests, htxm, *one.upload.digest);
     step.erase(bodies_in_doubt, one.upload.body);
-    if (origin_of(parties.signer) == RecordOrigin::patient) {
-      notify(step, {patient, NewRecord{htxm}});
-    } else {
-      announce(step, {patient, NewRecord{htxm}}, NotificationKind::record);
-    }
-    if (held.note.value) notify(step, {patient, NewNote{htxm}});
+    mail_record(step, htxm, held);
     if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
     bytes += one.upload.size;
   }

@@ -6,7 +6,9 @@
 
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/search_index.h"
+#include "core/roles/own_pages.h"
 
 namespace caduceus::roles {
 namespace {
@@ -106,7 +108,8 @@ void tell_again(WriteSet& step, const Identity& patient, std::span<const std::ui
     records.push_back(htxm);
     return true;
   });
-  for (const TransactionHash& htxm : records) {
+  const std::size_t most = loads_pages(step, patient) ? least_mailed_records : records.size();
+  for (const TransactionHash& htxm : std::span(records).last(std::min(records.size(), most))) {
     for (const Notice& notice : notices_about(step, patient, htxm)) {
       if (!under_way.contains(encode(notice))) notify(step, notice);
     }

@@ -14,6 +14,7 @@
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/rights.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/hospital/team_grants.h"
@@ -326,6 +327,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
     move_error_reports(step, one, patient);
+    if (loads_pages(step, one)) set_loads_pages(step, patient, true);
     end_grants(step, one);
     end_notifications(step, one);
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});

@@ -16,6 +16,7 @@
   X(19, batches_of_patients, backed_up)        \
   X(20, bodies_in_doubt, backed_up)            \
   X(21, notices, backed_up)                    \
+  X(42, mailed_records, backed_up)             \
   X(22, waiting_groups, backed_up)             \
   X(23, open_bundles, backed_up)               \
   X(24, hospital_slots, backed_up)             \

@@ -1,6 +1,7 @@
 #include "core/roles/patient/consents.h"
 
 #include "core/crypto/hash.h"
+#include "core/roles/patient/record_queue.h"
 #include "core/roles/patient/sharing_choices.h"
 
 namespace caduceus::roles::patient {
@@ -57,6 +58,8 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
 }
 
 Checked<void> add_drafts(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital, std::vector<GrantDraft>& all) {
+  // An old record that the patient has not seen would count as a later one.
+  if (is_partly_loaded(step, hospital)) return reject(Reject::records_loading);
   const bool is_team = choice.reader.role == Role::hospital;
   const std::vector<RecordPlace> chosen = numbers_at(choice.chosen, hospital);
   GrantDraft draft{hospital, !has_catalogue(step, choice.reader) || !has_catalogue(step, hospital)};
@@ -183,7 +186,7 @@ GrantView view_of(const WriteSet& step, HeldGrant held) {
 
 std::vector<GrantView> open_grants(const WriteSet& step, Time now) {
   std::vector<GrantView> all;
-  for (HeldGrant& held : grants_of(step)) {
+  for (HeldGrant& held : grants_of(step, now)) {
     if (GrantView{held}.is_open(now)) all.push_back(view_of(step, std::move(held)));
   }
   return all;
@@ -304,7 +307,7 @@ Checked<std::vector<GrantView>> extend_consent(WriteSet& step, const PatientSelf
 
 void revoke_extensions(WriteSet& step, const PatientSelf& self, Time now, Rng& rng) {
   std::map<ConsentId, Time> revoked;  // when the first such grant was made
-  for (const HeldGrant& grant : grants_of(step)) {
+  for (const HeldGrant& grant : grants_of(step, now)) {
     if (grant.policy.expires <= now) continue;
     const ConsentId id = consent_id(grant);
     if (grant.revocation) {
@@ -325,7 +328,7 @@ Checked<CatalogueGrantContent> grant_content(const WriteSet& step, const GrantVi
   TRY(content.grant, make_catalogue_grant(grant.held.policy, *grant.terms, link, pointers));
   std::set<Identity> hospitals = unserved_in(step, content.consent);
   hospitals.insert(grant.hospital());
-  for (const HeldGrant& other : grants_of(step)) {
+  for (const HeldGrant& other : grants_of(step, grant.held.made)) {
     if (other.made == grant.held.made && consent_id(other) == content.consent) hospitals.insert(other.policy.hospital);
   }
   content.hospitals.items.assign(hospitals.begin(), hospitals.end());

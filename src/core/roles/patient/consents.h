@@ -72,7 +72,7 @@ struct GrantDraft {
   Withheld withheld{};
 };
 // Divides a choice into grants. Where reader or hospital lacks the catalogue, a doctor gets list grants, and a team none.
-// Errors: record_unknown, record_erased, too_long; policy_records if there would be no grant.
+// Errors: record_unknown, record_erased, records_loading, too_long; policy_records if there would be no grant.
 [[nodiscard]] Checked<std::vector<GrantDraft>> draft_grants(const WriteSet& step, const ConsentChoice& choice);
 
 // Makes the grants, and lifts the take-backs of the chosen records. A doctor's grants go into the outbox.

@@ -137,13 +137,13 @@ TEST_F(Consents, trust_no_release_that_only_the_hospital_reports) {
   EXPECT_EQ(reads(given, secret.notice.place), AccessConcern::none);
 }
 
-TEST_F(Consents, count_uses_for_each_run) {
-  const GrantView given = must(give(choice_of(batch_of(257)))).at(0);
+TEST_F(Consents, count_uses_for_each_record) {
+  const GrantView given = must(give(choice_of(batch_of(2)))).at(0);
   EXPECT_EQ(reads(given, {1, 1}), AccessConcern::none);
   EXPECT_EQ(uses_of_grants(view()).at(given.held.policy.id), 0U);
-  EXPECT_EQ(reads(given, {1, 257}), AccessConcern::none);
+  EXPECT_EQ(reads(given, {1, 2}), AccessConcern::none);
   EXPECT_EQ(uses_of_grants(view()).at(given.held.policy.id), 1U);
-  EXPECT_EQ(reads(given, {1, 256}), AccessConcern::too_many_uses);
+  EXPECT_EQ(reads(given, {1, 1}), AccessConcern::too_many_uses);
 }
 
 TEST_F(Consents, lose_every_version_of_a_record_until_it_is_chosen_again) {

@@ -9,16 +9,16 @@
 namespace caduceus::roles::patient {
 namespace {
 
-// Counts the uses of each run of a grant's chosen records. A list grant has one run.
+// Counts the uses of each of a grant's chosen records. A list grant has one count for all.
 class SpentUses {
  public:
-  // Returns the highest count among the runs that this request spends.
+  // Returns the highest count among the records that this request spends.
   std::size_t spend(const GrantView& grant, std::span<const RecordPlace> records) {
     if (!grant.spends_uses()) return 0;
-    counts_.resize((grant.chosen().size() + most_records_at_once - 1) / most_records_at_once);
+    counts_.resize(grant.terms ? grant.chosen().size() : 1);
     if (!grant.terms) return ++counts_.at(0);
     std::size_t highest = 0;
-    for (const std::uint32_t run : grant.terms->runs_spent(records)) highest = std::max(highest, ++counts_.at(run));
+    for (const auto position : grant.terms->positions_spent(records)) highest = std::max(highest, ++counts_.at(position));
     return highest;
   }
   [[nodiscard]] std::size_t least() const { return counts_.empty() ? 0 : std::ranges::min(counts_); }

@@ -31,7 +31,7 @@ class GrantAudit {
   std::set<Bytes32> too_many_;  // H(request)
 };
 
-// Counts each grant's spent uses. Of a catalogue grant's runs, the least used one counts.
+// Counts each grant's spent uses. Of a catalogue grant's records, the least used one counts.
 [[nodiscard]] std::map<PolicyId, std::size_t> uses_of_grants(const WriteSet& step);
 
 }  // namespace caduceus::roles::patient

@@ -6,10 +6,16 @@
 namespace caduceus::roles::patient {
 namespace {
 
-// Returns them by ascending record number.
-std::vector<HeldRecord> records_kept_at(const WriteSet& step, const Identity& hospital) {
-  std::vector<HeldRecord> all = records_of(step);
-  std::erase_if(all, [&](const HeldRecord& one) { return one.name().hospital != hospital; });
+// Returns those after one record number and up to another, in ascending order.
+std::vector<HeldRecord> records_kept_at(const WriteSet& step, const Identity& hospital, const std::optional<RecordPlace>& after = {},
+                                        const std::optional<RecordPlace>& last = {}) {
+  std::vector<HeldRecord> all;
+  const Bytes first = after ? encode(RecordName{hospital, *after}) : encode(hospital);
+  step.for_each_from(held_records, encode(hospital), first, [&](const RecordName& name, HeldRecord record) {
+    if (last && *last < name.place) return false;
+    if (after != name.place) all.push_back(std::move(record));
+    return true;
+  });
   return all;
 }
 
@@ -24,11 +30,16 @@ bool has_same_content(const WriteSet& step, const HeldRecord& lost, const HeldRe
 
 AskHistory overlapping_ask(const WriteSet& step, const Identity& hospital) {
   const std::optional<RecordPlace> cursor = cursor_at(step, hospital).after;
-  std::optional<RecordPlace> last, before;
-  for (const HeldRecord& record : records_kept_at(step, hospital)) {
-    if (cursor >= record.notice.place && !step.get(record_losses, record.name())) before = std::exchange(last, record.notice.place);
+  if (!cursor) return {};
+  // Tables are read forwards, so this starts ever further back.
+  for (std::uint64_t batches = 2;; batches *= 16) {
+    const RecordPlace from{static_cast<std::uint32_t>(cursor->batch - std::min<std::uint64_t>(cursor->batch, batches)), 1};
+    std::optional<RecordPlace> last, before;
+    for (const HeldRecord& record : records_kept_at(step, hospital, from, cursor)) {
+      if (!step.get(record_losses, record.name())) before = std::exchange(last, record.notice.place);
+    }
+    if (before || from.batch == 0) return {before};
   }
-  return {before};
 }
 
 bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page) {
@@ -36,10 +47,10 @@ bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& ask
   for (const History::Record& one : page.records.items) listed.insert(one.htxm);
   HospitalCursor cursor = cursor_at(step, hospital);
   bool starts_over = false;
-  for (const HeldRecord& record : records_kept_at(step, hospital)) {
+  if (!page.is_all && listed.empty()) return false;
+  const auto last = page.is_all ? std::nullopt : std::optional(page.records.items.back().place);
+  for (const HeldRecord& record : records_kept_at(step, hospital, asked.after, last)) {
     const RecordPlace& place = record.notice.place;
-    const bool is_covered = asked.after < place && (page.is_all || (!listed.empty() && place <= page.records.items.back().place));
-    if (!is_covered) continue;
     const bool was_lost = step.get(record_losses, record.name()).has_value();
     if (listed.contains(record.htxm())) {
       if (was_lost) step.erase(record_losses, record.name());
@@ -55,6 +66,7 @@ bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& ask
 }
 
 void match_resent(WriteSet& step, const Identity& hospital, Time now) {
+  if (!step.has_under(record_losses, encode(hospital))) return;
   const std::vector<HeldRecord> all = records_kept_at(step, hospital);
   std::optional<Revisions> revisions;
   std::set<RecordPlace> taken;  // The images of one study can all have the same title and size.

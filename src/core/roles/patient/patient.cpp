@@ -58,10 +58,17 @@ Checked<Initiator> visit_at(const WriteSet& step, const Identity& hospital) {
   return *std::move(visit);
 }
 
+bool is_linked(const WriteSet& step, const Identity& hospital) {
+  const auto stored = step.get_bytes(visits.id, encode(hospital));
+  // The last field of an Initiator says whether it was acknowledged.
+  return stored && (stored->expose().back() == 1 || visit_at(step, hospital));
+}
+
 std::vector<Identity> visited(const WriteSet& step) {
   std::vector<Identity> all;
-  step.for_each_under(visits, {}, [&](const Identity& hospital, const Initiator& visit) {
-    if (visit.state() != AgreementState::waiting && !step.get(departures, hospital)) all.push_back(hospital);
+  step.for_each_bytes(visits.id, {}, {}, [&](ByteView key, ByteView /*link*/) {
+    Identity hospital = *decode<Identity>(key);
+    if (is_linked(step, hospital) && !step.get(departures, hospital)) all.push_back(std::move(hospital));
     return true;
   });
   return all;

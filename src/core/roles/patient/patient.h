@@ -82,6 +82,8 @@ inline constexpr Table<Identity, Initiator> visits{patient_table::visits};
 // Returns a visit that the hospital has answered: from then on its keys are known, and the hospital's letters may
 // overtake its last word. Errors: visit_unknown.
 [[nodiscard]] Checked<Initiator> visit_at(const WriteSet& step, const Identity& hospital);
+// Says whether visit_at() succeeds, without decoding the points of an active link.
+[[nodiscard]] bool is_linked(const WriteSet& step, const Identity& hospital);
 // Returns the hospitals that have answered a visit, and have not gone.
 [[nodiscard]] std::vector<Identity> visited(const WriteSet& step);
 

@@ -105,10 +105,13 @@ void revocation_done(WriteSet& step, const PolicyId& id, Time now) {
   step.put(grants, id, *grant);
 }
 
-std::vector<HeldGrant> grants_of(const WriteSet& step) {
+std::vector<HeldGrant> grants_of(const WriteSet& step, Time since) {
   std::vector<HeldGrant> all;
-  step.for_each_under(grants, {}, [&](const PolicyId& /*id*/, HeldGrant grant) {
-    all.push_back(std::move(grant));
+  step.for_each_bytes(grants.id, {}, {}, [&](ByteView /*id*/, ByteView stored) {
+    Reader reader(stored);
+    Policy policy;
+    CHECK(caduceus::read(reader, policy).has_value());
+    if (policy.expires >= since) all.push_back(decode<HeldGrant>(stored).value());
     return true;
   });
   sort_by(all, &HeldGrant::made);

@@ -46,8 +46,8 @@ struct Consent {
 // her word.
 void revocation_done(WriteSet& step, const PolicyId& id, Time now);
 
-// Returns all grants, the oldest first.
-[[nodiscard]] std::vector<HeldGrant> grants_of(const WriteSet& step);
+// Returns the grants, the oldest first. Those that expired before `since` are not decoded.
+[[nodiscard]] std::vector<HeldGrant> grants_of(const WriteSet& step, Time since = {});
 // Returns the grant that answered this question, if one did.
 [[nodiscard]] std::optional<HeldGrant> grant_for(const WriteSet& step, const QuestionId& question);
 

@@ -29,6 +29,11 @@ void settle_notes(WriteSet& step, const Identity& hospital) {
   }
 }
 
+bool is_about_a_record(const LetterContent& content) {
+  return std::holds_alternative<RecordNotice>(content) || std::holds_alternative<NotedRecord>(content) ||
+         std::holds_alternative<ErasureReceipt>(content);
+}
+
 // Says whether the entry is of an opening that another hospital has reported already.
 bool is_known_opening(const WriteSet& step, const SignedLogEntry& entry) {
   const auto* const request = std::get_if<EmergencyRequest>(&entry.entry.request);
@@ -138,20 +143,18 @@ struct Receiver {
     TRY(const bool is_new, take_notice(step, letter.from, notice));
     if (!is_new) return LetterOutcome::nothing_new;
     write_anew(step, hash_of(notice.terms));
-    settle_notes(step, letter.from);
     return LetterOutcome::record;
   }
 
   Checked<LetterOutcome> operator()(const NotedRecord& noted) {
     if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
-    TRY_VOID(visit_at(step, letter.from));
+    if (!is_linked(step, letter.from)) return reject(Reject::visit_unknown);
     for (const TransactionHash& htxm : {noted.htxm, noted.note.replaces.value_or(noted.htxm)}) {
       const auto name = step.get(records_by_hash, htxm);
       if (name && name->hospital != letter.from) return reject(Reject::note_records);
     }
     if (step.get(record_notes, noted.htxm)) return LetterOutcome::nothing_new;
     step.put(early_notes, std::pair(letter.from, noted.htxm), noted.note);
-    settle_notes(step, letter.from);
     return LetterOutcome::note;
   }
 
@@ -165,7 +168,6 @@ struct Receiver {
   Checked<LetterOutcome> operator()(const ErasureReceipt& receipt) {
     if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
     TRY_VOID(take_erasure(step, self.ppub, from.key, receipt));
-    settle_notes(step, letter.from);
     return LetterOutcome::erasure;
   }
 
@@ -199,7 +201,21 @@ Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Pa
   if (letter.to != self.identity()) return reject(Reject::letter_parties);
   TRY_VOID(verify(self.ppub, from.key, letter));
   step.put(correspondents, letter.from, from);
-  return std::visit(Receiver{step, self, from, letter, now, rng}, letter.content);
+  const auto outcome = std::visit(Receiver{step, self, from, letter, now, rng}, letter.content);
+  if (is_about_a_record(letter.content)) settle_notes(step, letter.from);
+  return outcome;
+}
+
+std::size_t receive_records(WriteSet& step, const PatientSelf& self, const Party& hospital, std::span<const LetterContent> contents,
+                            Time now, Rng& rng) {
+  const Letter head{hospital.key.identity, self.identity(), now, {}, {}};
+  step.put(correspondents, head.from, hospital);
+  std::size_t added = 0;
+  for (const LetterContent& one : contents) {
+    if (is_about_a_record(one) && std::visit(Receiver{step, self, hospital, head, now, rng}, one) == LetterOutcome::record) ++added;
+  }
+  settle_notes(step, head.from);
+  return added;
 }
 
 std::vector<HeldQuestion> open_questions(const WriteSet& step) {

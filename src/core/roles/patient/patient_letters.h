@@ -64,6 +64,11 @@ enum class LetterOutcome : std::uint8_t {
 [[nodiscard]] Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now,
                                              Rng& rng);
 
+// Does the same with the records, notes and receipts of an authenticated page, and returns how many records are new. What is
+// refused stays missing, so the comparison with the hospital's history reports it.
+[[nodiscard]] std::size_t receive_records(WriteSet& step, const PatientSelf& self, const Party& hospital,
+                                          std::span<const LetterContent> contents, Time now, Rng& rng);
+
 // Lists the questions that she can answer: she has not yet, and keys are agreed with the doctor. A first question may come before that.
 [[nodiscard]] std::vector<HeldQuestion> open_questions(const WriteSet& step);
 

@@ -31,7 +31,7 @@ constexpr std::size_t most_of_keywords = 1'280;  // bytes, with their lengths: 4
 
 Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice notice) {
   if (!keeps_records_of(step, from, notice.terms.hospital)) return reject(Reject::letter_parties);
-  TRY_VOID(visit_at(step, from));
+  if (!is_linked(step, from)) return reject(Reject::visit_unknown);
   if (notice.batch_size > most_records_in_batch || notice.place.index > notice.batch_size) return reject(Reject::record_place);
   const Batch batch{from, notice.place.batch};
   if (step.get(batch_sizes, batch).value_or(notice.batch_size) != notice.batch_size) return reject(Reject::record_place);
@@ -71,7 +71,7 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
   TRY_VOID(verify(ppub, hospital, receipt));
   const auto name = step.get(records_by_hash, receipt.htxm);
   if (!name) {
-    TRY_VOID(visit_at(step, hospital.identity));
+    if (!is_linked(step, hospital.identity)) return reject(Reject::visit_unknown);
     step.put(early_receipts, std::pair(hospital.identity, receipt.htxm), receipt);
     return {};
   }

@@ -80,6 +80,8 @@
   X(229, record_losses, cache, per_device)                                                    \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \
+  X(230, record_queues, cache, per_device)                                                    \
+  X(231, wallet_version, cache, per_device)                                                   \
   X(111, hospital_cursors, cache, per_device)                                                 \
   X(248, last_author_reads, cache, per_device)                                                \
   X(247, delivered_team_grants, cache, per_device)                                            \

@@ -4,6 +4,7 @@
 
 #include "core/base/sort_by.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/patient/record_queue.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -65,6 +66,7 @@ void note_take_back(WriteSet& step, const Identity& reader, const HeldRecord& re
 
 Checked<void> take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, Time now) {
   if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);
+  TRY_VOID(check_versions_loaded(step, record));
   note_take_back(step, reader, record, true, now);
   return {};
 }

@@ -1,0 +1,85 @@
+#include "client/patient/record_pages.h"
+
+#include "client/patient/consent_upkeep.h"
+#include "client/patient/record_history.h"
+#include "client/words/refusals.h"
+#include "core/roles/patient/patient_history.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+Result<void> make_queue(Wallet& wallet, const Identity& hospital) {
+  const roles::AskOwnOrder ask{pat::cursor_at(wallet.step(), hospital).after};
+  TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
+  TRY(const auto order, RecordsClient::decoded<roles::OwnOrder>(hospital, response));
+  roles::WriteSet step = wallet.step();
+  pat::queue_records(step, hospital, order);
+  return wallet.commit(step);
+}
+
+Result<void> load_own_page(Wallet& wallet, const Identity& hospital, const roles::AskOwnPage& ask, Synced& synced) {
+  TRY(const roles::Party party, wallet.party(hospital));
+  TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
+  const auto* const answer = std::get_if<roles::EncodedAnswer>(&response);
+  if (answer == nullptr) return RecordsClient::unexpected(hospital, response);
+  roles::WriteSet step = wallet.step();
+  const auto added = pat::take_page(step, wallet.self(), party, ask, answer->message.value, wall_clock(), wallet.rng());
+  if (!added) return wallet.refused(Phrase::no_bytes, added.error());
+  synced.records += *added;
+  return wallet.commit(step);
+}
+
+}  // namespace
+
+Result<void> load_pages(Wallet& wallet, const Identity& hospital, std::uint64_t pages, Synced& synced) {
+  if (!pat::queue_at(wallet.step(), hospital).is_loading()) TRY_VOID(make_queue(wallet, hospital));
+  for (std::uint64_t page = 0; page < pages; ++page) {
+    const pat::RecordQueue queue = pat::queue_at(wallet.step(), hospital);
+    if (!queue.is_loading()) break;
+    if (page > 0) wallet.tell(loading_notice(wallet.step(), wallet.language()));
+    TRY_VOID(load_own_page(wallet, hospital, pat::next_page(queue, wallet.rng()), synced));
+  }
+  return {};
+}
+
+// The comparison with each hospital reports what fails here.
+void load_first_pages(Wallet& wallet, Synced& synced) {
+  std::vector<Identity> unasked;
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    if (wallet.step().get(pat::hospital_cursors, hospital)) continue;
+    wallet.hospitals().connect_ahead(hospital);
+    unasked.push_back(hospital);
+  }
+  for (const Identity& hospital : unasked) {
+    if (wallet.hospitals().has_protocol_4(hospital).value_or(false)) static_cast<void>(load_pages(wallet, hospital, 1, synced));
+  }
+}
+
+void finish_loading(Wallet& wallet, std::vector<std::string>& troubles) {
+  Synced synced;
+  if (pat::is_loading(wallet.step())) compare_with_hospitals(wallet, {}, synced);
+  troubles.insert(troubles.end(), synced.troubles.begin(), synced.troubles.end());
+  if (std::string notice = loading_notice(wallet.step(), wallet.language()); !notice.empty()) troubles.push_back(std::move(notice));
+}
+
+std::string loading_notice(const roles::WriteSet& step, Language language) {
+  const pat::LoadingState state = pat::loading_state(step);
+  if (state.waiting == 0) return "";
+  return say(language, state.lacks_urgent ? Phrase::own_urgent_loading : Phrase::own_records_loading, {std::to_string(state.waiting)});
+}
+
+void announce_paging(Wallet& wallet, const Identity& hospital) {
+  static_cast<void>(wallet.hospitals().exchange(hospital, consent_question(roles::AskOwnOrder{RecordPlace{UINT32_MAX, 1}})));
+}
+
+Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital) {
+  TRY(const bool has_pages, wallet.hospitals().has_protocol_4(hospital));
+  if (!has_pages) TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, roles::TellAgain{}));
+  roles::WriteSet step = wallet.step();
+  if (step.get(pat::hospital_cursors, hospital)) pat::compare_soon(step, hospital);
+  return wallet.commit(step);
+}
+
+}  // namespace caduceus

@@ -1,0 +1,24 @@
+// Loads a wallet's records in pages, each with one round trip and one commit (docs/protocol.md §5, "Pages").
+#pragma once
+
+#include "client/patient/patient_sync.h"
+#include "core/roles/patient/record_queue.h"
+
+namespace caduceus {
+
+// Goes on with a hospital's queue, or makes a new one, for at most so many pages.
+// REQUIRES: the hospital has protocol 4.
+[[nodiscard]] Result<void> load_pages(Wallet& wallet, const Identity& hospital, std::uint64_t pages, Synced& synced);
+// Loads one page from each hospital that this device has never asked.
+void load_first_pages(Wallet& wallet, Synced& synced);
+// Loads all that waits, before a choice that depends on every record. What still waits afterwards is a trouble.
+void finish_loading(Wallet& wallet, std::vector<std::string>& troubles);
+// Says what a partly loaded wallet lacks. Empty: nothing.
+[[nodiscard]] std::string loading_notice(const roles::WriteSet& step, Language language);
+
+// Lets a newly linked hospital know that it need not mail every record. Otherwise the first sync does.
+void announce_paging(Wallet& wallet, const Identity& hospital);
+// Has the next sync bring all records that the wallet lacks. An earlier release mails them all again.
+[[nodiscard]] Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital);
+
+}  // namespace caduceus

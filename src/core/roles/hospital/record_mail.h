@@ -1,0 +1,16 @@
+// Bounds the records that a hospital sends to the mailbox of a wallet that loads pages (docs/protocol.md §5, "Pages"), so
+// that a laboratory feed leaves room for consent requests and news of emergencies.
+#pragma once
+
+#include "core/roles/hospital/hospital_records.h"
+
+namespace caduceus::roles {
+
+[[nodiscard]] bool loads_pages(const WriteSet& step, const Identity& patient);
+// Also begins the count anew.
+void set_loads_pages(WriteSet& step, const Identity& patient, bool does);
+
+// Queues the messages about a new record, unless the wallet is to load it in a page.
+void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record);
+
+}  // namespace caduceus::roles

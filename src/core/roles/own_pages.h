@@ -1,0 +1,46 @@
+// The questions by which a wallet loads its records in pages, the most important first (docs/protocol.md §5, "Pages").
+#pragma once
+
+#include "core/roles/letter.h"
+
+namespace caduceus::roles {
+
+// After a wallet has asked for its history, a hospital mails it at least so many records.
+constexpr std::uint32_t least_mailed_records = 32;
+
+struct OwnOrder {
+  static constexpr std::size_t most = 1U << 18U;
+
+  List<RecordPlace, most> records{};
+  std::uint32_t urgent = 0;  // so many of the first may bear on allergies, alerts, medicines or problems
+
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent); }
+};
+// Asks for the numbers of the caller's records after a cursor, by rank.
+struct AskOwnOrder {
+  using Answer = OwnOrder;
+
+  std::optional<RecordPlace> after{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
+};
+
+struct OwnPage {
+  static constexpr std::size_t most_records = 512;
+  static constexpr std::size_t full = 1U << 20U;  // bytes of records; a page ends with the record that reaches this
+  static constexpr std::string_view associated = "own page";
+
+  std::uint32_t answered = 0;  // so many of the first that were asked for; one that cannot be read has no contents
+  List<LetterContent, 2 * most_records> contents{};  // of the mailbox messages about these records
+
+  static auto fields(auto& self, auto visit) { return visit(self.answered, self.contents); }
+};
+// The answer is an OwnPage, encrypted under the key of an AskOwn for `catalogue_place` with this nonce.
+struct AskOwnPage {
+  List<RecordPlace, OwnPage::most_records, 1> records{};
+  Bytes32 nonce{};  // fresh
+
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.nonce); }
+};
+
+}  // namespace caduceus::roles

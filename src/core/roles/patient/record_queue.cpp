@@ -1,0 +1,98 @@
+#include "core/roles/patient/record_queue.h"
+
+#include "core/crypto/aead.h"
+#include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_letters.h"
+#include "core/roles/patient/sharing_choices.h"
+
+namespace caduceus::roles::patient {
+
+RecordQueue queue_at(const WriteSet& step, const Identity& hospital) { return step.get(record_queues, hospital).value_or(RecordQueue{}); }
+
+bool is_partly_loaded(const WriteSet& step, const Identity& hospital) {
+  return !queue_at(step, hospital).waiting.records.items.empty() && !step.get(departures, hospital);
+}
+
+Checked<void> check_versions_loaded(const WriteSet& step, const HeldRecord& record) {
+  const std::pair first(record.name().hospital, versions_up_to(step, record.htxm()).back());
+  if (step.get(early_notes, first) && is_partly_loaded(step, first.first)) return reject(Reject::records_loading);
+  return {};
+}
+
+void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& order) {
+  RecordQueue queue;
+  for (std::size_t i = 0; i < order.records.items.size(); ++i) {
+    const RecordPlace& place = order.records.items[i];
+    if (step.get(held_records, RecordName{hospital, place})) continue;
+    queue.waiting.records.items.push_back(place);
+    if (i < order.urgent) ++queue.waiting.urgent;
+  }
+  step.put(record_queues, hospital, queue);
+  if (queue.is_loading()) compare_soon(step, hospital);
+}
+
+AskOwnPage next_page(const RecordQueue& queue, Rng& rng) {
+  constexpr std::size_t first_page = 100;
+  const std::span all(queue.waiting.records.items);
+  const auto some = all.first(std::min(all.size(), queue.has_begun ? OwnPage::most_records : first_page));
+  return {{{some.begin(), some.end()}}, rng.bytes<32>()};
+}
+
+Checked<std::size_t> take_page(WriteSet& step, const PatientSelf& self, const Party& hospital, const AskOwnPage& asked, ByteView answer,
+                               Time now, Rng& rng) {
+  const Identity& from = hospital.key.identity;
+  TRY(const Initiator link, visit_at(step, from));
+  TRY(const SecretBytes opened, open(own_record_key(link.keys(), {catalogue_place, asked.nonce}), as_bytes(OwnPage::associated), answer));
+  TRY(const OwnPage page, decode<OwnPage>(opened.expose()));
+  RecordQueue queue = queue_at(step, from);
+  std::vector<RecordPlace>& waiting = queue.waiting.records.items;
+  if (page.contents.items.empty() || page.answered == 0 || page.answered > std::min(asked.records.items.size(), waiting.size()))
+    return reject(Reject::answer_records);
+  waiting.erase(waiting.begin(), waiting.begin() + static_cast<std::ptrdiff_t>(page.answered));
+  const std::size_t added = receive_records(step, self, hospital, page.contents.items, now, rng);
+  for (const RecordPlace& place : std::span(asked.records.items).first(std::min(page.answered, queue.waiting.urgent))) {
+    queue.lacks_urgent = queue.lacks_urgent || !step.get(held_records, RecordName{from, place});
+  }
+  queue.waiting.urgent -= std::min(page.answered, queue.waiting.urgent);
+  queue.has_begun = true;
+  step.put(record_queues, from, queue);
+  return added;
+}
+
+void stall_queue(WriteSet& step, const Identity& hospital) {
+  RecordQueue queue = queue_at(step, hospital);
+  queue.is_stalled = queue.is_loading();
+  if (queue.is_stalled) step.put(record_queues, hospital, queue);
+}
+
+void compare_soon(WriteSet& step, const Identity& hospital) {
+  HospitalCursor cursor = cursor_at(step, hospital);
+  cursor.asked = {};
+  step.put(hospital_cursors, hospital, cursor);
+}
+
+void compare_after_much_mail(WriteSet& step) {
+  constexpr std::size_t much = least_mailed_records / 2;  // some may have been erased before they were sent
+  for (const Identity& hospital : visited(step)) {
+    const RecordName cursor{hospital, cursor_at(step, hospital).after.value_or(catalogue_place)};
+    std::size_t ahead = 0;
+    step.for_each_bytes(held_records.id, encode(hospital), encode(cursor),
+                        [&](ByteView /*name*/, ByteView /*record*/) { return ++ahead < much; });
+    if (ahead == much) compare_soon(step, hospital);
+  }
+}
+
+LoadingState loading_state(const WriteSet& step) {
+  LoadingState state;
+  for (const Identity& hospital : visited(step)) {
+    const RecordQueue queue = queue_at(step, hospital);
+    state.waiting += queue.waiting.records.items.size();
+    const bool is_unasked = !queue.has_begun && cursor_at(step, hospital).complete == Time(0);
+    state.lacks_urgent = state.lacks_urgent || queue.lacks_urgent || queue.waiting.urgent > 0 || is_unasked;
+    state.is_loading = state.is_loading || queue.is_loading();
+  }
+  state.lacks_urgent = state.lacks_urgent && state.waiting > 0;
+  return state;
+}
+
+}  // namespace caduceus::roles::patient
