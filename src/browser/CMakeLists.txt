@@ -67,6 +67,7 @@ wallet_unit(core chains
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
+    record_queue
     author_reads consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
@@ -74,7 +75,7 @@ wallet_unit(core clinical
   core/clinical/ folding frozen_folding
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
-    allergens elements line_groups links names ranges replaced_documents reports scopes stops summary
+    allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary
     original person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 
@@ -90,16 +91,16 @@ wallet_unit(linked client
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
-  client/network/ chain_reader joining network_file node_client receipt_file sup_client
+  client/network/ chain_reader joining med_places med_places_singly network_file node_client receipt_file sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs consent_upkeep following granting record_readings shared_list sharing_offers
-    error_reports own_documents
+    error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module shut_out system unicode words
+  browser/ connection folder med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
   browser/ current_reading fhir_definitions)

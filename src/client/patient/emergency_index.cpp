@@ -409,8 +409,8 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (!pat::vault_of(wallet.step())) return {};
   TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
-  if (is_once && (wallet.index_settled == wallet.version() || is_up_to_date(wallet.step())) && !is_slot_upkeep_due(wallet)) {
-    wallet.index_settled = wallet.version();
+  if (is_once && (wallet.last_round.indexed == wallet.version() || is_up_to_date(wallet.step())) && !is_slot_upkeep_due(wallet)) {
+    wallet.last_round.indexed = wallet.version();
     return {};
   }
   const auto end = Clock::now() + patience;
