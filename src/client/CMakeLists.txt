@@ -24,6 +24,7 @@ caduceus_library(network_client
   HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
           network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
   SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
+          network/med_places.cpp network/med_places_singly.cpp
           network/network_file.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
@@ -43,11 +44,11 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/sharing_offers.h
+          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
-          patient/emergency_choices.h patient/emergency_setup.h
+          patient/emergency_choices.h patient/emergency_setup.h patient/index_order.h patient/slot_holders.h
   SOURCES patient/access_logs.cpp
           patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp
@@ -57,10 +58,11 @@ caduceus_library(patient_client
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/author_logs.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
-          patient/record_readings.cpp patient/sharing_offers.cpp
+          patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
+          patient/index_order.cpp patient/slot_holders.cpp
   USES operation scan_client directory_client patient_roles fhir formats nlohmann_json::nlohmann_json)
 
 caduceus_library(doctor_client

@@ -55,6 +55,9 @@ void add_threshold(const Corpus& corpus) {
   ask("valid_finish", roles::FinishComparison{{}, {run.opened.blindings.items}});
   ask("valid_choices", roles::SetChoices{card, {1, Time(2), roles::Handle{3}, {}}, card.signature});
   ask("valid_lookup", roles::LookUp{request});
+  roles::KeepCalls keep;
+  keep.calls.items.push_back({{{Role::patient_med, {std::string(64, 'a')}, 1}, 0, {"emr-index"}, {{2}}, {}}, {}});
+  ask("valid_calls", keep);
   add("valid_lock_slot", run.locked);
   corpus.add("scan_code", "valid_card", roles::card_code({threshold::the_patient, 1, {}}).expose());
   corpus.add("scan_code", "valid_finger", roles::finger_code(threshold::Scan::of({threshold::ScanKind::finger, 2}, Bytes(256))).expose());
@@ -67,6 +70,7 @@ void add_threshold(const Corpus& corpus) {
   for (const auto& moment : hand_over.moments) corpus.add_value("custody_word", moment.word, "valid_" + std::to_string(++number));
   corpus.add_value("custody_word", sup::CustodyWord(sup::AnnounceLevel{}), "valid_level");
   corpus.add_value("custody_word", sup::CustodyWord(sup::SettingVote{}), "valid_setting");
+  corpus.add_value("custody_word", sup::CustodyWord(sup::EarlierBlocks{{0, 5, {std::vector<Bytes32>(2)}}}), "valid_earlier_blocks");
   corpus.add_value("custody_word", sup::CustodyWord(sup::RegisterTlsKey{{1}}), "valid_tls_key");
   corpus.add_value("custody_word", sup::CustodyWord(sup::AppendEndings{{{sup::EncryptedEnding{1}}}}), "valid_endings");
 }

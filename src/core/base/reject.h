@@ -140,6 +140,7 @@
   X(emergency_limit, "the patient's keyslot has reached its daily limit of requests")                             \
   X(backing_unknown, "no emergency request of this doctor waits for its signature")                               \
   X(backing_other, "the signed request is not the one that was begun")                                            \
+  X(records_loading, "the wallet is still loading records")                                                       \
   X(record_erased, "the record was erased")                                                                       \
   X(grant_unknown, "no such grant")                                                                               \
   X(agreement_unknown, "no agreement with this peer yet")                                                         \
@@ -294,6 +295,7 @@
   X(custody_round, "a message for another round or phase of dealing, or a duplicate")                             \
   X(level_known, "a protocol level that is not above the one the member has announced")                           \
   X(level_missing, "a rule that starts only when all members have announced its level")                           \
+  X(earlier_blocks, "a vote on other blocks than those that the accumulator lacks")                               \
   X(share_missing, "this hospital has no share of the sharing in force")                                          \
   X(admission_taken, "an identity that has keys already, or is admitted for somebody else")                       \
   X(admission_unknown, "SUP has no admission of this identity for this newcomer")                                 \

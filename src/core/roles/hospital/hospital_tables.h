@@ -16,6 +16,7 @@
   X(19, batches_of_patients, backed_up)        \
   X(20, bodies_in_doubt, backed_up)            \
   X(21, notices, backed_up)                    \
+  X(42, mailed_records, backed_up)             \
   X(22, waiting_groups, backed_up)             \
   X(23, open_bundles, backed_up)               \
   X(24, hospital_slots, backed_up)             \
@@ -47,6 +48,7 @@
   X(106, slot_cards, backed_up)                \
   X(107, awaited_slots, backed_up)             \
   X(108, comparison_attempts, backed_up)       \
+  X(112, kept_calls, backed_up)                \
   X(113, bound_keys, backed_up)                \
   X(114, excluded_subjects, backed_up)         \
   X(115, erased_records, backed_up)            \
