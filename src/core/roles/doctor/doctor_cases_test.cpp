@@ -25,7 +25,7 @@ struct DoctorEmergency : DoctorTest {
     return made;
   }
   IndexEntry entry(const RecordPlace& place) {
-    return {{{{"asthma"}}}, Sharing::body(place).head.htxm, world.hospital.signing.identity, place, emergency_token(world.factor(place))};
+    return {{{{"asthma"}}}, sha256(encode(place)), world.hospital.signing.identity, place, emergency_token(world.factor(place))};
   }
   EmergencyCase open_case() {
     return step([&](WriteSet& writes) {
