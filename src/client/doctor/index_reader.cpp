@@ -74,12 +74,9 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
 }
 
 void IndexReader::take_hospital(const Identity& hospital, Checked<IndexEntry> entry, std::vector<roles::CaseHospital>& linked) {
-  const auto says = [&](std::string_view keyword) {
-    return std::ranges::any_of(entry->keywords.items, [&](const auto& one) { return one.value == keyword; });
-  };
-  const bool has_token = entry && !says(roles::no_token_keyword);
-  names_all_hospitals_ = names_all_hospitals_.value_or(true) && has_token && says(roles::all_hospitals_keyword);
-  if (!has_token) return;
+  const auto says_all = [](const auto& keyword) { return keyword.value == roles::all_hospitals_keyword; };
+  names_all_hospitals_ = names_all_hospitals_.value_or(true) && entry && std::ranges::any_of(entry->keywords.items, says_all);
+  if (!entry) return;
   linked.emplace_back().hospital = hospital;
   linked.back().token = std::move(entry->token);
 }

@@ -21,7 +21,7 @@ class IndexReader {
   [[nodiscard]] bool is_at_end() const;
   // Says whether it is unlikely that further ids have records.
   [[nodiscard]] bool seems_whole() const;
-  // Says whether the wallet has stated that each hospital with records in the index has an entry with a token.
+  // Says whether the wallet has stated that each hospital with records in the index has an entry of its own.
   [[nodiscard]] bool names_all_hospitals() const { return names_all_hospitals_.value_or(false); }
 
  private:
