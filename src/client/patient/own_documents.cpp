@@ -86,7 +86,7 @@ void fetch_document_news(Wallet& wallet, const Identity& hospital, const Transac
   const auto mail = wallet.hospitals().ask<roles::MailList>(hospital, roles::AskLetters{{{htxm}}});
   if (!mail) return;
   Synced ignored;
-  for (const roles::NumberedEnvelope& one : mail->envelopes.items) static_cast<void>(take_letter(wallet, one.envelope, ignored));
+  static_cast<void>(take_letters(wallet, mail->envelopes.items, ignored));
 }
 
 Result<Reported<AddedDocument>> add_own_document(Wallet& wallet, const AddDocumentInput& input) {

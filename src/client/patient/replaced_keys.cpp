@@ -142,7 +142,8 @@ class KeyReplacer {
 
   // This is the last chance to read the audit log. A failure is reported, but must not leave a thief in.
   void read_history(const Identity& hospital) {
-    if (Synced ignored; is_linked(hospital) && !std::exchange(has_compared_, true)) compare_with_hospitals(old_, true, ignored);
+    if (Synced ignored; is_linked(hospital) && !std::exchange(has_compared_, true))
+      compare_with_hospitals(old_, {.asks_all = true}, ignored);
     const auto entries = read_access_log(old_, hospital);
     if (entries) {
       std::erase(state_.unread.items, hospital);

@@ -21,8 +21,8 @@ class OwnPagesTest : public AccessWorld {
     return decode<roles::OwnPage>(caduceus::open(key, as_bytes(roles::OwnPage::associated), answer.message.value).value().expose()).value();
   }
   void keep_results(std::uint32_t count) {
-    std::vector<Bytes> all(count);
-    for (Bytes& one : all) one = text(++written_);
+    std::vector<std::string> all(count);
+    for (std::string& one : all) one = text(++written_);
     keep(all);
   }
   // Messages keep their order, so all have come once the receipt for a last record has.
@@ -68,7 +68,7 @@ TEST_F(OwnPagesTest, APageHasRecordsAndReceiptsAndSkipsUnknownNumbers) {
 
 TEST_F(OwnPagesTest, APageEndsWhenItIsFull) {
   visit();
-  keep({Bytes(600'000, 'a')});
+  keep({std::string(600'000, 'a')});
   EXPECT_EQ(page_of({{1, 1}, {1, 1}, {1, 1}}).answered, 2U);
 }
 
