@@ -16,7 +16,7 @@ struct WalletStanding {
 
 struct RoundMemory {
   // At these versions nothing was left to do.
-  WalletVersion replicated = 0, revoked = 0, consents_checked = 0, derived = 0;
+  WalletVersion replicated = 0, revoked = 0, consents_checked = 0, derived = 0, indexed = 0;
 
   // Each value was computed at the version before it.
   WalletVersion unfinal_at = 0;
