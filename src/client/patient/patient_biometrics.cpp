@@ -5,6 +5,7 @@
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
 #include "client/scan/scan_input.h"
 #include "core/med/emr_index.h"
@@ -129,6 +130,8 @@ std::size_t count_indexed(const roles::WriteSet& step) {
 
 Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const PublishInput& input) {
   if (!pat::vault_of(wallet.step())) return wallet.fail(Phrase::no_index_yet);
+  std::vector<std::string> troubles;
+  finish_loading(wallet, troubles);
   const std::size_t before = count_indexed(wallet.step());
   TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(input.patience)));
   const roles::WriteSet step = wallet.step();
@@ -139,6 +142,7 @@ Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const Publish
   Reported<PublishIndexOutput> report(
       {after - std::min(before, after), pat::calls_to_submit(step).size() + static_cast<std::size_t>(left_out)});
   report.say(wallet.say(Phrase::published), report.output.published).say(wallet.say(Phrase::waiting), report.output.waiting);
+  report.troubles = std::move(troubles);
   return report;
 }
 

@@ -45,25 +45,10 @@ std::optional<RecordPlace> parse_place(std::string_view text) {
   return place.check() ? std::optional(place) : std::nullopt;
 }
 
-// Reads one row for each.
-std::vector<Identity> hospitals_with_records(const roles::WriteSet& step) {
-  std::vector<Identity> all;
-  for (Bytes from;;) {
-    const std::size_t before = all.size();
-    step.for_each_bytes(roles::patient::held_records.id, {}, from, [&](ByteView name, ByteView /*record*/) {
-      all.push_back(decode<roles::patient::RecordName>(name)->hospital);
-      return false;
-    });
-    if (all.size() == before) return all;
-    from = encode(all.back());
-    from.resize(from.size() + sizeof(RecordPlace) + 1, 0xff);
-  }
-}
-
 // Only final records are indexed. Those of a partly loaded hospital wait, since one may be a version of an excluded record.
 std::vector<TransactionHash> unfinal_records(const roles::WriteSet& step) {
   std::vector<TransactionHash> all;
-  for (const Identity& hospital : hospitals_with_records(step)) {
+  for (const Identity& hospital : pat::hospitals_with_records(step)) {
     if (pat::is_partly_loaded(step, hospital)) continue;
     step.for_each_under(pat::held_records, encode(hospital), [&](const pat::RecordName& /*name*/, const pat::HeldRecord& record) {
       const bool is_final = record.on_med && record.on_med->is_final;
@@ -202,7 +187,7 @@ Result<roles::patient::HeldRecord> find_record(const Wallet& wallet, const std::
   }
   std::vector<roles::patient::HeldRecord> found;
   std::string names;
-  for (const Identity& hospital : hospitals_with_records(step)) {
+  for (const Identity& hospital : pat::hospitals_with_records(step)) {
     auto one = roles::patient::record_at(step, {hospital, wanted.place});
     if (!one) continue;
     names += (names.empty() ? "" : ", ") + to_string(one->name());

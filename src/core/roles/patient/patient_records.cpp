@@ -101,6 +101,20 @@ std::vector<HeldRecord> records_of(const WriteSet& step) {
   return all;
 }
 
+std::vector<Identity> hospitals_with_records(const WriteSet& step) {
+  std::vector<Identity> all;
+  for (Bytes from;;) {
+    const std::size_t before = all.size();
+    step.for_each_bytes(held_records.id, {}, from, [&](ByteView name, ByteView /*record*/) {
+      all.push_back(decode<RecordName>(name)->hospital);
+      return false;
+    });
+    if (all.size() == before) return all;
+    from = encode(all.back());
+    from.resize(from.size() + sizeof(RecordPlace) + 1, 0xff);
+  }
+}
+
 Checked<HeldRecord> record_at(const WriteSet& step, const RecordName& name) {
   auto record = step.get(held_records, name);
   if (!record) return reject(Reject::record_unknown);

@@ -62,6 +62,8 @@ inline constexpr Table<std::uint32_t, Bytes32> token_slots{patient_table::token_
 void seen_on_med(WriteSet& step, const RecordName& name, const std::optional<OnMed>& now);
 
 [[nodiscard]] std::vector<HeldRecord> records_of(const WriteSet& step);
+// Reads one row for each.
+[[nodiscard]] std::vector<Identity> hospitals_with_records(const WriteSet& step);
 // Errors: Reject::record_unknown.
 [[nodiscard]] Checked<HeldRecord> record_at(const WriteSet& step, const RecordName& name);
 // Computes the factors s_α^j of records of one hospital. REQUIRES: the places ascend. Errors: Reject::visit_unknown, record_unknown.
