@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <numeric>
 #include <ranges>
 
 #include "core/base/shown_text.h"
@@ -243,15 +244,24 @@ FactFinder::Indexes FactFinder::partners(const Indexes& of, const Indexes& among
   return found;
 }
 
+void FactFinder::find_candidates(std::size_t first) {
+  Indexes earlier(first), later(records_.size() - first);
+  std::iota(earlier.begin(), earlier.end(), std::size_t{0});
+  std::iota(later.begin(), later.end(), first);
+  candidates_ = partners(later, earlier);
+  candidates_.insert(candidates_.end(), later.begin(), later.end());
+  for (std::size_t i = 0; i < records_.size(); ++i) {
+    if (const auto replaced = named(records_[i].replaces)) replaced_by_.try_emplace(*replaced, i);
+  }
+}
+
 Checked<void> FactFinder::find_updates(const Indexes& round, const Read& read) {
   const std::size_t first = round.back(), last = round.front();
-  std::set<std::optional<std::size_t>> replaced;
-  for (std::size_t i = 0; i <= last; ++i) {
-    if (!records_[i].replaces.empty()) replaced.insert(named(records_[i].replaces));
-  }
+  if (candidates_.empty()) find_candidates(first);
   Indexes current;
-  for (std::size_t i = 0; i <= last; ++i) {
-    if (!replaced.contains(i)) current.push_back(i);
+  for (const std::size_t i : candidates_) {
+    const auto replaced = replaced_by_.find(i);
+    if (i <= last && (replaced == replaced_by_.end() || replaced->second > last)) current.push_back(i);
   }
   const Indexes fresh(std::ranges::lower_bound(current, first), current.end());
   Indexes compared = partners(fresh, current);

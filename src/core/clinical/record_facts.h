@@ -98,6 +98,8 @@ class FactFinder {
   [[nodiscard]] Checked<void> find_mentions(const Read& read);
   // Returns those of `among` that share a key with another record in `of`.
   [[nodiscard]] Indexes partners(const Indexes& of, const Indexes& among) const;
+  // Looks through the whole file once, so that the rounds from this record on need not.
+  void find_candidates(std::size_t first);
   [[nodiscard]] Checked<void> find_updates(const Indexes& round, const Read& read);
 
   std::vector<AnalysedRecord> records_;
@@ -105,6 +107,8 @@ class FactFinder {
   std::map<std::string, std::size_t> by_id_;
   Indexes undescribed_;          // the next one is last
   std::vector<Indexes> rounds_;  // likewise; the records of a round are charted together
+  Indexes candidates_;           // that some round may compare
+  std::map<std::size_t, std::size_t> replaced_by_;  // the first record to correct or withdraw each
   std::set<RecordFacts::Name> problems_;  // all diagnoses and indications so far
   std::map<std::size_t, std::string> words_;  // of the batch that is being described
   std::map<std::size_t, RecordEntries> entries_;
