@@ -223,11 +223,22 @@ void RecordCatalogues::start() {
     roles::WriteSet step = context_.step();
     next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
     next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
+    if (next_patient_) find_long_files(step);
     if (!step.writes().empty()) context_.write(step, [] {});
     for (const auto& row :
          roles::read_page(context_.step(), roles::changed_files, {}, std::exchange(next_file_, {}), next_file_, files_at_once))
       context_.after({}, [this, patient = row.first] { tend(patient); });
   });
+}
+
+// Earlier releases kept no outlines, so each start goes through all patients once.
+void RecordCatalogues::find_long_files(roles::WriteSet& step) {
+  constexpr std::size_t patients_at_once = 32;
+  roles::ConsoleCursor next;
+  for (const auto& [patient, batch] : roles::read_page(step, roles::batches_of_patients, {}, *next_patient_, next, patients_at_once)) {
+    if (roles::outgrows_outline(step, patient)) step.put(roles::changed_files, patient, Byte{1});
+  }
+  next_patient_ = next.value.empty() ? std::nullopt : std::optional(next);
 }
 
 void RecordCatalogues::tend(const Identity& patient) {

@@ -129,7 +129,7 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   }
   head.cursor = append_changes(step, right.id, head.cursor, changed_items(file, cover, changes_after(step, right.id, {}).value()));
   step.put(catalogue_heads, right.id, head);
-  if (file.outgrows_outline()) step.put(changed_files, version.first, Byte{1});
+  if (outgrows_outline(step, version.first)) step.put(changed_files, version.first, Byte{1});
   if (head.cursor != before.cursor && catalogue_policy_of(right) != nullptr) send_prompts(step, right, lister);
   return head;
 }

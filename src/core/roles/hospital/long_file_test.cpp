@@ -108,9 +108,10 @@ TEST_F(LongFileTest, TheOutlineSaysWhatTheRecordsDoAndKeepsNothingErased) {
   choose(corrected);
   correct(corrected, result("Zinc"));
   const PatientFile outlined(step, hospital, patient);
+  EXPECT_FALSE(outgrows_outline(step, patient));
   drop_outline(step, patient);
   const PatientFile plain(step, hospital, patient);
-  EXPECT_TRUE(plain.outgrows_outline() && !outlined.outgrows_outline());
+  EXPECT_TRUE(outgrows_outline(step, patient));
   ASSERT_EQ(outlined.records().size(), 73U);
   for (std::size_t i = 0; i < 72; ++i)
     EXPECT_EQ(encode(std::pair(outlined.records()[i], *outlined.facts(i))), encode(std::pair(plain.records()[i], *plain.facts(i))));

@@ -96,7 +96,6 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
   const OutlineEnd end = outline_end(step, patient);
   const std::size_t outlined = end.rows * outline_row_records;
   const std::vector<TransactionHash> rest = after_outline(step, patient, end, SIZE_MAX);
-  outgrows_outline_ = rest.size() >= outline_row_records;
   records_.resize(outlined + rest.size());
   read_outline(step, outlined_records, patient, end.rows, records_);
   for (std::size_t i = outlined; i < records_.size(); ++i) records_[i] = file_record_of(step, rest[i - outlined]);
@@ -157,6 +156,10 @@ std::optional<std::size_t> PatientFile::index_of(std::uint64_t number) const {
 
 std::optional<std::size_t> PatientFile::replaced_by(const FileRecord& record) const {
   return record.replaces ? replaced_.at(*record.replaces) : std::nullopt;
+}
+
+bool outgrows_outline(const WriteSet& step, const Identity& patient) {
+  return after_outline(step, patient, outline_end(step, patient), outline_row_records).size() == outline_row_records;
 }
 
 OutlineState extend_outline(WriteSet& step, const Identity& patient) {

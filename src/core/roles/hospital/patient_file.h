@@ -67,7 +67,6 @@ class PatientFile {
 
   [[nodiscard]] bool has_choices() const { return !choices_.empty(); }
   [[nodiscard]] bool is_set(const Bytes32& subject) const { return choices_.contains(subject); }
-  [[nodiscard]] bool outgrows_outline() const { return outgrows_outline_; }
 
  private:
   void find_states();
@@ -80,15 +79,17 @@ class PatientFile {
   Revisions revisions_;
   std::map<TransactionHash, std::optional<std::size_t>> replaced_;
   std::map<Bytes32, Time> choices_;
-  bool outgrows_outline_ = false;
 };
 
 constexpr std::size_t outline_row_records = 32;
 
+// Says whether the records after the outline would fill a row.
+[[nodiscard]] bool outgrows_outline(const WriteSet& step, const Identity& patient);
+
 enum class OutlineState : std::uint8_t { complete, growing, awaits_analysis };
 // Adds a bounded number of full rows to the outline.
 [[nodiscard]] OutlineState extend_outline(WriteSet& step, const Identity& patient);
-// Has to be called when a stored record is erased or moved.
+// Has to be called when a stored record is erased or moved. A new record always has the highest number.
 void drop_outline(WriteSet& step, const Identity& patient);
 
 }  // namespace caduceus::roles

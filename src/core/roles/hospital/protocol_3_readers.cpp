@@ -70,9 +70,8 @@ ListedRecord listed(const HeldRecord& record, const Identity& hospital, const By
 
 }  // namespace
 
-EmergencyList emergency_list(WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot) {
+EmergencyList emergency_list(const WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot) {
   const PatientFile file(step, hospital, patient);
-  if (file.outgrows_outline()) step.put(changed_files, patient, Byte{1});
   EmergencyList list;
   for (const clinical::Ranked& ranked : rank_file(file, [&](std::size_t i) { return file.records()[i].is_for_emergencies(); })) {
     const FileRecord& record = file.records()[ranked.record];

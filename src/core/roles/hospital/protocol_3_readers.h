@@ -19,6 +19,6 @@ void notify_readers(WriteSet& step, const Identity& hospital, const TransactionH
 [[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,
                                              const Bytes32& proof);
 // Lists what an emergency may read, the best first, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
-[[nodiscard]] EmergencyList emergency_list(WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot);
+[[nodiscard]] EmergencyList emergency_list(const WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot);
 
 }  // namespace caduceus::roles
