@@ -5,6 +5,7 @@
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
 #include "client/scan/scan_input.h"
 #include "core/med/emr_index.h"
@@ -92,6 +93,7 @@ Result<int> make_vault(Wallet& wallet, const threshold::Scan& scan, std::vector<
     if (!custody) TRY_VOID(prepare(wallet, holder));
   }
   roles::WriteSet made = wallet.step();
+  TRY_VOID(prepare_new_vault(wallet, made));
   const auto enrolled =
       custody ? pat::enrol_by_matching(made, wallet.self(), custody->vault().public_key(), scans, holders, wallet.rng())
               : pat::enrol_biometrics(made, wallet.self(), scans, holders, wallet.rng()).map([](const roles::StoreKeyslot&) {});
@@ -108,11 +110,9 @@ Result<Reported<BiometricsOutput>> enrol(Wallet& wallet, const EnrolInput& input
   }
   if (holders.size() > med::IndexLimits::holders) return wallet.refused(Phrase::not_enrolled, Reject::index_holders);
   TRY(const int version, make_vault(wallet, scan, holders, input.replace));
-  if (pat::is_slot_due(wallet.step())) {
-    TRY_VOID(publish_slot(wallet));
-  } else {
-    TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(usual_patience)));
-  }
+  TRY_VOID(publish_slot(wallet));
+  if (wallet.step().has_under(pat::old_entries, {}))
+    TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(usual_patience), Until::replaced));
   const auto vault = pat::vault_of(wallet.step());
   std::vector<std::string> keepers;
   for (const Identity& holder : vault->holders.items) keepers.push_back(short_name(holder));
@@ -130,6 +130,8 @@ std::size_t count_indexed(const roles::WriteSet& step) {
 
 Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const PublishInput& input) {
   if (!pat::vault_of(wallet.step())) return wallet.fail(Phrase::no_index_yet);
+  std::vector<std::string> troubles;
+  finish_loading(wallet, troubles);
   const std::size_t before = count_indexed(wallet.step());
   TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(input.patience)));
   const roles::WriteSet step = wallet.step();
@@ -140,6 +142,7 @@ Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const Publish
   Reported<PublishIndexOutput> report(
       {after - std::min(before, after), pat::calls_to_submit(step).size() + static_cast<std::size_t>(left_out)});
   report.say(wallet.say(Phrase::published), report.output.published).say(wallet.say(Phrase::waiting), report.output.waiting);
+  report.troubles = std::move(troubles);
   return report;
 }
 

@@ -169,6 +169,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     // Records.
     {"record_unknown", "there is no such record at this hospital: look for its number in the list of records"},
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
+    {"records_loading", "your records have not all been loaded yet: try again when they have"},
     {"record_erased", "the hospital has erased this record, or lost it in a restore: request the others without it"},
     {"record_hash", not_the_record},
     {"answer_records", not_the_record},
@@ -206,8 +207,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"code_mistyped", "the code has a mistake, or is incomplete: compare it character by character, or scan it"},
     {"card_cancelled",
      "the patient has cancelled this card: look for a newer one, also on their phone's lock screen, or use a fingerprint"},
-    {"card_pending",
-     "this card is not active yet, because the patient's app has not finished setting it up: use a fingerprint, or try again in a few minutes"},
+    {"card_pending", "this card is not active yet: use the patient's previous card or a fingerprint, or try again in a few minutes"},
     {"lookup_limit", "you or your hospital have used up today's searches for patients: ask a colleague, or use the patient's card"},
     {"keyslot_version", "the patient's emergency key was made by a newer release: upgrade this program"},
     {"keyslot_key", "the patient's emergency key is damaged at this hospital: ask another one"},

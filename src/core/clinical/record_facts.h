@@ -1,5 +1,5 @@
-// Works out what a hospital needs to know of each record to decide which grants cover it (docs/protocol.md §17). It uses
-// the rules of the wallet's proposal. A record's facts depend on no grant and on no later batch, so they are found once.
+// Works out what a hospital needs to know of each record to decide which grants cover it, and to rank it (docs/protocol.md §17).
+// It uses the rules of the wallet's proposal. A record's facts depend on no grant and on no later batch, so they are found once.
 #pragma once
 
 #include <map>
@@ -7,8 +7,8 @@
 
 #include "core/base/codec.h"
 #include "core/base/secret.h"
+#include "core/clinical/ranking.h"
 #include "core/clinical/topics.h"
-#include "core/clinical/updates.h"
 
 namespace caduceus::clinical {
 
@@ -49,10 +49,11 @@ struct RecordFacts {
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
   List<RecordUpdate, UINT32_MAX> updates{};      // between it and earlier records, in either direction
   Keys offers{}, seeks{};
+  List<RankedEntry, UINT32_MAX> ranked{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
-                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks);
+                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked);
   }
 };
 
@@ -97,6 +98,8 @@ class FactFinder {
   [[nodiscard]] Checked<void> find_mentions(const Read& read);
   // Returns those of `among` that share a key with another record in `of`.
   [[nodiscard]] Indexes partners(const Indexes& of, const Indexes& among) const;
+  // Looks through the whole file once, so that the rounds from this record on need not.
+  void find_candidates(std::size_t first);
   [[nodiscard]] Checked<void> find_updates(const Indexes& round, const Read& read);
 
   std::vector<AnalysedRecord> records_;
@@ -104,6 +107,8 @@ class FactFinder {
   std::map<std::string, std::size_t> by_id_;
   Indexes undescribed_;          // the next one is last
   std::vector<Indexes> rounds_;  // likewise; the records of a round are charted together
+  Indexes candidates_;           // that some round may compare
+  std::map<std::size_t, std::size_t> replaced_by_;  // the first record to correct or withdraw each
   std::set<RecordFacts::Name> problems_;  // all diagnoses and indications so far
   std::map<std::size_t, std::string> words_;  // of the batch that is being described
   std::map<std::size_t, RecordEntries> entries_;

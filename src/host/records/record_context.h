@@ -68,6 +68,10 @@ class ChainAccess {
   // Returns H(Keyslot) that MED names under a patient's account: the one after the newest block here, and the one before it for as long as no
   // final block has the new one. A patient without an index has none.
   [[nodiscard]] virtual std::vector<Bytes32> keyslots_of(const Identity& account) const = 0;
+  // Says where a call under this one's account and number is, which may be another call.
+  [[nodiscard]] virtual Fate fate_of_number(const Call& call) const = 0;
+  // Does med::Mempool::missing_calls() on the best branch here.
+  [[nodiscard]] virtual Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> calls) const = 0;
   // Tells whether MED will never have what this signer signs under this slot: it is used, its epoch is over, or the signer retired.
   [[nodiscard]] virtual bool is_spent(const Identity& signer, const Slot& slot) const = 0;
   // Returns the newest slot of an epoch from this one on that the signer used on the device, on MED's best branch here.
@@ -187,12 +191,15 @@ class RecordContext {
   // The tables are as after this step from now on; `then` comes when it is on disk, and all before it.
   template <class Then>
   void write(const roles::WriteSet& step, Then then) {
+    if (watcher_) watcher_(step);
     const store::Batch batch = tables_.commit(step);
     runtime_.write(batch, [this, steps = tables_.committed(), then = Shared(std::move(then))] {
       tables_.written(steps);
       (*then)();
     });
   }
+  // Has this called with every step that is written from now on.
+  void watch_steps(std::function<void(const roles::WriteSet&)> watcher) { watcher_ = std::move(watcher); }
   [[nodiscard]] std::size_t workers() const { return workers_.size(); }
   // All that is written; on any thread. Failure: as Store::checkpoint().
   [[nodiscard]] Result<void> checkpoint(const std::filesystem::path& folder) { return store_.checkpoint(folder); }
@@ -275,6 +282,7 @@ class RecordContext {
   RecordStore records_;
   LongValueReader long_values_{runtime_, records_};
   SealedTables tables_;
+  std::function<void(const roles::WriteSet&)> watcher_;
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;
   KeyedQueue turns_;

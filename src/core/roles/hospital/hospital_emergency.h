@@ -41,6 +41,7 @@ struct EmergencyRead {
   RecordsAsked records;  // of a reading, in the request's order
   TokenForms forms;  // whoever asks MED adds the keyslots
   std::optional<SecretKey> handed{};  // likewise: handed_token()
+  std::optional<Secret<Scalar>> list_factor{};  // of τ_A, if the request has a list mark
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
 // A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.
@@ -77,8 +78,8 @@ struct SlotSummary {
 };
 using StoredSlot = LongValue<EncodedSlot, SlotSummary>;
 
-// Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which
-// MED is yet to name.
+// Of one patient a hospital keeps the keyslots of version 3 that MED or the kept calls (kept_calls.h) name, and the newest
+// one.
 // Tables 105 to 107, all by patient.
 // With H(slot); each was verified.
 inline constexpr Table<std::pair<Identity, Bytes32>, StoredSlot> matching_slots{hospital_table::matching_slots};

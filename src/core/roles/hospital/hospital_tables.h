@@ -16,6 +16,7 @@
   X(19, batches_of_patients, backed_up)        \
   X(20, bodies_in_doubt, backed_up)            \
   X(21, notices, backed_up)                    \
+  X(42, mailed_records, backed_up)             \
   X(22, waiting_groups, backed_up)             \
   X(23, open_bundles, backed_up)               \
   X(24, hospital_slots, backed_up)             \
@@ -47,6 +48,7 @@
   X(106, slot_cards, backed_up)                \
   X(107, awaited_slots, backed_up)             \
   X(108, comparison_attempts, backed_up)       \
+  X(112, kept_calls, backed_up)                \
   X(113, bound_keys, backed_up)                \
   X(114, excluded_subjects, backed_up)         \
   X(115, erased_records, backed_up)            \
@@ -103,7 +105,7 @@
   X(228, disputes_indexed, backed_up)          \
   X(229, team_grants, backed_up)               \
   X(230, team_grant_bodies, backed_up)         \
-  X(231, spent_runs, backed_up)                \
+  X(231, spent_uses, backed_up)                \
   X(232, intake_rows, backed_up)               \
   X(233, intake_counts, backed_up)             \
   X(234, noted_intake_records, backed_up)      \
@@ -121,11 +123,13 @@
   X(247, right_readers, backed_up)             \
   X(248, granted_terms, backed_up)             \
   X(249, catalogue_heads, backed_up)           \
-  X(250, catalogue_rows, backed_up)            \
+  X(250, rights_by_reader, backed_up)          \
   X(251, catalogue_changes, backed_up)         \
   X(252, file_versions, backed_up)             \
   X(253, changed_files, backed_up)             \
   X(254, record_facts, backed_up)              \
+  X(224, outlined_records, backed_up)          \
+  X(225, outlined_facts, backed_up)            \
   X(255, imported_records, backed_up)          \
   X(7, sealed_backup_days, retired)            \
   X(27, openings_of_days, retired)
