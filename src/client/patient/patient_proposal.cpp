@@ -67,8 +67,11 @@ class EarlierChoices {
 
   std::set<std::size_t> withheld_sources(const Identity& reader) {
     const pat::EarlierConsent earlier = step_.get(pat::earlier_consents, reader).value_or(pat::EarlierConsent{});
-    for (const TransactionHash& htxm : earlier.left_out.items) {
-      if (const auto name = step_.get(pat::records_by_hash, htxm)) withheld_.insert(first_version_of(*name));
+    for (const auto& half : earlier.left_out.items) {
+      step_.for_each_under(pat::records_by_hash, half, [&](const TransactionHash& /*htxm*/, const pat::RecordName& name) {
+        withheld_.insert(first_version_of(name));
+        return false;
+      });
     }
     std::map<Time, std::vector<pat::GrantView>> decisions;
     for (pat::HeldGrant& held : pat::grants_of(step_)) {

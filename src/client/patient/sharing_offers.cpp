@@ -296,7 +296,11 @@ void carry_over_consents(roles::WriteSet& step, const roles::WriteSet& old, Time
   for (const auto& [reader, until] : renewals_of(old)) {
     if (step.get(pat::earlier_consents, reader)) continue;
     if (!summary) summary = summary_of(old, {}, Language::english, now);
-    pat::EarlierConsent earlier{until, {records_kept_from(old, *summary, reader)}};
+    pat::EarlierConsent earlier{until};
+    for (const TransactionHash& htxm : records_kept_from(old, *summary, reader)) {
+      auto& half = earlier.left_out.items.emplace_back();
+      std::copy_n(htxm.begin(), half.size(), half.begin());
+    }
     earlier.left_out.items.resize(std::min(earlier.left_out.items.size(), pat::EarlierConsent::most_left_out));
     for (const pat::GrantView& grant : open) {
       if (grant.reader() == reader) earlier.offered_until = std::max(earlier.offered_until, grant.held.policy.expires);

@@ -35,8 +35,10 @@ struct OwnPage {
 
   static auto fields(auto& self, auto visit) { return visit(self.answered, self.contents); }
 };
-// The answer is an OwnPage, encrypted under the key of an AskOwn for `catalogue_place` with this nonce.
+// The answer is encrypted under the key of an AskOwn for `catalogue_place` with this nonce.
 struct AskOwnPage {
+  using Answer = OwnPage;
+
   List<RecordPlace, OwnPage::most_records, 1> records{};
   Bytes32 nonce{};  // fresh
 

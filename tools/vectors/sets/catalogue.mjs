@@ -119,6 +119,8 @@ function questions({ policy, terms }, sealed) {
     [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
+    [optional(chosen), fields(placeList([later]), u32(1))],
+    [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
   ].map(([question, answer], number) => ({ question: fields(u8(number), question), answer }));
 }
 

@@ -122,6 +122,8 @@ TEST_F(CatalogueVectors, Questions) {
   expect_exchange(AskTeamPatients{licence, policy.patient}, {{{TeamPatient{policy.patient, stated.name, stated.born, now}}}, true});
   expect_exchange(AskMarks{licence, policy.patient, htxm, {{later}}, now}, {{htxm}});
   expect_exchange(AskReading{later, htxm}, {2, {{1, 2, 3}}});
+  expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1});
+  expect_exchange(AskOwnPage{{{later}}, htxm}, {1, {{LetterContent(NotedRecord{htxm, {}})}}});
 }
 
 TEST_F(CatalogueVectors, Hashes) {

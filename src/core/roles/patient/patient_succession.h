@@ -28,10 +28,10 @@ inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_acce
 
 // What the patient had decided about a doctor or care team under earlier keys.
 struct EarlierConsent {
-  static constexpr std::size_t most_left_out = 16'000;  // fits a row of the replica
+  static constexpr std::size_t most_left_out = 32'000;  // fits a row of the replica
 
   Time offered_until{};  // when it would have ended; zero once the patient has declined to renew it
-  List<TransactionHash, most_left_out> left_out{};
+  List<ByteArray<16>, most_left_out> left_out{};  // the first half of each htxM
 
   static auto fields(auto& self, auto visit) { return visit(self.offered_until, self.left_out); }
 };
