@@ -259,6 +259,20 @@ class IndexRound {
     return wallet_.commit(step);
   }
 
+  // A recovered wallet doubts the entry of each record that it loads again.
+  void confirm_unchanged(roles::WriteSet& step, std::span<const pat::HeldRecord> records,
+                         std::span<const std::optional<SealedEntry>> stored) const {
+    const auto vault = pat::vault_of(step);
+    std::vector<IndexEntry> same;
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      if (!stored[i]) continue;
+      auto entry = open_entry(vault->key, account_.index_key(), *stored[i]);
+      if (entry && entry->keywords.items == pat::entry_keywords(records[i].notice, record_keywords(step, records[i])))
+        same.push_back(*std::move(entry));
+    }
+    pat::confirm_entries(step, std::move(same));
+  }
+
   // Writes entries of records that have none, and then of those whose entry is out of date.
   Result<void> write_entries(std::vector<pat::HeldRecord> missing) {
     const std::size_t room = room_for_operations();
@@ -277,7 +291,10 @@ class IndexRound {
       records.push_back({record, record_keywords(step, record), version, !older.contains(record.name().hospital)});
     };
     for (const pat::HeldRecord& record : missing) add(record, 1);
-    for (std::size_t i = 0; i < written.size(); ++i) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
+    confirm_unchanged(step, written, entries);
+    for (std::size_t i = 0; i < written.size(); ++i) {
+      if (pat::is_entry_outdated(step, written[i].htxm(), older)) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
+    }
     const auto added = pat::add_calls(step, account_, next_, records, calls_at_once, wallet_.rng());
     if (!added) return wallet_.refused(Phrase::not_published, added.error());
     return wallet_.commit(step);
@@ -323,7 +340,8 @@ Result<void> make_round(Wallet& wallet) {
   auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
   TRY_VOID(round.switch_slot());
   TRY_VOID(round.settle_hospital_entries());
-  const auto updated = has_all_records ? round.update_entries() : Result<void>();
+  const auto updated = has_all_records && wallet.has_changed(wallet.last_round.indexed) ? round.update_entries() : Result<void>();
+  if (!updated) wallet.last_round.indexed = 0;
   TRY_VOID(submit_calls(wallet));
   TRY_VOID(updated);
   if (has_all_records) TRY_VOID(retire_tokens(wallet));
@@ -391,6 +409,7 @@ Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
 
 Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
   if (!pat::vault_of(step)) return {};
+  static_cast<void>(look_at_records(wallet));  // Otherwise the newest records follow in a later round.
   TRY(const pat::IndexSize size, index_size(wallet));
   pat::retire_unknown_entries(step, size);
   std::vector<pat::HeldRecord> all = pat::indexable_records(step);
@@ -409,10 +428,9 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (!pat::vault_of(wallet.step())) return {};
   TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
-  if (is_once && (wallet.last_round.indexed == wallet.version() || is_up_to_date(wallet.step())) && !is_slot_upkeep_due(wallet)) {
-    wallet.last_round.indexed = wallet.version();
-    return {};
-  }
+  RoundMemory& known = wallet.last_round;
+  if (is_once && wallet.has_changed(known.index_at)) known.is_index_current = is_up_to_date(wallet.step());
+  if (is_once && known.is_index_current && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
   while (true) {

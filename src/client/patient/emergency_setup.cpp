@@ -35,7 +35,19 @@ struct LockChange {
     return change;
   }
 
+  // A lost card ends before the slow part of the change begins.
+  Result<void> cancel_first() {
+    roles::WriteSet first = wallet.step();
+    pat::EmergencySetup setup = pat::setup_of(first);
+    const roles::EmergencyChoices choices = pat::setup_of(step).choices;
+    if (std::exchange(setup.choices, choices) == choices) return {};
+    first.put(pat::emergency_setups, pat::only, setup);
+    TRY_VOID(wallet.commit(first));
+    return tell_choices(wallet);
+  }
+
   Result<void> finish(std::vector<Identity> first = {}) {
+    TRY_VOID(cancel_first());
     const auto before = pat::vault_of(step);
     // MED names the slot's keepers, so they are drawn by chance: they are to say nothing of where the patient is treated.
     if (first.empty() && before) first = before->holders.items;
@@ -43,8 +55,7 @@ struct LockChange {
     TRY_VOID(prepare_new_vault(wallet, step));
     if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wall_clock(), wallet.rng()))
       return wallet.fail(Phrase::too_many_locks);
-    TRY_VOID(wallet.commit(step));
-    return tell_choices(wallet);
+    return wallet.commit(step);
   }
 };
 
@@ -103,8 +114,10 @@ Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const Emerg
   if (!input.is_offline && !replaces_card) TRY_VOID(follow_other_devices(wallet));
   if (!input.is_offline && (replaces_card || input.replace.is_given || !pat::own_card(wallet.step()))) {
     TRY(LockChange change, LockChange::begin(wallet, input.replace));
-    if (!replaces_card && std::ranges::count(change.locks.names(), threshold::ScanKind::card, &threshold::LockName::kind) > 0)
-      return wallet.fail(Phrase::card_is_elsewhere);
+    const auto is_valid_card = [least = pat::setup_of(change.step).choices.least_card](const threshold::LockName& lock) {
+      return lock.kind == threshold::ScanKind::card && lock.number >= least;
+    };
+    if (!replaces_card && std::ranges::any_of(change.locks.names(), is_valid_card)) return wallet.fail(Phrase::card_is_elsewhere);
     if (!input.is_renewed) pat::cancel_cards(change.step, change.locks);
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());

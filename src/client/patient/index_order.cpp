@@ -13,13 +13,19 @@ namespace pat = roles::patient;
 
 constexpr roles::Table<TransactionHash, clinical::Rank> index_ranks{roles::patient_table::index_ranks};
 
+clinical::Rank guessed_rank(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  std::vector<std::string> words = record_keywords(step, record);
+  words.insert(words.begin(), record.notice.title.value);
+  return clinical::rank_by_keywords(words);
+}
+
 // An excluded record changes no rank, so the order of the index does not reveal it.
 void rank_for_index(roles::WriteSet& step, Time now) {
   const PatientSummary summary = summary_of(step, {}, Language::english, now, pat::excluded_records(step));
   for (const clinical::Ranked& one : clinical::rank_sources(summary.chart)) {
     const pat::HeldRecord& record = summary.records[one.record];
     const bool is_unread = summary.chart.sources[one.record].content != clinical::Content::fhir;
-    const clinical::Rank rank = is_unread ? std::min(one.rank, clinical::rank_by_keywords(record_keywords(step, record))) : one.rank;
+    const clinical::Rank rank = is_unread ? std::min(one.rank, guessed_rank(step, record)) : one.rank;
     if (step.get(index_ranks, record.htxm()) != rank) step.put(index_ranks, record.htxm(), rank);
   }
 }
@@ -27,14 +33,17 @@ void rank_for_index(roles::WriteSet& step, Time now) {
 }  // namespace
 
 void put_best_first(roles::WriteSet& step, std::vector<pat::HeldRecord>& records, Time now) {
-  constexpr std::size_t most_unranked = 256;
+  constexpr std::ptrdiff_t most_unranked = 256, ranked_for_each = 8;
+  std::ptrdiff_t ranked = 0;
+  step.for_each_bytes(index_ranks.id, {}, {},
+                      [&](ByteView /*htxm*/, ByteView /*rank*/) { return ++ranked < most_unranked * ranked_for_each; });
   const auto unranked = std::ranges::count_if(records, [&](const pat::HeldRecord& one) { return !step.get(index_ranks, one.htxm()); });
-  if (static_cast<std::size_t>(unranked) > std::min(most_unranked, records.size() / 8)) rank_for_index(step, now);
+  if (unranked * ranked_for_each > ranked) rank_for_index(step, now);
   std::vector<clinical::Rank> ranks;
   ranks.reserve(records.size());
   for (const pat::HeldRecord& one : records) {
     const auto known = step.get(index_ranks, one.htxm());
-    ranks.push_back(known ? *known : clinical::rank_by_keywords(record_keywords(step, one)));
+    ranks.push_back(known ? *known : guessed_rank(step, one));
   }
   sort_by(records, [&](const pat::HeldRecord& one) {
     return std::pair(ranks[static_cast<std::size_t>(&one - records.data())], ~one.notice.terms.written.value());

@@ -25,6 +25,8 @@ struct RoundMemory {
   std::vector<roles::WantedName> names;  // for which the mailbox host is asked
   WalletVersion essentials_at = 0;
   Bytes32 essentials{};
+  WalletVersion index_at = 0;
+  bool is_index_current = false;
   WalletVersion standing_at = 0;
   WalletStanding standing;
 };

@@ -10,13 +10,15 @@ namespace {
 // By H(slot): below this number, the device has looked up each entry that it did not write.
 constexpr Table<Bytes32, std::uint32_t> compared_entries{patient_table::compared_entries};
 
-// Returns no form for an entry that has to be written again.
-std::optional<EntryForm> form_of_adopted(const WriteSet& step, const Vault& vault, const IndexEntry& entry) {
-  if (step.get(records_by_hash, entry.htxm) != RecordName{entry.hospital, entry.place}) return std::nullopt;
-  const auto factors = factors_of(step, entry.hospital, {&entry.place, 1});
-  if (!factors || !equal_in_constant_time(emergency_token(factors->front(), vault.slot.hash()).expose(), entry.token.expose()))
-    return std::nullopt;
-  return EntryForm{true, note_of(step, entry.htxm).has_value()};
+// Returns whether the n-th entry is now its record's. Of two entries for one record, the earlier is to be deleted.
+bool adopt_entry(WriteSet& step, const VaultKey& vault, std::uint32_t n, const TransactionHash& htxm) {
+  if (const auto own = step.get(indexed_records, htxm)) {
+    if (!own->is_on_med) return false;
+    if (own->n != n) step.put(old_entries, entry_id(vault, std::min(own->n, n)), htxm);
+    if (own->n >= n) return false;
+  }
+  step.put(indexed_records, htxm, IndexedRecord{n, 0, true, {}});
+  return true;
 }
 
 // Such an entry may be wanted again by now. hospital_entries_due() sees to it.
@@ -68,18 +70,20 @@ void undo_calls(WriteSet& step, std::uint64_t first) {
   }
 }
 
-void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, const SealedEntry& stored) {
-  const auto vault = vault_of(step);
-  CHECK(vault.has_value());
-  const auto entry = open_entry(vault->key, account.index_key(), stored);
-  if (!entry || step.get(old_entries, stored.id)) return;
-  if (const auto own = step.get(indexed_records, entry->htxm)) {
-    if (!own->is_on_med) return;
-    if (own->n != n) step.put(old_entries, entry_id(vault->key, std::min(own->n, n)), entry->htxm);
-    if (own->n >= n) return;
+void confirm_entries(WriteSet& step, std::vector<IndexEntry> entries) {
+  std::erase_if(entries, [&](const IndexEntry& one) { return step.get(records_by_hash, one.htxm) != RecordName{one.hospital, one.place}; });
+  std::vector<RecordName> names;
+  names.reserve(entries.size());
+  for (const IndexEntry& one : entries) names.push_back({one.hospital, one.place});
+  const auto factors = factors_by_name(step, names);
+  const Bytes32 slot = vault_of(step)->slot.hash();
+  for (std::size_t i = 0; factors && i < entries.size(); ++i) {
+    const IndexEntry& entry = entries[i];
+    auto row = step.get(indexed_records, entry.htxm);
+    if (!row || !equal_in_constant_time(emergency_token((*factors)[i], slot).expose(), entry.token.expose())) continue;
+    row->form.value = EntryForm{true, note_of(step, entry.htxm).has_value()};
+    step.put(indexed_records, entry.htxm, *row);
   }
-  step.put(indexed_records, entry->htxm, IndexedRecord{n, 0, true, {form_of_adopted(step, *vault, *entry)}});
-  remember_token_slot(step, vault->slot.hash());
 }
 
 std::vector<std::uint32_t> entries_to_compare(const WriteSet& step, std::size_t ahead, std::size_t most) {
@@ -102,15 +106,23 @@ bool take_compared(WriteSet& step, const MedAccount& account, std::span<const st
   if (numbers.empty()) return false;
   const std::vector<EntryId> changing = entries_in_calls(step);
   std::uint32_t next = step.get(next_entry, only).value_or(0);
+  const auto vault = vault_of(step);
+  std::vector<IndexEntry> adopted;
   bool has_any = false;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     if (!stored[i]) continue;
     has_any = true;
     next = std::max(next, numbers[i] + 1);
-    if (std::ranges::count(changing, stored[i]->id) == 0) adopt_entry(step, account, numbers[i], *stored[i]);
+    if (std::ranges::count(changing, stored[i]->id) > 0 || step.get(old_entries, stored[i]->id)) continue;
+    auto entry = open_entry(vault->key, account.index_key(), *stored[i]);
+    if (entry && adopt_entry(step, vault->key, numbers[i], entry->htxm)) adopted.push_back(*std::move(entry));
   }
-  if (has_any) step.put(next_entry, only, next);
-  const Bytes32 slot = vault_of(step)->slot.hash();
+  const Bytes32 slot = vault->slot.hash();
+  if (has_any) {
+    step.put(next_entry, only, next);
+    remember_token_slot(step, slot);
+    confirm_entries(step, std::move(adopted));
+  }
   const std::uint32_t compared = std::min(next, numbers.back() + 1);
   if (step.get(compared_entries, slot) != compared) step.put(compared_entries, slot, compared);
   return has_any;

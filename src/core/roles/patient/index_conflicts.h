@@ -13,9 +13,9 @@ namespace caduceus::roles::patient {
 [[nodiscard]] bool is_overtaken(const med::IndexOperation& operation, bool is_number_used, const std::optional<SealedEntry>& stored);
 // Drops the waiting calls from this number on, and makes their work due again.
 void undo_calls(WriteSet& step, std::uint64_t first);
-// Takes over the n-th entry from a final block. Of two entries for one record, the earlier is to be deleted.
+// Notes that these entries of a final block need not be written anew, if their record numbers and tokens are right.
 // REQUIRES: the wallet has a vault.
-void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, const SealedEntry& stored);
+void confirm_entries(WriteSet& step, std::vector<IndexEntry> entries);
 
 // Lists the next numbers under which MED may have entries that this device does not know: those that a backup had no room
 // for, and the first `ahead` unused ones. REQUIRES, as does the next: the wallet has a vault.

@@ -1,10 +1,8 @@
 #include "core/roles/patient/patient_index.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
-#include "core/base/sort_by.h"
 #include "core/crypto/hash.h"
 #include "core/med/mempool.h"
 #include "core/roles/desk_notice.h"
@@ -93,29 +91,14 @@ std::size_t count_index_rows(const WriteSet& step, TableId table) {
   return count;
 }
 
-// Returns the records' factors in their order. Each link is decoded once, and each batch's chain is computed once.
-Checked<std::vector<Secret<Scalar>>> factors_to_index(const WriteSet& step, std::span<const RecordToIndex> records) {
-  std::vector<std::size_t> order(records.size());
-  std::iota(order.begin(), order.end(), 0);
-  sort_by(order, [&](std::size_t i) { return records[i].record.name(); });
-  std::vector<Secret<Scalar>> all(records.size());
-  for (std::size_t done = 0; done < order.size();) {
-    const Identity hospital = records[order[done]].record.name().hospital;
-    std::vector<RecordPlace> places;
-    for (std::size_t i = done; i < order.size() && records[order[i]].record.name().hospital == hospital; ++i)
-      places.push_back(records[order[i]].record.notice.place);
-    TRY(auto factors, factors_of(step, hospital, places));
-    for (Secret<Scalar>& factor : factors) all[order[done++]] = std::move(factor);
-  }
-  return all;
-}
-
 // Writes entries in calls with numbers below `end`, until `most_bytes` wait.
 Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const RecordToIndex> records, std::uint64_t end,
                           std::size_t most_bytes) {
   WriteSet& step = maker.step;
   const Bytes32 slot = vault.slot.hash();
-  TRY(const auto factors, factors_to_index(step, records));
+  std::vector<RecordName> names;
+  for (const RecordToIndex& one : records) names.push_back(one.record.name());
+  TRY(const auto factors, factors_by_name(step, names));
   std::size_t waiting_bytes = bytes_of_calls(step);
   for (std::size_t i = 0; i < records.size() && maker.number < end && waiting_bytes < most_bytes; ++i) {
     const RecordToIndex& one = records[i];
@@ -360,15 +343,18 @@ void retire_unknown_entries(WriteSet& step, IndexSize size) {
   for (const Identity& hospital : visited(step)) step.put(old_entries, hospital_entry_id(vault->key, hospital), TransactionHash{});
 }
 
+bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older) {
+  const auto name = step.get(records_by_hash, htxm);
+  const auto entry = step.get(indexed_records, htxm);
+  if (!name || !entry || !is_settled(step, *entry)) return false;
+  const auto& form = entry->form.value;
+  return !form || (!form->has_slot_token && !older.contains(name->hospital)) || (!form->has_note && note_of(step, htxm));
+}
+
 std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older) {
   std::vector<HeldRecord> all;
   for (const auto& [htxm, entry] : all_indexed(step)) {
-    const auto name = step.get(records_by_hash, htxm);
-    if (!name || !is_settled(step, entry)) continue;
-    const auto& form = entry.form.value;
-    const bool lacks_token = (!form || !form->has_slot_token) && !older.contains(name->hospital);
-    const bool lacks_note = (!form || !form->has_note) && note_of(step, htxm);
-    if (!form || lacks_token || lacks_note) all.push_back(*step.get(held_records, *name));
+    if (is_entry_outdated(step, htxm, older)) all.push_back(*step.get(held_records, *step.get(records_by_hash, htxm)));
   }
   return all;
 }
@@ -519,14 +505,16 @@ void calls_are_final(WriteSet& step, std::uint64_t next) {
 std::vector<Identity> hospitals_to_tell(const WriteSet& step) {
   const auto vault = vault_of(step);
   if (!vault || !vault->is_on_med) return {};
+  std::vector<Identity> all = visited(step);
+  std::erase_if(all, [&](const Identity& hospital) { return has_retired_tokens(step, hospital); });
+  if (all.empty()) return all;
   std::set<Identity> waiting;
   for (const auto& [htxm, entry] : all_indexed(step)) {
     const bool has_slot_token = entry.form.value && entry.form.value->has_slot_token;
     const auto name = step.get(records_by_hash, htxm);
     if (name && !(has_slot_token && is_settled(step, entry))) waiting.insert(name->hospital);
   }
-  std::vector<Identity> all = visited(step);
-  std::erase_if(all, [&](const Identity& hospital) { return waiting.contains(hospital) || has_retired_tokens(step, hospital); });
+  std::erase_if(all, [&](const Identity& hospital) { return waiting.contains(hospital); });
   return all;
 }
 

@@ -138,6 +138,7 @@ void retire_unknown_entries(WriteSet& step, IndexSize size);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
 [[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older = {});
+[[nodiscard]] bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older);
 // Marks the entry of a record whose place changed, so that it is written anew: its token was of the old place.
 void write_anew(WriteSet& step, const TransactionHash& htxm);
 // Counts the records that a doctor would not find in an emergency, though he should.

@@ -102,7 +102,7 @@ TEST_F(IndexTest, a_device_whose_calls_lost_adopts_the_other_devices_entries) {
   change([](WriteSet& one) { undo_calls(one, 1); });
   are_final(2);
   EXPECT_EQ(view().get(next_entry, only), 0U);
-  change([&](WriteSet& one) { adopt_entry(one, account, 0, stored); });
+  change([&](WriteSet& one) { take_compared(one, account, std::array{0U}, std::array{std::optional(stored)}); });
   EXPECT_TRUE(view().get(indexed_records, last.front().record.htxm()));
   EXPECT_EQ(records_to_index(view()).size(), 2U);
   EXPECT_TRUE(records_to_write_anew(view()).empty());

@@ -1,7 +1,9 @@
 #include "core/roles/patient/patient_records.h"
 
 #include <algorithm>
+#include <numeric>
 
+#include "core/base/sort_by.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/record_origin.h"
@@ -135,6 +137,21 @@ Checked<std::vector<Secret<Scalar>>> factors_of(const WriteSet& step, const Iden
     found.push_back(of_batch.at(place.index - 1).copy());
   }
   return found;
+}
+
+Checked<std::vector<Secret<Scalar>>> factors_by_name(const WriteSet& step, std::span<const RecordName> records) {
+  std::vector<std::size_t> order(records.size());
+  std::iota(order.begin(), order.end(), 0);
+  sort_by(order, [&](std::size_t i) { return records[i]; });
+  std::vector<Secret<Scalar>> all(records.size());
+  for (std::size_t done = 0; done < order.size();) {
+    const Identity hospital = records[order[done]].hospital;
+    std::vector<RecordPlace> places;
+    for (std::size_t i = done; i < order.size() && records[order[i]].hospital == hospital; ++i) places.push_back(records[order[i]].place);
+    TRY(auto factors, factors_of(step, hospital, places));
+    for (Secret<Scalar>& factor : factors) all[order[done++]] = std::move(factor);
+  }
+  return all;
 }
 
 std::vector<Bytes32> all_token_slots(const WriteSet& step) {

@@ -69,6 +69,8 @@ void seen_on_med(WriteSet& step, const RecordName& name, const std::optional<OnM
 // Computes the factors s_α^j of records of one hospital. REQUIRES: the places ascend. Errors: Reject::visit_unknown, record_unknown.
 [[nodiscard]] Checked<std::vector<Secret<Scalar>>> factors_of(const WriteSet& step, const Identity& hospital,
                                                               std::span<const RecordPlace> places);
+// Does the same for any records, in their order. Each link is decoded once, and each batch's chain is computed once.
+[[nodiscard]] Checked<std::vector<Secret<Scalar>>> factors_by_name(const WriteSet& step, std::span<const RecordName> records);
 
 // Remembers a keyslot, H(Keyslot), whose tokens stand in her index: readings by them are found for ever.
 void remember_token_slot(WriteSet& step, const Bytes32& slot);
