@@ -1,7 +1,9 @@
 #include "core/roles/patient/patient_records.h"
 
 #include <algorithm>
+#include <numeric>
 
+#include "core/base/sort_by.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/record_origin.h"
@@ -101,6 +103,20 @@ std::vector<HeldRecord> records_of(const WriteSet& step) {
   return all;
 }
 
+std::vector<Identity> hospitals_with_records(const WriteSet& step) {
+  std::vector<Identity> all;
+  for (Bytes from;;) {
+    const std::size_t before = all.size();
+    step.for_each_bytes(held_records.id, {}, from, [&](ByteView name, ByteView /*record*/) {
+      all.push_back(decode<RecordName>(name)->hospital);
+      return false;
+    });
+    if (all.size() == before) return all;
+    from = encode(all.back());
+    from.resize(from.size() + sizeof(RecordPlace) + 1, 0xff);
+  }
+}
+
 Checked<HeldRecord> record_at(const WriteSet& step, const RecordName& name) {
   auto record = step.get(held_records, name);
   if (!record) return reject(Reject::record_unknown);
@@ -121,6 +137,21 @@ Checked<std::vector<Secret<Scalar>>> factors_of(const WriteSet& step, const Iden
     found.push_back(of_batch.at(place.index - 1).copy());
   }
   return found;
+}
+
+Checked<std::vector<Secret<Scalar>>> factors_by_name(const WriteSet& step, std::span<const RecordName> records) {
+  std::vector<std::size_t> order(records.size());
+  std::iota(order.begin(), order.end(), 0);
+  sort_by(order, [&](std::size_t i) { return records[i]; });
+  std::vector<Secret<Scalar>> all(records.size());
+  for (std::size_t done = 0; done < order.size();) {
+    const Identity hospital = records[order[done]].hospital;
+    std::vector<RecordPlace> places;
+    for (std::size_t i = done; i < order.size() && records[order[i]].hospital == hospital; ++i) places.push_back(records[order[i]].place);
+    TRY(auto factors, factors_of(step, hospital, places));
+    for (Secret<Scalar>& factor : factors) all[order[done++]] = std::move(factor);
+  }
+  return all;
 }
 
 std::vector<Bytes32> all_token_slots(const WriteSet& step) {

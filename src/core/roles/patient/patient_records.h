@@ -62,11 +62,15 @@ inline constexpr Table<std::uint32_t, Bytes32> token_slots{patient_table::token_
 void seen_on_med(WriteSet& step, const RecordName& name, const std::optional<OnMed>& now);
 
 [[nodiscard]] std::vector<HeldRecord> records_of(const WriteSet& step);
+// Reads one row for each.
+[[nodiscard]] std::vector<Identity> hospitals_with_records(const WriteSet& step);
 // Errors: Reject::record_unknown.
 [[nodiscard]] Checked<HeldRecord> record_at(const WriteSet& step, const RecordName& name);
 // Computes the factors s_α^j of records of one hospital. REQUIRES: the places ascend. Errors: Reject::visit_unknown, record_unknown.
 [[nodiscard]] Checked<std::vector<Secret<Scalar>>> factors_of(const WriteSet& step, const Identity& hospital,
                                                               std::span<const RecordPlace> places);
+// Does the same for any records, in their order. Each link is decoded once, and each batch's chain is computed once.
+[[nodiscard]] Checked<std::vector<Secret<Scalar>>> factors_by_name(const WriteSet& step, std::span<const RecordName> records);
 
 // Remembers a keyslot, H(Keyslot), whose tokens stand in her index: readings by them are found for ever.
 void remember_token_slot(WriteSet& step, const Bytes32& slot);
