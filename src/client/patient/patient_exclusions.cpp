@@ -100,7 +100,7 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
   if (input.record.empty() && input.hospital.empty()) return wallet.fail(Phrase::exclusion_what);
   if (!input.record.empty()) {
     TRY(pat::HeldRecord record, find_record(wallet, input.record));
-    if (!pat::check_versions_loaded(wallet.step(), record)) return failure(loading_notice(wallet.step(), wallet.language()));
+    if (!pat::check_versions_loaded(wallet.step(), record)) return wallet.refused(Phrase::choice_not_changed, Reject::records_loading);
     return ExclusionTarget{record.name().hospital, pat::revisions_of(wallet.step()).first_version(record.htxm()), record};
   }
   TRY(const Identity hospital, wallet.hospital(input.hospital));

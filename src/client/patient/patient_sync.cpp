@@ -351,7 +351,9 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   TRY_VOID(note_device(wallet, input.device));
   TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));
   const pat::LoadingState loading = pat::loading_state(wallet.step());
+  wallet.is_round_short = input.pages.has_value();
   if (!synced.is_first_page) look_after_records(wallet, synced.troubles);
+  wallet.is_round_short = false;
   Reported<PatientSyncOutput> report({synced.letters, synced.refused, synced.records, synced.accesses, synced.replies, synced.questions});
   report.say(wallet.say(Phrase::letters), synced.letters)
       .say(wallet.say(Phrase::refused_letters), synced.refused)

@@ -92,7 +92,9 @@ bool pauses_loading(Wallet& wallet, const Identity& hospital, std::optional<std:
   if (!is_known.value_or(false) || !probe_catalogue(wallet, hospital).value_or(false)) return false;
   const auto loaded = load_pages(wallet, hospital, pages.value_or(UINT64_MAX), synced);
   if (!loaded && !wallet.hospitals().is_reached(hospital)) is_known = tl::unexpected(loaded.error());
-  return loaded && pat::queue_at(wallet.step(), hospital).is_loading();
+  if (!loaded || !pat::queue_at(wallet.step(), hospital).is_loading()) return false;
+  static_cast<void>(tell_exclusions(wallet, hospital));  // the comparison reports a failure
+  return true;
 }
 
 void fetch_dispute_replies(Wallet& wallet, Synced& synced) {

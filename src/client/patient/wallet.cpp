@@ -216,7 +216,8 @@ tl::expected<std::vector<ChosenRecord>, std::string> parse_records(std::string_v
 Result<void> look_at_records(Wallet& wallet) {
   RoundMemory& known = wallet.last_round;
   if (wallet.has_changed(known.unfinal_at)) known.unfinal = unfinal_records(wallet.step());
-  for (std::span<const TransactionHash> rest = known.unfinal; !rest.empty();) {
+  std::size_t commits_left = wallet.is_round_short ? 8 : SIZE_MAX;
+  for (std::span<const TransactionHash> rest = known.unfinal; !rest.empty() && commits_left > 0;) {
     const auto page = rest.first(std::min<std::size_t>(rest.size(), med::AskPlaces::most));
     rest = rest.subspan(page.size());
     TRY(const auto places, wallet.med().find(page));
@@ -228,6 +229,7 @@ Result<void> look_at_records(Wallet& wallet) {
       pat::seen_on_med(step, step.get(pat::records_by_hash, page[i]).value(), now);
       if (found && found->is_final) pat::scan_for_final_record(step, page[i], found->header.sblock_height);
     }
+    if (!step.writes().empty()) --commits_left;
     TRY_VOID(wallet.commit(step));
   }
   return {};

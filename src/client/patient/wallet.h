@@ -81,6 +81,7 @@ class Wallet final : public Session {
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
   RoundMemory last_round;
+  bool is_round_short = false;  // a screen waits for it, so look_at_records() leaves a long list to later rounds
   Time names_asked;  // when refresh_names() last asked
   Time readings_tried{};  // when renew_readings() last went through all records
   Time consents_troubled;  // when look_after_consents() last failed

@@ -75,6 +75,7 @@
   X(never_fetched, "nothing was fetched yet: run this again without --offline")                                                                                                   \
   X(mail_not_fetched, "your messages could not be fetched, so this may be out of date: {0}")                                                                                      \
   X(letter_dropped, "a message was dropped: {0}")                                                                                                                                 \
+  X(choice_not_changed, "nothing was changed")                                                                                                                                    \
   X(own_records_loading, "Records still to be loaded: {0}.")                                                                                                                      \
   X(own_urgent_loading, "Records still to be loaded: {0}. Allergies and medicines may be missing or out of date.")                                                                \
   X(so_far_letters, "{0} messages read so far")                                                                                                                                   \

@@ -66,6 +66,7 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
     setReporting(false);
   };
   const why = new Set(accesses.map((one) => say(reasons[one.reason - 1] ?? "reason_unknown")));
+  const steps = joinPages([...accesses].reverse()).reverse();
   const canReport = htxu && disputes.length === 0;
   return (
     <Card
@@ -90,7 +91,7 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
       <Concerns of={accesses} />
       <Details summary={say("what_happened")}>
         <ol class="history">
-          {accesses.map((one) => (
+          {steps.map((one) => (
             <li>
               {sentenceOf(one)}
               <span class="hint">
