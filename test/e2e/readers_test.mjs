@@ -78,10 +78,11 @@ await runAndReset(net, async () => {
   await net.of('pat-a', 'patient', 'revoke', '--grant', wide);
   assert.deepEqual([(await chart()).records, copies()], [[], []]);
 
-  // Earlier releases left plain copies.
+  // Earlier releases left plain copies, and no marker.
   const last = await grantOf(kept);
   await fetchTo(last, doctor, 'received', 'old');
   writeFileSync(copies()[0], 'allergic to penicillin');
+  rmSync(net.path(doctor, 'copies-encrypted'));
   await net.of(doctor, 'doctor', 'sync');
   assert.doesNotMatch(readFileSync(copies()[0], 'latin1'), /penicillin/);
   assert.equal((await fetchTo(last, doctor, 'received', 'old')).kept, true);
