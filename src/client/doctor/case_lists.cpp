@@ -71,8 +71,10 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", {}, Phrase::list_older_release);
     add(one.hospital, "no_answer", {}, Phrase::list_no_answer);
   }
-  for (const roles::agent::Right& right : roles::agent::rights_of_case(view, opened))
-    add(right.key.hospital, "not_asked", {}, Phrase::list_not_asked);
+  const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
+  for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", {}, Phrase::list_not_asked);
+  if (std::ranges::any_of(rights, &roles::agent::Right::awaits_index))
+    all.push_back({"", "not_asked", {}, {say(language, Phrase::list_part_of_index), true}});
   if (hospitals.empty()) all.push_back({"", "not_asked", {}, {say(language, Phrase::list_none), true}});
   return all;
 }

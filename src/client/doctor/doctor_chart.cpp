@@ -240,6 +240,12 @@ void label_unsent(DoctorChart& made, Language language) {
   }
 }
 
+// Rows know nothing of a deleted file, or of the copies of the doctor's own records.
+bool is_urgently_missing(const ReadableRecord& one) {
+  return one.is_fhir && one.source.is_parsed() && one.source.feeds_chart() && one.is_fetchable(roles::agent::FetchCost::use) &&
+         clinical::is_urgent(one.order.rank);
+}
+
 // A hospital's "as of" moves every minute, which is no reason to merge all entries again.
 void replace_coverage(DoctorChart& made, const std::vector<clinical::Coverage>& given) {
   std::vector<clinical::Coverage>& all = made.chart.coverage;
@@ -316,13 +322,14 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     one.cutoff.reset();
     one.topics = 0;
   }
+  std::vector<ReadableRecord> records = readable_records(view, terms, basis);
+  if (std::ranges::any_of(records, is_urgently_missing)) basis.waiting.is_urgent = true;
   std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
   if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
     for (const HospitalStanding& one : standings_of(view, *opened, language, &session)) {
       if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
     }
   }
-  std::vector<ReadableRecord> records = readable_records(view, terms, basis);
   std::string key =
       std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + (basis.waiting.is_urgent ? "!" : " ");
   if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;

@@ -10,6 +10,7 @@
 #include "client/doctor/emergency_handover.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
+#include "client/doctor/index_reader.h"
 #include "client/doctor/reason_input.h"
 #include "client/operation/chart_report.h"
 #include "client/operation/operation.h"
@@ -334,6 +335,7 @@ Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, 
 
 Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
+  if (!input.page.is_set) TRY_VOID(read_rest_of_index(session, opened.htxu()));
   const bool is_loading =
       std::ranges::any_of(roles::agent::rights_of_case(session.step(), opened), [](const auto& one) { return one.listing.waiting > 0; });
   // A hospital gives marks only under a hand-over that it remembers, and a restore may have lost that.

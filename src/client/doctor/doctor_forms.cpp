@@ -241,7 +241,7 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   TRY_VOID(check_may_read(session));
   auto chart = chart_of(session, patient);
   // An ending names every entry of its line, and those of later pages would stay in force.
-  if (const std::uint64_t waiting = chart->basis.waiting.records; waiting > 0) {
+  if (const std::uint64_t waiting = chart->basis.waiting.records; chart->basis.waiting.is_urgent) {
     chart.reset();
     std::vector<std::string> unanswered;  // The chart names these hospitals.
     refresh_chart(session, patient, unanswered);

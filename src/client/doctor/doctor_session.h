@@ -20,6 +20,8 @@
 
 namespace caduceus {
 
+class IndexReader;
+
 class DoctorSession final : public Session {
  public:
   static constexpr std::string_view folder_is = "The doctor's data directory";
@@ -81,6 +83,7 @@ class DoctorSession final : public Session {
   Time rights_asked;  // when a round of sync last refreshed the charts, and asked for renewals
   Time thoroughly_asked;
   std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights
+  std::map<TransactionHash, std::shared_ptr<IndexReader>> unread_indexes;  // by htxU; only the network's thread uses them
 
  private:
   DoctorSession(std::filesystem::path folder, const SecretBytes& passphrase, Language language, ChainReader chains, SignedLicence licence);

@@ -8,6 +8,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_renewals.h"
+#include "client/doctor/index_reader.h"
 #include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
@@ -171,6 +172,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 }
 
 Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent) {
+  TRY_VOID(read_overdue_indexes(session));
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());

@@ -47,29 +47,6 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   return failure(troubles);
 }
 
-bool has_listed(const roles::EmergencyCase& opened, const Identity& hospital) {
-  const roles::CaseHospital* const linked = opened.find(hospital);
-  return linked != nullptr && linked->state == roles::ListState::answered && linked->is_all;
-}
-
-// The rest of the index stands in for the hospitals that have given no list, so it is not read if all have.
-Result<void> add_rest_of_index(DoctorSession& session, IndexReader& index, const roles::EmergencyCase& opened, MatchingReport& report) {
-  const auto rights = roles::agent::rights_of_case(session.step(), opened);
-  if (index.names_all_hospitals() && std::ranges::all_of(rights, [&](const auto& one) { return has_listed(opened, one.key.hospital); }))
-    return {};
-  roles::WriteSet step = session.step();
-  while (!index.is_at_end()) {
-    auto entries = index.read_next();
-    if (!entries) {
-      report.unlisted.push_back(session.say(entries.error()));
-      break;
-    }
-    std::erase_if(*entries, [&](const IndexEntry& one) { return has_listed(opened, one.hospital); });
-    roles::agent::add_indexed(step, opened, *entries);
-  }
-  return step.writes().empty() ? Result<void>() : session.write(step);
-}
-
 // Records of one hospital that are asked for together.
 struct Group {
   Identity hospital;
@@ -312,7 +289,7 @@ std::map<Identity, CaseShare> next_shares(const DoctorSession& session, const ro
       share.page.push_back(std::move(one));
     }
   }
-  bool has_more = false;
+  bool has_more = session.unread_indexes.contains(opened.htxu());
   for (auto& [hospital, share] : shares) {
     share.wanted = share.page.size() + share.right.listing.coming();
     roles::agent::keep_next_page(share.page, share.loaded);
@@ -333,7 +310,7 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
     TRY(vault, open_by_helpers(session, wanted, known));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
-  IndexReader index(session, vault->key, opened.account, known.entries);
+  IndexReader index(session, std::move(vault->key), opened.account, known.entries);
   TRY_VOID(index.read_first(opened));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
@@ -345,7 +322,9 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
   const ListingOptions options{
       .unreachable = wanted.watch.unreachable(opened.committed.value()), .watch = &wanted.watch, .extent = wanted.extent};
   TRY(report.unlisted, list_case(session, opened, options));
-  TRY_VOID(add_rest_of_index(session, index, opened, report));
+  TRY_VOID(keep_rest_of_index(session, opened, std::move(index)));
+  const bool has_list = std::ranges::count(opened.linked(), roles::ListState::answered, &roles::CaseHospital::state) > 0;
+  if (wanted.extent == roles::agent::Extent::everything || !has_list) TRY_VOID(read_rest_of_index(session, opened.htxu()));
   return opened;
 }
 
@@ -367,8 +346,10 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
   const ListingOptions one_page{.extent = roles::agent::Extent::page};
   // The unlock has listed the first page.
   std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
+  const bool is_first = std::ranges::none_of(rights, &roles::agent::Right::is_used);
   std::erase_if(rights, [](const roles::agent::Right& one) { return !one.is_used || !one.listing.is_loading(); });
   TRY_VOID(list_rights(session, std::move(rights), one_page));
+  if (!is_first) TRY_VOID(read_rest_of_index(session, opened.htxu()));
   const std::map<Identity, CaseShare> shares = next_shares(session, opened);
   PlacesByHospital wanted;
   std::vector<roles::agent::Right> idle;  // They have listed only documents so far.
@@ -386,6 +367,8 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
   const Identity& home = session.self().hospital();
   if (progress.has_more && !session.hospitals().has_protocol_4(home).value_or(false))
     progress.has_more = roles::agent::chart_basis(session.step(), home, opened.patient, session.now()).waiting.is_urgent;
+  if (session.unread_indexes.contains(opened.htxu())) progress.has_more = true;
+  if (reading.records.empty()) TRY_VOID(read_rest_of_index(session, opened.htxu()));
   return reading;
 }
 

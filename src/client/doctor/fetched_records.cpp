@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "client/doctor/received_content.h"
+#include "client/doctor/record_copies.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/roles/doctor/doctor_rights.h"

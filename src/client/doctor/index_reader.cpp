@@ -2,7 +2,7 @@
 
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
-#include "core/roles/doctor/paging.h"
+#include "core/roles/doctor/case_records.h"
 
 namespace caduceus {
 namespace {
@@ -16,11 +16,24 @@ std::vector<Identity> members_ever(const CommitteeChain& committees) {
   return {members.begin(), members.end()};
 }
 
+bool has_listed(const roles::EmergencyCase& opened, const Identity& hospital) {
+  const roles::CaseHospital* const linked = opened.find(hospital);
+  return linked != nullptr && linked->state == roles::ListState::answered && linked->is_all;
+}
+
+void set_awaits_index(roles::WriteSet& step, const roles::EmergencyCase& opened, bool awaits) {
+  for (roles::agent::Right& right : roles::agent::rights_of_case(step, opened)) {
+    right.awaits_index = awaits;
+    roles::agent::put_right(step, right);
+  }
+  roles::agent::count_change(step);
+}
+
 }  // namespace
 
-IndexReader::IndexReader(DoctorSession& session, const VaultKey& vault, const Identity& account, std::uint32_t count)
+IndexReader::IndexReader(DoctorSession& session, VaultKey vault, const Identity& account, std::uint32_t count)
     : session_(session),
-      vault_(vault),
+      vault_(std::move(vault)),
       account_(account.name.value),
       index_(decode<Bytes32>(from_hex(account_).value()).value()),
       count_(count) {}
@@ -83,6 +96,48 @@ void IndexReader::take_hospital(const Identity& hospital, Checked<IndexEntry> en
 
 Bytes IndexReader::key_of(const roles::EntryId& id) const {
   return med::StateKey::storage(med::emr_index_name, med::index_entry_key(account_, id));
+}
+
+Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index) {
+  roles::WriteSet step = session.step();
+  const auto is_listed = [&](const roles::agent::Right& one) { return has_listed(opened, one.key.hospital); };
+  if (index.is_at_end() || (index.names_all_hospitals() && std::ranges::all_of(roles::agent::rights_of_case(step, opened), is_listed)))
+    return {};
+  session.unread_indexes[opened.htxu()] = std::make_shared<IndexReader>(std::move(index));
+  set_awaits_index(step, opened, true);
+  return session.write(step);
+}
+
+Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu) {
+  const auto kept = session.unread_indexes.extract(htxu);
+  roles::WriteSet step = session.step();
+  const auto opened = step.get(roles::doctor_cases, htxu);
+  if (!kept || !opened) return {};
+  for (IndexReader& index = *kept.mapped(); !index.is_at_end();) {
+    auto entries = index.read_next();
+    if (!entries) {
+      session.tell(session.say(entries.error()));
+      return session.write(step);
+    }
+    // A hospital that has listed only some pages may have fallen silent since.
+    std::erase_if(*entries, [&](const IndexEntry& one) {
+      const auto right = step.get(roles::agent::reader_rights, roles::agent::key_of(*opened, one.hospital));
+      return right &&
+             (right->has_ended || (has_listed(*opened, one.hospital) && (right->listing.was_complete || right->listing.is_loading())));
+    });
+    roles::agent::add_indexed(step, *opened, *entries);
+  }
+  set_awaits_index(step, *opened, false);
+  return session.write(step);
+}
+
+Result<void> read_overdue_indexes(DoctorSession& session) {
+  constexpr std::uint64_t longest = 30'000;  // ms
+  for (const auto& [htxu, index] : std::map(session.unread_indexes)) {
+    const auto opened = session.step().get(roles::doctor_cases, htxu);
+    if (!opened || distance(opened->terms.ts3, session.now()) > longest) TRY_VOID(read_rest_of_index(session, htxu));
+  }
+  return {};
 }
 
 }  // namespace caduceus

@@ -10,8 +10,8 @@ namespace caduceus {
 class IndexReader {
  public:
   // MED has `count` entries. Those under an earlier vault key count too, and are never found.
-  // REQUIRES: the arguments outlive the reader.
-  IndexReader(DoctorSession& session, const VaultKey& vault, const Identity& account, std::uint32_t count);
+  // REQUIRES: the session outlives the reader.
+  IndexReader(DoctorSession& session, VaultKey vault, const Identity& account, std::uint32_t count);
 
   // Gives the case the hospitals' entries and the first page of records, mostly in one round trip.
   [[nodiscard]] Result<void> read_first(roles::EmergencyCase& opened);
@@ -31,7 +31,7 @@ class IndexReader {
   [[nodiscard]] Bytes key_of(const roles::EntryId& id) const;
 
   DoctorSession& session_;
-  const VaultKey& vault_;
+  VaultKey vault_;
   std::string account_;
   Bytes32 index_;
   std::uint32_t count_;
@@ -40,5 +40,13 @@ class IndexReader {
   std::size_t last_found_ = 0;
   std::optional<bool> names_all_hospitals_;
 };
+
+// The rest of the index stands in for the hospitals that have given no list. If the case needs it, the session keeps the reader, and the
+// case has a gap until read_rest_of_index(). Errors of both: the disk fails.
+[[nodiscard]] Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index);
+// Wipes the vault key whatever happens. Does nothing if the session has no reader for the case.
+[[nodiscard]] Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu);
+// Does that for the cases whose doctor has not gone on loading.
+[[nodiscard]] Result<void> read_overdue_indexes(DoctorSession& session);
 
 }  // namespace caduceus

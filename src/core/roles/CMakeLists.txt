@@ -47,11 +47,11 @@ caduceus_library(hospital_roles
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/case_handover.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
-          doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h
+          doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h doctor/case_records.h doctor/rights_overview.h doctor/paging.h
           doctor/record_catalogue.h doctor/catalogue_grants.h doctor/catalogue_refresh.h doctor/chart_basis.h doctor/chart_looks.h
           doctor/older_hospitals.h doctor/older_tables.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
-  SOURCES doctor/doctor.cpp doctor/case_handover.cpp doctor/case_records.cpp doctor/rights_overview.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
-          doctor/patient_index.cpp doctor/doctor_restore.cpp
+  SOURCES doctor/doctor.cpp doctor/case_handover.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
+          doctor/patient_index.cpp doctor/doctor_restore.cpp doctor/case_records.cpp doctor/rights_overview.cpp
           doctor/record_catalogue.cpp doctor/catalogue_grants.cpp doctor/catalogue_refresh.cpp doctor/chart_basis.cpp
           doctor/older_hospitals.cpp doctor/older_tables.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
   USES roles)

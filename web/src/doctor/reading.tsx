@@ -35,6 +35,8 @@ function change(key: string, to: Partial<Kept>): void {
   for (const watcher of watchers) watcher();
 }
 
+const cheapToDraw = 1000; // records
+
 type NextPage = () => Promise<Partial<PageProgress & ReceivedRows>>;
 
 // Takes a page from each source in turn, until none has more. The chart is drawn again whenever its records have doubled,
@@ -54,7 +56,7 @@ export async function loadPages(key: string, sources: readonly NextPage[]): Prom
       const loaded = sum("loaded");
       heldReports.add(key);
       change(key, { pages: { loaded, total: loaded + sum("waiting") } });
-      if (loaded < 2 * drawn) continue;
+      if (loaded < 2 * drawn && loaded > cheapToDraw) continue;
       drawn = loaded;
       hear({ news: 0 });
     }
@@ -75,7 +77,7 @@ export async function read(key: string, ...sources: NextPage[]): Promise<void> {
 
 export function ReadingProgress({ of: key, text }: { of: string; text: string }) {
   const { pages, isBusy, progress } = useReading(key);
-  if (pages) return <Progress text={say("loading_more", pages)} part={pages.loaded / pages.total} />;
+  if (pages) return <Progress text={say("loading_more", pages)} part={pages.loaded / (pages.total || 1)} />;
   return isBusy ? <Progress text={progress || text} /> : null;
 }
 

@@ -147,6 +147,7 @@ void take_totals(WriteSet& step, Right& right, const CataloguePage& page) {
   if (std::exchange(listing.waiting, page.waiting) != page.waiting) count_change(step);
   listing.waits_for_urgent = page.urgent_waiting > 0;
   listing.stamp = page.stamp;
+  if (page.has_more && page.items.items.empty()) return;  // There may have been no room for the tags.
   auto tags = updated_marks(listing, listing.outdated_tags.items, page.outdated_tags.items);
   if (tags != listing.outdated_tags.items || page.unreadable != listing.unreadable) count_change(step, right.key.patient);
   listing.outdated_tags.items = std::move(tags);
@@ -160,7 +161,7 @@ bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, Catalog
   listing.has_restarted = listing.has_restarted || restarts;
   const std::vector<RecordPlace> chosen = page.items.items.empty() ? std::vector<RecordPlace>() : chosen_for(step, right);
   for (const CatalogueItem& item : page.items.items) take_item(step, right, chosen, item, as_of);
-  if (!page.has_more || !page.items.items.empty()) take_totals(step, right, page);
+  take_totals(step, right, page);
   if (!page.has_more) take_losses(step, right, query.missing.items.size(), page);
   if (!page.has_more && listing.expects_records) find_missing(step, right, as_of);
   if (right.kind == RightKind::emergency) add_to_case(step, right, page, as_of);

@@ -89,6 +89,7 @@ struct Right {
   bool has_unverified = false;  // a copy was not final on MED
   bool is_giver_known = false;  // the hospital has said whether a representative gave the grant
   std::optional<std::uint64_t> newer{};  // the listed records that an emergency's index lacks, if all of it was read
+  bool awaits_index = false;  // its emergency needs the rest of the index
 
   // Says whether its records are fetched only when the doctor asks for them.
   [[nodiscard]] bool has_cost() const {
@@ -103,7 +104,7 @@ struct Right {
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_pruned, self.is_used,
-                 self.has_news, self.successor, self.listing, self.has_unverified, self.is_giver_known, self.newer);
+                 self.has_news, self.successor, self.listing, self.has_unverified, self.is_giver_known, self.newer, self.awaits_index);
   }
 };
 
