@@ -7,6 +7,13 @@ target_sources(selfish PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOUR
   FILES selfish/attacker.h selfish/game.h selfish/grid.h selfish/selfish.h)
 caduceus_test(selfish SOURCES selfish/selfish_test.cpp USES selfish)
 
+# Writes an invented past into stopped nodes, and has the compiled steps of history/history.mjs.
+caduceus_library(past
+  SOURCES stopped_stores.cpp history/old_chains.cpp history/old_people.cpp history/probes.cpp
+  USES commands consortium
+  PRIVATE_USES nlohmann_json::nlohmann_json)
+target_sources(past PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR} FILES stopped_stores.h history/plan.h history/steps.h)
+
 # Links blst, OpenSSL and Crypto++ itself: floors are their primitives, called bare.
 caduceus_library(bench
   SOURCES biometrics.cpp chain.cpp chart.cpp crypto.cpp floor_blst.cpp floor_symmetric.cpp measure.cpp med.cpp med_sync.cpp net.cpp
@@ -14,7 +21,7 @@ caduceus_library(bench
           share/hospitals.cpp share/reading.cpp share/share.cpp share/throughput.cpp share/whole_emergency.cpp sup/abuse.cpp sup/cluster.cpp sup/door.cpp
           sup/load.cpp sup/order.cpp sup/sup.cpp fingerprints.cpp feed/exports.cpp feed/feed.cpp feed/site.cpp
           region/fill_chains.cpp region/fill_records.cpp region/history.cpp region/network.cpp region/region.cpp region/relay.cpp
-  USES commands consortium picture published selfish sup_world threshold_world
+  USES commands consortium past picture published selfish sup_world threshold_world
   PRIVATE_USES test_paths blst Boost::headers CURL::libcurl OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
 target_sources(bench PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
   FILES benchmarks.h floor.h measure.h processes.h rows.h share/devnet.h share/hospitals.h share/share.h sup/abuse.h sup/cluster.h

@@ -1,5 +1,5 @@
-// Writes a region's history into the stores of stopped hospitals. docs/measurements.md lists what is left out. Rows are
-// collected in memory and written in the order of their keys, which spares RocksDB most merging. A failure ends the process.
+// Writes a region's history into the stores of stopped hospitals. docs/measurements.md lists what is left out.
+// A failure ends the process.
 #pragma once
 
 #include <filesystem>
@@ -8,8 +8,6 @@
 #include "bench/region/history.h"
 
 namespace caduceus::bench {
-
-constexpr std::size_t fill_batch_bytes = 64U << 20U;  // as large as the tables that RocksDB's merges make
 
 // Counts live keys and values.
 struct ChainBytes {

@@ -1,42 +1,23 @@
 #include "bench/measure.h"
 #include "bench/region/fill.h"
-#include "client/network/network_file.h"
-#include "core/sup/transition.h"
+#include "bench/stopped_stores.h"
 #include "host/med/med_pruning.h"
 #include "host/store/memory_store.h"
-#include "host/store/rocks_store.h"
-#include "host/sup/sup_store.h"
 
 namespace caduceus::bench {
 namespace {
 
 // Makes certified blocks of SUP. Each observes one block of MED, and anchors the one before it.
-class PastSup {
+class PastSup : public CertifiedSup {
  public:
   PastSup(const RegionHistory& history, std::span<const std::filesystem::path> hospitals, const SecretBytes& passphrase, store::Store& disk)
-      : history_(history), disk_(disk), store_(must(SupStore::open(disk, roster_.name, UINT64_MAX))) {
-    for (const std::filesystem::path& folder : hospitals.first(roster_.committee->quorum())) {
-      signers_.insert(keys_.size());
-      keys_.push_back(history.genesis.committee_key(roster_, *must(MemberFolder(folder).open(passphrase)).consensus));
-    }
-    newest_.qc = genesis_certificate(roster_.name, roster_.committee->size());
-  }
-
-  [[nodiscard]] const CommitProof& newest() const { return newest_; }
+      : CertifiedSup(history.genesis, hospitals, passphrase, disk), history_(history) {}
 
   void add(const PastBlock& past, const MblockHeader& observed) {
     SupBody body;
     body.observed.items.push_back(observed);
     for (std::size_t n = past.first; n < past.end; ++n) add_transactions(body.transactions.items, n, past.time);
     commit(body, past.time);
-  }
-
-  void finish() {
-    commit({}, newest_.block.time);
-    store_->keep(newest_.block, state_);
-    sup::Output output;
-    output.safety = sup::initial_safety(newest_.qc);
-    must(disk_.write(store_->batch_of(output)));
   }
 
  private:
@@ -57,40 +38,7 @@ class PastSup {
     }
   }
 
-  void commit(const SupBody& body, Time time) {
-    const Height height = newest_.block.height + 1;
-    sup::Transition after(*state_, {newest_.qc.block, height, time}, history_.genesis.anchoring);
-    for (const MblockHeader& one : body.observed.items) CHECK(after.observe(one));
-    for (const SupTransaction& one : body.transactions.items) CHECK(after.apply(one));
-    state_ = after.state();
-    const Bytes bytes = encode_body(body);
-    const View view(height.value());
-    newest_.block = {height, view, newest_.qc, std::nullopt, time, body_hash(bytes), state_->roots};
-    const BlockHash block = block_hash(newest_.block);
-    newest_.qc = {view, block, signers_, signed_by_quorum(vote_statement(roster_.name, view, block))};
-    newest_.ordered = OrderCertificate{view, block, signers_, signed_by_quorum(order_statement(roster_.name, view, block))};
-    sup::Output output;
-    output.committed.push_back({newest_.block, {bytes}});
-    output.proof = newest_;
-    must(disk_.write(store_->batch_of(output)));
-    store_->written(height);
-  }
-
-  [[nodiscard]] SignaturePart signed_by_quorum(ByteView statement) const {
-    std::vector<SignaturePart> parts;
-    parts.reserve(keys_.size());
-    for (const auto& key : keys_) parts.push_back(key->sign(statement));
-    return roster_.committee->sum(parts).value();
-  }
-
   const RegionHistory& history_;
-  Roster roster_ = history_.genesis.committees().newest();
-  SignerSet signers_{roster_.committee->size()};
-  std::vector<std::unique_ptr<const CommitteeKey>> keys_;
-  store::Store& disk_;
-  std::unique_ptr<SupStore> store_;
-  std::shared_ptr<const sup::SupState> state_ = sup::SupState::genesis(mblock_hash(history_.genesis.first_mblock()));
-  CommitProof newest_;
   std::size_t emergencies_ = 0;
   SeededRng rng_{1};
 };
@@ -188,23 +136,6 @@ std::uint64_t live_bytes_in(const store::Store& store, std::span<const std::stri
   std::uint64_t bytes = 0;
   for (std::size_t i = 0; i < columns.size(); ++i) bytes += live_bytes_in(store, static_cast<store::Column>(i));
   return bytes;
-}
-
-// The hospitals share the table files by hard links.
-void install_chain(const store::Store& from, std::span<const std::string_view> columns, const std::string& chain,
-                   std::span<const std::filesystem::path> hospitals) {
-  const auto disk = must(store::open_rocks_store(NodeFolder(hospitals.front(), chain).store(), columns));
-  for (std::size_t i = 0; i < columns.size(); ++i) {
-    const auto column = static_cast<store::Column>(i);
-    store::Batch batch;
-    must(from.for_each_from(column, {}, [&](ByteView key, ByteView value) {
-      batch.put(column, key, value);
-      if (batch.bytes().size() >= fill_batch_bytes) must(disk->write(std::exchange(batch, {})));
-      return true;
-    }));
-    must(disk->write(batch));
-  }
-  for (const std::filesystem::path& other : hospitals.subspan(1)) must(disk->checkpoint(NodeFolder(other, chain).store()));
 }
 
 }  // namespace

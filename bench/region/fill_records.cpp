@@ -1,7 +1,6 @@
-#include "app/hospital/backup_blobs.h"
 #include "bench/measure.h"
 #include "bench/region/fill.h"
-#include "client/hospital/hospital_folder.h"
+#include "bench/stopped_stores.h"
 #include "core/roles/hospital/hospital_directories.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/search_index.h"
@@ -12,49 +11,10 @@
 namespace caduceus::bench {
 namespace {
 
-// Adds files to a hospital's blob store without two syncs for each.
-class UnsyncedBlobs final : public store::BlobStore {
- public:
-  explicit UnsyncedBlobs(const HospitalFolder& folder)
-      : hospital_(folder.path()), real_(must(store::open_file_blob_store(folder.blobs()))) {
-    for (unsigned first = 0; first <= UINT8_MAX; ++first)
-      must(make_folder((hospital_ / blob_path({static_cast<Byte>(first)})).parent_path()));
-  }
-
-  Result<std::unique_ptr<store::BlobWriter>> create(const store::BlobId& id) override {
-    return std::make_unique<File>(hospital_ / blob_path(id));
-  }
-  [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open(const store::BlobId& id) const override { return real_->open(id); }
-  Result<void> erase(const store::BlobId& id) override { return real_->erase(id); }
-  [[nodiscard]] Result<void> for_each(const std::function<bool(const store::BlobId&)>& visit) const override {
-    return real_->for_each(visit);
-  }
-
- private:
-  struct File final : store::BlobWriter {
-    explicit File(std::filesystem::path where) : path(std::move(where)) {}
-    Result<void> append(ByteView piece) override {
-      bytes.insert(bytes.end(), piece.begin(), piece.end());
-      return {};
-    }
-    Result<void> commit() override { return write_unsynced(path, bytes); }
-
-    std::filesystem::path path;
-    Bytes bytes;
-  };
-
-  std::filesystem::path hospital_;
-  std::unique_ptr<store::BlobStore> real_;
-};
-
 class PastRecords {
  public:
   PastRecords(const RegionHistory& history, const HospitalFolder& folder, HospitalKeys keys)
-      : history_(history),
-        disk_(must(store::open_rocks_store(folder.records(), RecordContext::columns))),
-        blobs_(folder),
-        bodies_(must(RecordStore::open(*disk_, blobs_, std::move(keys.records), rng_))),
-        tables_(*disk_, RecordContext::tables_column, std::move(keys.tables), rng_) {
+      : history_(history), hospital_(folder, std::move(keys)) {
     CHECK(roles::has_search_index(step_));
   }
 
@@ -82,22 +42,9 @@ class PastRecords {
       const BundleHead head = head_of(bundle);
       for (std::size_t i = 0; i < tree.size(); ++i) add_record(n++, bundle.groups.items[i], {head, tree.prove(i)});
     }
-    if (body_keys_.bytes().size() >= fill_batch_bytes) must(bodies_.keep(std::exchange(body_keys_, {})));
   }
 
-  void finish() {
-    must(bodies_.keep(body_keys_));
-    store::Batch batch;
-    for (const auto& [place, value] : step_.writes()) {
-      if (!value && !tables_.get(place.first, place.second)) continue;  // a row that came and went
-      roles::WriteSet row(tables_);
-      row.put_bytes(place.first, place.second, value ? std::optional(SecretBytes(value->expose())) : std::nullopt);
-      batch.append(tables_.commit(row));
-      tables_.written(tables_.committed());
-      if (batch.bytes().size() >= fill_batch_bytes) must(disk_->write(std::exchange(batch, {})));
-    }
-    must(disk_->write(batch));
-  }
+  void finish() { hospital_.finish(); }
 
  private:
   // Leaves the rows of a record that was delivered, published and sent to its patient.
@@ -106,13 +53,11 @@ class PastRecords {
     const auto size = static_cast<std::uint32_t>(content.bytes.size());
     RecordId body = rng_.bytes<32>();
     std::ranges::copy(big_endian(UINT64_MAX / history_.size.records * n), body.begin());  // ascending, and evenly spread
-    RecordWriter writer = must(bodies_.create(body, Secret<Bytes32>(content.salt), size, {{"text/plain"}}));
-    must(writer.append(content.bytes));
-    must(writer.commit_into(body_keys_));
+    const Bytes32 hemr = hospital_.add_body(body, content.salt, content.bytes);
 
     const Identity patient = history_.patient(n);
     const RecordPlace place = history_.place(n);
-    const RecordTerms terms{group.doctor, history_.hospital(), writer.hash(), group.records.items.front().written};
+    const RecordTerms terms{group.doctor, history_.hospital(), hemr, group.records.items.front().written};
     const TransactionHash htxm = hash_of(terms);
     roles::hold_record(
         step_, htxm, {patient, place, terms, 1, body, {"Progress note"}, {"text/plain"}, size, Secret<Scalar>(Scalar(1)), {encode(proof)}});
@@ -126,13 +71,9 @@ class PastRecords {
   }
 
   const RegionHistory& history_;
-  SeededRng rng_{3};
-  std::unique_ptr<store::Store> disk_;
-  UnsyncedBlobs blobs_;
-  RecordStore bodies_;
-  store::Batch body_keys_;
-  SealedTables tables_;
-  roles::WriteSet step_{tables_};
+  SeededRng rng_{6};
+  StoppedHospital hospital_;
+  roles::WriteSet& step_ = hospital_.step();
 };
 
 roles::UpdateDirectory past_staff(const RegionHistory& history, std::size_t hospital, std::size_t hospitals) {

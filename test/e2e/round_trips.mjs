@@ -67,10 +67,10 @@ export class RoundTrips {
   }
 
   /** Runs a command that prints JSON. Returns its output, its round trips, and the hospitals that it connected to. */
-  async count(program, args) {
+  async count(program, args, timeout = 120_000) {
     [this.#round, this.#links] = [0, []];
     let outcome;
-    const { pid } = execFile(program, args, { timeout: 120_000 }, (error, out) => {
+    const { pid } = execFile(program, args, { timeout }, (error, out) => {
       outcome = { error, out };
     });
     while (!outcome) {

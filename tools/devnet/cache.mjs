@@ -73,7 +73,7 @@ async function clear(cache) {
  * @param {string} to
  * @param {number} port The copy's first port.
  */
-function copy(from, to, port) {
+export function copyNetwork(from, to, port) {
   cpSync(from, to, { recursive: true });
   const shift = port - Number(JSON.parse(readFileSync(join(from, 'network.json'), 'utf8')).pkg.split(':')[1]);
   const members = readdirSync(from, { withFileTypes: true }).filter((entry) => entry.isDirectory());
@@ -102,6 +102,6 @@ export async function copyCachedNetwork({ cache, programs, dir, port }, make) {
       writeFileSync(join(cache, 'making', 'made-at'), String(Date.now()));
       renameSync(join(cache, 'making'), network);
     }
-    copy(network, dir, port);
+    copyNetwork(network, dir, port);
   });
 }

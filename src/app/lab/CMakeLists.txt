@@ -2,8 +2,8 @@
 caduceus_unit(commands lab kill.cpp report_seeds.cpp selfish_miner.cpp sim.cpp sim_consent.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
 add_executable(caduceus-lab ${commands} main.cpp)
 target_link_libraries(caduceus-lab PRIVATE crypto chain sup med roles  # first, as for `caduceus`
-  commands scanner_and_cheats bench e2e sim nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)
-add_dependencies(caduceus-lab caduceus)  # it runs it: bench share
+  commands scanner_and_cheats bench e2e sim test_paths nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)
+add_dependencies(caduceus-lab caduceus cheap_argon2)  # benchmarks run these
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 # caduceus-demo: what ./dev demo and the tests of commands need of the laboratory, without its benchmarks and simulators.
@@ -21,5 +21,6 @@ caduceus_check(lab.bench_prints_json_lines SLICE benchmarks COMMAND ${lab} ${CMA
 caduceus_check(lab.bench_share SLICE benchmarks ALONE COMMAND ${lab} ${CMAKE_CURRENT_SOURCE_DIR}/bench_share_test.cmake)
 caduceus_check(lab.bench_feed SLICE benchmarks ALONE COMMAND caduceus-lab bench feed --few-patients 1 --patients 10 --copies 2 --rounds 2)
 caduceus_check(lab.bench_region SLICE benchmarks ALONE COMMAND caduceus-lab bench region --records 1000 --patients 100 --emergencies 10 --rounds 1)
+caduceus_check(lab.bench_history SLICE benchmarks ALONE COMMAND caduceus-lab bench history --records 30,300 --grants 20 --days 3)
 caduceus_check(lab.bench_selfish SLICE benchmarks COMMAND caduceus-lab bench selfish --quick --blocks 4000 --trial 1000 --json)
 set_tests_properties(lab.bench_selfish PROPERTIES PASS_REGULAR_EXPRESSION "\"rules\":\"fresh k=0\",\"sblocks_an_mblock\":30,\"means\":\"lying leader\"")

@@ -15,6 +15,7 @@
 #include "bench/benchmarks.h"
 #include "bench/feed/feed.h"
 #include "bench/fingerprints.h"
+#include "bench/history/steps.h"
 #include "bench/measure.h"
 #include "bench/region/region.h"
 #include "bench/selfish/selfish.h"
@@ -22,6 +23,7 @@
 #include "bench/sup/sup.h"
 #include "client/hospital/hospital_blobs.h"
 #include "core/base/version.h"
+#include "test/paths.h"
 
 namespace {
 
@@ -129,6 +131,33 @@ void add_bench_region(CLI::App& parent, int& status) {
   });
 }
 
+// The script has the options and the help, and calls `history-step` for what needs the product's libraries.
+void add_bench_history(CLI::App& parent, int& status) {
+  CLI::App& history = *parent.add_subcommand("history", "an old patient, an old doctor and an old chain");
+  history.prefix_command()->set_help_flag();
+  history.callback([&history, &status] {
+    std::vector<std::string> words = history.remaining();
+    const std::string build = std::filesystem::canonical("/proc/self/exe").parent_path();
+    words.insert(words.begin(), {"node", checkout_path("bench/history/history.mjs"), build});
+    std::vector<char*> arguments(words.size() + 1);
+    std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
+    ::execvp("node", arguments.data());
+    status = complain("this benchmark needs Node.js", 1);
+  });
+
+  CLI::App& steps = *parent.add_subcommand("history-step")->group("")->require_subcommand(1);
+  const auto add = [&](const char* name, void (*work)(const std::filesystem::path&)) {
+    CLI::App& step = *steps.add_subcommand(name);
+    const CLI::Option* folder = step.add_option("FOLDER")->required()->check(CLI::ExistingDirectory);
+    step.callback([work, folder] { work(folder->as<std::string>()); });
+  };
+  add("genesis", bench::backdate_genesis);
+  add("chains", bench::write_old_chains);
+  add("people", bench::write_old_people);
+  add("floor", bench::print_floor);
+  add("proof", bench::print_oldest_proof);
+}
+
 void add_bench_biometrics(CLI::App& parent) {
   CLI::App& biometrics = *parent.add_subcommand("biometrics", "how often the fuzzy extractor brings a template back");
   const auto templates = std::make_shared<std::size_t>(1000);
@@ -224,6 +253,7 @@ int run_lab(int argc, char** argv) {
   add_bench_store(benchmarks, status);
   add_bench_feed(benchmarks);
   add_bench_region(benchmarks, status);
+  add_bench_history(benchmarks, status);
   add_bench_biometrics(benchmarks);
   add_bench_fingerprints(benchmarks, status);
   add_bench_sup(benchmarks, status);

@@ -1,0 +1,139 @@
+// Measures the rows of `bench history`. Each checks that the work was done. docs/measurements.md explains the figures.
+import assert from 'node:assert/strict';
+import { DoctorApp, hasOldestAllergy } from '../../test/e2e/history/doctor_app.mjs';
+import { until } from '../../test/e2e/newcomers.mjs';
+import { RoundTrips } from '../../test/e2e/round_trips.mjs';
+import { networkWith } from '../../test/e2e/slow_links.mjs';
+import { cpuOf, oldDoctor, patience, walletOf } from './old_network.mjs';
+
+const [emergencyDoctor, consentedDoctor] = ['dr-chen', 'dr-garcia'];
+
+/** Returns a function that gives the cost since now. The client is a running agent, or else the commands that end meanwhile. */
+function stopwatch(net, agent) {
+  const now = () => ({
+    client_ms: agent ? cpuOf(agent.pid) : cpuOf('self', { children: true }),
+    hospitals_ms: net.hospitalsCpu,
+    wall_ms: performance.now(),
+  });
+  const start = now();
+  return () => Object.fromEntries(Object.entries(now()).map(([key, value]) => [key, value - start[key]]));
+}
+
+/** The rows of one patient, in the order in which they have to run: the wallet is closed until `sync`. */
+export class PatientRows {
+  /** @param {(name: string, figures: object) => Promise<void>} report */
+  constructor(net, records, report) {
+    Object.assign(this, { net, records, report, wallet: walletOf(records) });
+  }
+  #patient(...args) {
+    return this.net.of(this.wallet, 'patient', ...args);
+  }
+
+  async #read(name, app, open) {
+    await this.net.untilQuiet();
+    const spent = stopwatch(this.net, app);
+    const loading = await open();
+    const { read } = await app.firstScreen(loading, this.records);
+    const first = spent();
+    await app.wholeChart(loading, this.records);
+    const whole = spent();
+    for (const tab of ['timeline', 'results', 'chart']) await app.call(tab, { ...loading.scope, offline: true });
+    await this.report(`${name}.first_screen`, { ...first, shown: read });
+    await this.report(`${name}.fetch_and_chart`, { ...whole, agent_peak_mb: app.peakMegabytes });
+  }
+
+  emergency() {
+    const unlock = (app, wallet) => app.unlock(this.net.path(`${wallet}.card`));
+    return DoctorApp.during(this.net, emergencyDoctor, async (app) => {
+      await this.#read('emergency', app, () => unlock(app, this.wallet));
+      await app.firstScreen(await unlock(app, walletOf(1)), 1);
+    });
+  }
+
+  async sync() {
+    const { net } = this;
+    const counter = new RoundTrips();
+    const relayed = await networkWith(net, 'relayed.json', (hospital, address) => counter.relay(hospital, address));
+    await this.#patient('init', ...relayed, '--relay', 'h1');
+    const spent = stopwatch(net);
+    const { output, trips } = await counter.count(net.program, ['patient', 'sync', '--dir', net.path(this.wallet), ...net.words, '--json'], patience);
+    assert.equal(output.anchored, this.records);
+    // Counting holds the answers back, so the time by the wall says nothing.
+    await this.report('sync', { ...spent(), wall_ms: undefined, round_trips: trips });
+    await this.#patient('init', ...net.where, '--relay', 'h1');
+  }
+
+  async consent() {
+    const { net } = this;
+    const doctor = (...args) => net.of(consentedDoctor, 'doctor', ...args);
+    const { identity } = await this.#patient('status', '--offline');
+    const { question } = await doctor('ask', '--patient', net.path(this.wallet, 'card'), '--purpose', 'treatment', '--topics', 'all');
+    await this.#patient('sync');
+    await doctor('sync');
+    await this.#patient('requests');
+    await DoctorApp.during(net, consentedDoctor, async (app) => {
+      await net.untilQuiet();
+      const spent = stopwatch(net);
+      const { grant } = await this.#patient('grant', question);
+      await this.report('grant', spent());
+      await this.#read('consent', app, () => app.receive(identity, grant));
+    });
+  }
+
+  // Replaces the card of a full index, closes the wallet, and tries the new card after each block.
+  async card() {
+    const { net } = this;
+    const status = () => net.of('h1', 'hospital', 'status');
+    const finalHeight = () => until('the block is final', () => status().then(({ med, med_final }) => med === med_final && med));
+    const open = ['doctor', 'emergency', 'open', '--page', '--card', net.path('new.card'), '--reason', '1', ...net.withPin];
+    await net.mining(5, () => this.#patient('publish', '--patience', '1800'));
+    await net.mining(1, async (miner) => {
+      const withoutMining = (work) => {
+        process.kill(miner, 'SIGSTOP');
+        return work().finally(() => process.kill(miner, 'SIGCONT'));
+      };
+      const [cost, shownAt] = await withoutMining(async () => {
+        const spent = stopwatch(net);
+        await this.#patient('emergency', 'card', '--renew', '--patience', '0', '--out', net.path('new.card'));
+        return [spent(), await finalHeight()];
+      });
+      let height = shownAt;
+      for (let opened; opened?.status !== 0; ) {
+        assert(height < shownAt + 25, `the new card does not work: ${opened?.err}`);
+        await until('a block is mined', async () => (await status()).med > height);
+        [height, opened] = await withoutMining(async () => [await finalHeight(), await net.attemptOf(emergencyDoctor, ...open)]);
+      }
+      await this.report('card', { ...cost, blocks: height - shownAt });
+    });
+  }
+
+  async recovery() {
+    const { net } = this;
+    const phone = (...args) => net.of(`${this.wallet}-again`, 'patient', ...args);
+    await net.untilQuiet();
+    const spent = stopwatch(net);
+    await phone('recover', '--code-file', net.path(`${this.wallet}.code`), '--at', net.network.hospitals.h1.records);
+    assert.equal((await phone('sync')).anchored, this.records);
+    await this.report('recovery', spent());
+    assert(hasOldestAllergy(await phone('summary', '--offline')));
+  }
+}
+
+/** Compares `doctor sync` without news, in turns, with that of a doctor who has no grants yet. */
+export async function idleDoctor(net, grants) {
+  const turns = 10;
+  const mean = { client_ms: 0, hospitals_ms: 0, bare_client_ms: 0, bare_hospitals_ms: 0 };
+  for (const doctor of [oldDoctor, consentedDoctor]) await net.of(doctor, 'doctor', 'sync');
+  await net.untilQuiet();
+  const sync = async (doctor, expected, prefix) => {
+    const spent = stopwatch(net);
+    assert.equal((await net.of(doctor, 'doctor', 'sync')).grants, expected);
+    for (const key of ['client_ms', 'hospitals_ms']) mean[prefix + key] += spent()[key] / turns;
+  };
+  for (let turn = 0; turn < turns; ++turn) {
+    await sync(oldDoctor, grants, '');
+    await sync(consentedDoctor, 0, 'bare_');
+  }
+  const ratio_with_hospitals = (mean.client_ms + mean.hospitals_ms) / (mean.bare_client_ms + mean.bare_hospitals_ms);
+  return { grants, ...mean, ratio: mean.client_ms / mean.bare_client_ms, ratio_with_hospitals };
+}
