@@ -70,6 +70,10 @@
   X(104, own_slots, cache, per_device)                                                        \
   X(110, custody_seen, cache, per_device)                                                     \
   X(112, hospital_entries, cache, per_device)                                                 \
+  X(233, index_ranks, cache, per_device)                                                      \
+  X(234, index_overflow, cache, per_device)                                                   \
+  X(235, compared_entries, cache, per_device)                                                 \
+  X(236, handed_change, cache, per_device)                                                    \
   X(176, held_entries, cache, per_device)                                                     \
   X(177, held_statement, cache, per_device)                                                   \
   X(224, held_hospital_names, cache, per_device)                                              \
@@ -80,6 +84,8 @@
   X(229, record_losses, cache, per_device)                                                    \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \
+  X(230, record_queues, cache, per_device)                                                    \
+  X(231, wallet_version, cache, per_device)                                                   \
   X(111, hospital_cursors, cache, per_device)                                                 \
   X(248, last_author_reads, cache, per_device)                                                \
   X(247, delivered_team_grants, cache, per_device)                                            \
