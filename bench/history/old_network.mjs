@@ -44,7 +44,9 @@ export class OldNetwork extends Devnet {
 
   /** Runs one of steps.h. */
   async step(name, folder = this.dir) {
-    const { status, err, json } = await run(join(this.build, 'caduceus-lab'), ['bench', 'history-step', name, folder], { timeout: patience });
+    const { status, err, json } = await run(join(this.build, 'caduceus-lab'), ['bench', 'history-step', name, folder], {
+      timeout: patience,
+    });
     assert.equal(status, 0, err);
     return json;
   }
@@ -68,11 +70,11 @@ export class OldNetwork extends Devnet {
     await this.untilQuiet();
   }
 
-  /** Mines with a percentage of a core during `work`, which gets the miner's process id. */
+  /** Mines with a percentage of a core during `work`. */
   async mining(share, work) {
     const daemon = this.daemon(miner);
     await daemon.start(this.program, ['miner', 'serve', '--cpu-share', String(share), '--dir', this.path(miner), '--json', ...this.words]);
-    return work(daemon.pid).finally(() => daemon.stop());
+    return work().finally(() => daemon.stop());
   }
 
   // Spreads each patient's records evenly over the chain, which has a block a minute.
@@ -104,7 +106,8 @@ export class OldNetwork extends Devnet {
     console.error('Writing the chains');
     this.#plan(past);
     await this.up();
-    await this.mining(5, async () => {
+    await until('the accumulator has the old blocks', () => this.daemon('h1').errors.includes('have short proofs'));
+    await this.mining(10, async () => {
       const { med } = await this.of('h1', 'hospital', 'status');
       await until('MED goes on', async () => (await this.of('h1', 'hospital', 'status')).med_final > med);
       for (const size of past.sizes) await this.#enrolPatient(walletOf(size));

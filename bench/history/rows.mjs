@@ -56,7 +56,11 @@ export class PatientRows {
     const relayed = await networkWith(net, 'relayed.json', (hospital, address) => counter.relay(hospital, address));
     await this.#patient('init', ...relayed, '--relay', 'h1');
     const spent = stopwatch(net);
-    const { output, trips } = await counter.count(net.program, ['patient', 'sync', '--dir', net.path(this.wallet), ...net.words, '--json'], patience);
+    const { output, trips } = await counter.count(
+      net.program,
+      ['patient', 'sync', '--dir', net.path(this.wallet), ...net.words, '--json'],
+      patience,
+    );
     assert.equal(output.anchored, this.records);
     // Counting holds the answers back, so the time by the wall says nothing.
     await this.report('sync', { ...spent(), wall_ms: undefined, round_trips: trips });
@@ -86,25 +90,20 @@ export class PatientRows {
     const status = () => net.of('h1', 'hospital', 'status');
     const finalHeight = () => until('the block is final', () => status().then(({ med, med_final }) => med === med_final && med));
     const open = ['doctor', 'emergency', 'open', '--page', '--card', net.path('new.card'), '--reason', '1', ...net.withPin];
-    await net.mining(5, () => this.#patient('publish', '--patience', '1800'));
-    await net.mining(1, async (miner) => {
-      const withoutMining = (work) => {
-        process.kill(miner, 'SIGSTOP');
-        return work().finally(() => process.kill(miner, 'SIGCONT'));
-      };
-      const [cost, shownAt] = await withoutMining(async () => {
-        const spent = stopwatch(net);
-        await this.#patient('emergency', 'card', '--renew', '--patience', '0', '--out', net.path('new.card'));
-        return [spent(), await finalHeight()];
-      });
-      let height = shownAt;
-      for (let opened; opened?.status !== 0; ) {
-        assert(height < shownAt + 25, `the new card does not work: ${opened?.err}`);
-        await until('a block is mined', async () => (await status()).med > height);
-        [height, opened] = await withoutMining(async () => [await finalHeight(), await net.attemptOf(emergencyDoctor, ...open)]);
-      }
-      await this.report('card', { ...cost, blocks: height - shownAt });
-    });
+    await net.mining(10, () => this.#patient('publish', '--patience', '1800'));
+    await net.untilQuiet();
+    const shownAt = await finalHeight();
+    const spent = stopwatch(net);
+    await this.#patient('emergency', 'card', '--renew', '--patience', '0', '--out', net.path('new.card'));
+    const cost = spent();
+    let height = shownAt;
+    for (let opened; opened?.status !== 0; opened = await net.attemptOf(emergencyDoctor, ...open)) {
+      assert(height < shownAt + 25, `the new card does not work: ${opened?.err}`);
+      // The miner may find a block before it has the calls, so the count can be too high.
+      await net.mining(1, () => until('a block is mined', async () => (await status()).med > height));
+      height = await finalHeight();
+    }
+    await this.report('card', { ...cost, blocks: height - shownAt });
   }
 
   async recovery() {
@@ -123,7 +122,7 @@ export class PatientRows {
 export async function idleDoctor(net, grants) {
   const turns = 10;
   const mean = { client_ms: 0, hospitals_ms: 0, bare_client_ms: 0, bare_hospitals_ms: 0 };
-  for (const doctor of [oldDoctor, consentedDoctor]) await net.of(doctor, 'doctor', 'sync');
+  for (const doctor of [oldDoctor, oldDoctor, consentedDoctor]) await net.of(doctor, 'doctor', 'sync');
   await net.untilQuiet();
   const sync = async (doctor, expected, prefix) => {
     const spent = stopwatch(net);

@@ -71,6 +71,7 @@ export class DoctorApp {
   /** Loads one page, which has to show the oldest allergy, and to count what it lacks. */
   async firstScreen(loading, records) {
     const hasMore = await loading.loadPage();
+    for (const list of ['grants', 'emergency-cases']) await this.call(list, { offline: true, brief: true });
     const summary = await this.summary(loading);
     assert(hasOldestAllergy(summary), JSON.stringify(summary.gaps));
     assert.deepEqual([summary.read + summary.waiting, hasMore], [records, summary.waiting > 0]);

@@ -1,0 +1,81 @@
+// A new phone shows the oldest allergy after one page, of 200 records and of 2,000, and then loads the rest. Prints the times.
+// A card that is replaced just before the tab closes works, although all nodes restart before the next block.
+//   node new_phone_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { forTest, miners } from '../../tools/devnet/world.mjs';
+import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
+import { addLaboratory, sendHistory } from './history/laboratory.mjs';
+import { runWithPhones } from './wallet/phones.mjs';
+import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+
+const net = new TownWithWallets(forTest('new_phone'));
+const [few, many] = [200, 2000];
+const unlock = (card) => net.attemptOf('dr-chen', 'doctor', 'emergency', 'open', '--page', '--card', card, '--reason', '1', ...net.withPin);
+
+/** Returns the recovery code. The old device has emptied the mailbox. */
+async function fallIll(wallet, records) {
+  const patient = (...args) => net.of(wallet, 'patient', ...args);
+  await patient('visit', '--hospital', 'h1');
+  await patient('emergency', 'card', '--out', net.path(`${wallet}.card`));
+  await sendHistory(net, (await patient('status', '--offline')).identity, records);
+  await patient('sync');
+  return (await patient('recovery')).code;
+}
+
+/** Returns the records of the first round, and the milliseconds from entering the code until the allergy is shown. */
+async function recover(tab, code, records) {
+  await tab.press('I have a recovery code');
+  const began = performance.now();
+  await tab.enterCode(code);
+  await tab.keepOtherDevices();
+  await tab.to('Health');
+  await tab.link(/^Allergies.*Penicillin/).waitFor();
+  const ms = Math.round(performance.now() - began);
+
+  const calls = await tab.page.evaluate(() => globalThis.calls);
+  const [round, ...later] = calls.slice(calls.findIndex((one) => one.name === 'sync'));
+  assert.equal(round.report.records + round.report.records_waiting, records);
+  assert(hasOldestAllergy(later.find((one) => one.name === 'summary').report));
+  console.log(`${records} records: the allergy after ${ms} ms, of which the first round took ${Math.round(round.ms)} ms`);
+  if (records === many) await tab.sees(/Loading your records: .* of 2,?000/);
+  await until('every record is loaded and final', async () => (await tab.lastCall('sync')).report.anchored === records);
+  await tab.seesNoMore('Loading your records');
+  return { firstPage: round.report.records, ms };
+}
+
+/** Returns a file with the new card's code. */
+async function replaceCardAndClose(tab) {
+  await tab.to('Emergency');
+  const printed = tab.page.locator('.paper-card .hint').first();
+  await tab.button('Replace the card').waitFor();
+  const before = await tab.page.evaluate(() => globalThis.askWorker('emergency card', '{"offline":true}'));
+  await tab.press('Replace the card');
+  await tab.confirm('Replace the card');
+  const code = await printed.filter({ hasNotText: before.report.code }).innerText();
+  await tab.page.close();
+  return net.file('new.card', code);
+}
+
+addLaboratory(net);
+await runWithPhones(net, async (newPhone, wrong) => {
+  const [longCode, shortCode] = [await fallIll('pat-a', many), await fallIll('pat-b', few)];
+  for (const miner of miners) await net.daemon(miner).stop();
+  const other = await Tab.open(net, await newPhone(), wrong);
+  const short = await recover(other, shortCode, few);
+  await other.page.close();
+  const tab = await Tab.open(net, await newPhone(), wrong);
+  const long = await recover(tab, longCode, many);
+  assert.equal(long.firstPage, short.firstPage);
+  console.log(`ten times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
+
+  const [oldCard, newCard] = [net.path('pat-a.card'), await replaceCardAndClose(tab)];
+  const meanwhile = await unlock(oldCard);
+  assert.equal(meanwhile.status, 0, meanwhile.err);
+  await net.down();
+  await net.up();
+  await until('the new card opens', async () => (await unlock(newCard)).status === 0);
+  await DoctorApp.during(net, 'dr-garcia', async (app) => app.firstScreen(await app.unlock(newCard), many));
+  const afterwards = await unlock(oldCard);
+  assert.notEqual(afterwards.status, 0);
+  assert.match(afterwards.err, /card/);
+});
