@@ -1,4 +1,5 @@
 // Runs `caduceus-lab bench history`, which passes the build's folder first. It drives the real programs, without Argon2id.
+import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,7 +33,7 @@ function readOptions(args) {
   const rows = values.rows.split(',');
   if (!rows.every((row) => allRows.includes(row))) throw new Error(`the rows are ${defaults.rows}`);
   // A patient with one record warms the hospitals up, and is the next patient of each emergency.
-  const sizes = [...new Set([1, ...values.records.split(',').map((text) => count(text, 2, 100_000))])].sort((a, b) => a - b);
+  const sizes = [...new Set([1, ...values.records.split(',').map((text) => count(text, 10, 100_000))])].sort((a, b) => a - b);
   return { ...values, rows, past: { sizes, grants: count(values.grants, 0, 100_000), days: count(values.days, 1, 3650) } };
 }
 
@@ -62,7 +63,11 @@ function print(name, figures) {
 
 async function measure(net, rows, { sizes, grants, days }) {
   const floorOf = (records) => net.step('floor', net.path('past', walletOf(records)));
-  if (rows.includes('proof')) print('proof', { days, ...(await net.step('proof')) });
+  if (rows.includes('proof')) {
+    const proof = await net.step('proof');
+    print('proof', { days, ...proof });
+    assert.equal(proof.requests, 1, 'the client had to load headers');
+  }
   if (rows.includes('idle_doctor')) print('idle_doctor', { ...(await idleDoctor(net, grants)), pairing_ms: (await floorOf(1)).pairing_ms });
 
   const smaller = new Map(); // each row's figures at the size before

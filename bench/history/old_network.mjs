@@ -1,7 +1,7 @@
 // Builds a network with production's timing and a past: a long MED, patients whose wallets were closed while their records
 // arrived, and a doctor with many grants. Its one miner runs only when it is asked to.
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DoctorApp } from '../../test/e2e/history/doctor_app.mjs';
@@ -51,8 +51,11 @@ export class OldNetwork extends Devnet {
     return json;
   }
 
+  // A node's threads never end, so their clocks can be added up, which are finer than the 10 ms of cpuOf().
   get hospitalsCpu() {
-    return hospitals.reduce((sum, name) => sum + cpuOf(this.daemon(name).pid), 0);
+    const folders = hospitals.map((name) => `/proc/${this.daemon(name).pid}/task`);
+    const files = folders.flatMap((folder) => readdirSync(folder).map((thread) => join(folder, thread, 'schedstat')));
+    return files.reduce((sum, file) => sum + Number.parseInt(readFileSync(file, 'utf8'), 10) / 1e6, 0);
   }
   /** Waits until the hospitals have done what they do in the background. Their sweeps are two seconds apart. */
   async untilQuiet() {
@@ -84,7 +87,7 @@ export class OldNetwork extends Devnet {
       mkdirSync(this.path('past', folder), { recursive: true });
       return Array.from({ length: count }, (_, n) => {
         const height = 1 + Math.floor((n * (blocks - 1)) / count);
-        const { title, json } = nthRecord(n, new Date(Date.now() - (blocks - height) * 60_000));
+        const { title, json } = nthRecord(n, count, new Date(Date.now() - (blocks - height) * 60_000));
         const file = join('past', folder, `${String(n).padStart(6, '0')}.json`);
         writeFileSync(this.path(file), json);
         return { file, title, height, wallet };
@@ -106,7 +109,7 @@ export class OldNetwork extends Devnet {
     console.error('Writing the chains');
     this.#plan(past);
     await this.up();
-    await until('the accumulator has the old blocks', () => this.daemon('h1').errors.includes('have short proofs'));
+    await until('the accumulator has the old blocks', () => this.daemon('h1').errors.includes('have short proofs'), patience);
     await this.mining(10, async () => {
       const { med } = await this.of('h1', 'hospital', 'status');
       await until('MED goes on', async () => (await this.of('h1', 'hospital', 'status')).med_final > med);

@@ -20,6 +20,11 @@ function allergy(time) {
   return { resourceType: 'AllergyIntolerance', id: 'a', patient: subject, code, criticality: 'high', recordedDate: time };
 }
 
+function prescription(name, status, time) {
+  const order = { resourceType: 'MedicationRequest', id: name, meta: { lastUpdated: time }, status, intent: 'order' };
+  return { ...order, subject, medicationCodeableConcept: { text: name }, authoredOn: time, dosageInstruction: [{ text: 'once a day' }] };
+}
+
 function result(n, time) {
   const [code, name, unit, usual] = tests[n % tests.length];
   const quantity = (percent) => ({ value: (usual * percent) / 100, unit });
@@ -36,17 +41,24 @@ function result(n, time) {
   };
 }
 
+function nthResource(n, count, time) {
+  if (n === 0) return allergy(time);
+  if (n <= 2) return prescription(n === 1 ? 'Ramipril' : 'Warfarin', 'active', time);
+  return n === Math.floor(count / 2) ? prescription('Warfarin', 'stopped', time) : result(n, time);
+}
+
 /**
- * Returns a patient's record number `n`. The first is an allergy, and each of the others one result.
+ * Returns a patient's record number `n`. An allergy and two medicines come first, and one is stopped halfway. The rest are results.
  * @param {number} n
+ * @param {number} count
  * @param {Date} date
  */
-export function nthRecord(n, date) {
+export function nthRecord(n, count, date) {
   const time = date.toISOString();
-  const own = n === 0 ? allergy(time) : result(n, time);
+  const own = nthResource(n, count, time);
   const entry = [patient, own].map((resource) => ({ fullUrl: `https://ehr.example/${resource.resourceType}/${resource.id}`, resource }));
   return {
-    title: `${time.slice(0, 10)} ${own.code.coding[0].display}`,
+    title: `${time.slice(0, 10)} ${own.code?.coding[0].display ?? own.id}`,
     json: JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }),
   };
 }

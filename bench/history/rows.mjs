@@ -1,5 +1,6 @@
 // Measures the rows of `bench history`. Each checks that the work was done. docs/measurements.md explains the figures.
 import assert from 'node:assert/strict';
+import { namesOf } from '../../test/e2e/consents.mjs';
 import { DoctorApp, hasOldestAllergy } from '../../test/e2e/history/doctor_app.mjs';
 import { until } from '../../test/e2e/newcomers.mjs';
 import { RoundTrips } from '../../test/e2e/round_trips.mjs';
@@ -30,11 +31,11 @@ export class PatientRows {
   }
 
   async #read(name, app, open) {
-    await this.net.untilQuiet();
     const spent = stopwatch(this.net, app);
     const loading = await open();
-    const { read } = await app.firstScreen(loading, this.records);
+    const { read, medicines } = await app.firstScreen(loading, this.records);
     const first = spent();
+    assert.deepEqual(namesOf(medicines), this.records > 1 ? ['Ramipril'] : []);
     await app.wholeChart(loading, this.records);
     const whole = spent();
     for (const tab of ['timeline', 'results', 'chart']) await app.call(tab, { ...loading.scope, offline: true });
@@ -45,6 +46,7 @@ export class PatientRows {
   emergency() {
     const unlock = (app, wallet) => app.unlock(this.net.path(`${wallet}.card`));
     return DoctorApp.during(this.net, emergencyDoctor, async (app) => {
+      await this.net.untilQuiet();
       await this.#read('emergency', app, () => unlock(app, this.wallet));
       await app.firstScreen(await unlock(app, walletOf(1)), 1);
     });
@@ -79,8 +81,9 @@ export class PatientRows {
       await net.untilQuiet();
       const spent = stopwatch(net);
       const { grant } = await this.#patient('grant', question);
-      await this.report('grant', spent());
+      const cost = spent();
       await this.#read('consent', app, () => app.receive(identity, grant));
+      await this.report('grant', cost);
     });
   }
 

@@ -28,8 +28,9 @@ async function recover(tab, code, records) {
   const began = performance.now();
   await tab.enterCode(code);
   await tab.keepOtherDevices();
+  const progress = records === many && tab.page.getByText(/Loading your records: .* of 2,?000/).waitFor();
   await tab.to('Health');
-  await tab.link(/^Allergies.*Penicillin/).waitFor();
+  await Promise.all([progress, tab.link(/^Allergies.*Penicillin/).waitFor()]);
   const ms = Math.round(performance.now() - began);
 
   const calls = await tab.page.evaluate(() => globalThis.calls);
@@ -37,9 +38,8 @@ async function recover(tab, code, records) {
   assert.equal(round.report.records + round.report.records_waiting, records);
   assert(hasOldestAllergy(later.find((one) => one.name === 'summary').report));
   console.log(`${records} records: the allergy after ${ms} ms, of which the first round took ${Math.round(round.ms)} ms`);
-  if (records === many) await tab.sees(/Loading your records: .* of 2,?000/);
   await until('every record is loaded and final', async () => (await tab.lastCall('sync')).report.anchored === records);
-  await tab.seesNoMore('Loading your records');
+  await tab.page.getByText('Loading your records').waitFor({ state: 'detached' });
   return { firstPage: round.report.records, ms };
 }
 
@@ -60,10 +60,10 @@ addLaboratory(net);
 await runWithPhones(net, async (newPhone, wrong) => {
   const [longCode, shortCode] = [await fallIll('pat-a', many), await fallIll('pat-b', few)];
   for (const miner of miners) await net.daemon(miner).stop();
+  const tab = await Tab.open(net, await newPhone(), wrong);
   const other = await Tab.open(net, await newPhone(), wrong);
   const short = await recover(other, shortCode, few);
   await other.page.close();
-  const tab = await Tab.open(net, await newPhone(), wrong);
   const long = await recover(tab, longCode, many);
   assert.equal(long.firstPage, short.firstPage);
   console.log(`ten times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
