@@ -39,13 +39,17 @@ Time time_of(std::uint64_t step) { return midnight + step * (86'400'000 / steps_
 // Writes a step when it goes out of scope.
 class Step : public WriteSet {
  public:
-  explicit Step(roles::MemoryTables& disk) : WriteSet(disk), disk_(disk) {}
+  explicit Step(roles::MemoryTables& disk, roles::StampCache* stamps = nullptr) : WriteSet(disk), disk_(disk), stamps_(stamps) {}
   Step(const Step&) = delete;
   Step& operator=(const Step&) = delete;
-  ~Step() { disk_.apply(*this); }
+  ~Step() {
+    if (stamps_ != nullptr) stamps_->note(*this);
+    disk_.apply(*this);
+  }
 
  private:
   roles::MemoryTables& disk_;
+  roles::StampCache* stamps_;
 };
 
 // Copies all tables but those that a backup omits according to `declared`.
@@ -205,7 +209,7 @@ void Parties::switch_power(Id hospital) {
 
 void Parties::store_newest_record() {
   const Record& one = model_.records.back();
-  Step step(*hospitals_.at(one.hospital).disk);
+  Step step(*hospitals_.at(one.hospital).disk, &hospitals_.at(one.hospital).stamps);
   const Identity signer = one.author ? people().holder(*one.author) : roles::service_signer(roles::RecordOrigin::system, {});
   Stored made{json_of(records_.size())};
   const Bytes32 salt = rng_.bytes<32>();
@@ -237,7 +241,7 @@ void Parties::store_newest_record() {
 
 void Parties::write_journal(Id hospital) {
   Hospital& one = hospitals_.at(hospital);
-  Step step(*one.disk);
+  Step step(*one.disk, &one.stamps);
   const roles::EndingsJournal journal(people().ppub, people().signing(hospital), SecretKey(keyslot));
   if (const auto entries = journal.next_entries(step, rng_))
     CHECK(sup::append_endings(one.sup, people().hospital(hospital), *entries).has_value());
@@ -257,7 +261,7 @@ void Parties::analyse(WriteSet& step, const Identity& hospital) const {
 void Parties::erase(Id record) {
   const Id h = model_.records[record].hospital;
   {
-    Step step(*hospitals_.at(h).disk);
+    Step step(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
     analyse(step, people().hospital(h));
     roles::record_erasure(step, roles::sign_erasure(people().ppub, people().signing(h), records_[record].htxm, now(), "", rng_));
     roles::queue_ending(step, roles::RecordErased{records_[record].htxm, now()});
@@ -269,7 +273,7 @@ void Parties::erase(Id record) {
 void Parties::back_up(Id hospital) {
   Hospital& one = hospitals_.at(hospital);
   {
-    Step step(*one.disk);
+    Step step(*one.disk, &one.stamps);
     analyse(step, people().hospital(hospital));
   }
   one.backup = copy_of(*one.disk);
@@ -287,8 +291,9 @@ void Parties::restore(Id hospital) {
     reported_.insert(lost.reads.begin(), lost.reads.end());
   }
   one.disk = copy_of(*one.backup);
+  one.stamps = {};
   {
-    Step step(*one.disk);
+    Step step(*one.disk, &one.stamps);
     roles::after_restore(step, {}, now());
   }
   if (bug_ != "restore-without-endings") write_journal(hospital);
@@ -325,7 +330,7 @@ void Parties::tell_choices() {
   for (Id h = 0; h < hospital_count; ++h) {
     if (!is_up(h)) continue;
     for (const roles::Exclusion& choice : wallet::exclusions_to_tell(step, people().hospital(h))) {
-      Step there(*hospitals_.at(h).disk);
+      Step there(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
       CHECK(roles::set_exclusion(there, the_patient(), choice).has_value());
       wallet::exclusion_is_told(step, people().hospital(h), choice);
       wallet::confirm_choice(step, choice, now());
@@ -384,7 +389,7 @@ void Parties::revoke(Id grant) {
   const Id h = model_.grants[grant].hospital;
   {
     Step step(*wallet_);
-    Step there(*hospitals_.at(h).disk);
+    Step there(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
     roles::revoke_grant(there, wallet::begin_revocation(step, people().patient, grants_[grant].held.policy.id, now(), rng_).value());
     wallet::revocation_done(step, grants_[grant].held.policy.id, now());
   }
@@ -436,7 +441,7 @@ void Parties::restore_reader(Id reader) {
 Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& right, const roles::CatalogueQuery& query) {
   const Identity& hospital = right.key.hospital;
   const Id h = people().number_of(hospital);
-  Step step(*hospitals_.at(h).disk);
+  Step step(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
   roles::ReaderView view{hospital, people().licences[reader].licence, now(), [](const Identity& /*of*/) { return std::vector{keyslot}; }};
   if (right.kind == agent::RightKind::authorship) {
     roles::admit_author(step, the_patient(), view.licence, now());
@@ -456,6 +461,20 @@ Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& rig
   if (page || page.error() != Reject::hospital_busy) return page;
   analyse(step, hospital);
   return roles::answer_query(step, query, view, room);
+}
+
+bool Parties::confirm_by_stamp(Id reader, const agent::Right& right) {
+  const Id h = people().number_of(right.key.hospital);
+  if (!is_up(h) || !right.is_settled()) return false;
+  Step there(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
+  const roles::ReaderView view{right.key.hospital, people().licences[reader].licence, now()};
+  const roles::PatientRight shown{the_patient(), right.key.id};
+  if (std::ranges::count(roles::rights_of_reader(there, view.licence.doctor, SIZE_MAX), shown) == 0) return false;
+  const auto stamp = hospitals_.at(h).stamps.stamp_of(there, shown, view);
+  if (!stamp || *stamp != right.listing.stamp) return false;
+  Step own(*agents_.at(reader));
+  own.put(agent::confirmed_stamps, right.key.hospital, now());
+  return true;
 }
 
 void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, ReaderChart& found) {
@@ -487,7 +506,7 @@ void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, Rea
 
 void Parties::fetch(Id reader, const agent::Right& right, const RecordPlaces& places) {
   Hospital& hospital = hospitals_.at(people().number_of(right.key.hospital));
-  Step there(*hospital.disk);
+  Step there(*hospital.disk, &hospital.stamps);
   Served served;
   if (right.kind == agent::RightKind::grant) {
     const GrantRequest request = grant_request(reader, grants_[grants_by_policy_.at(right.subject)].held.policy, places, now());
@@ -520,12 +539,12 @@ ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   const auto basis = [&] { return agent::chart_basis(WriteSet(disk), people().hospital(employer_of(reader)), the_patient(), now()); };
   // A node analyses in the background, which changes ranks. A partial load also meets records that are not analysed.
   for (Id h = 0; h < hospital_count && (pages > 1 || rng_.below(2) == 0); ++h) {
-    Step step(*hospitals_.at(h).disk);
+    Step step(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
     analyse(step, people().hospital(h));
   }
   ReaderChart found;
   for (const agent::Right& right : agent::rights_of(WriteSet(disk), the_patient())) {
-    if (right.is_in_force(now())) list(reader, right.key, pages, found);
+    if (right.is_in_force(now()) && (rng_.below(4) == 0 || !confirm_by_stamp(reader, right))) list(reader, right.key, pages, found);
   }
   if (rng_.below(2) == 0) {
     Step step(disk);

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "core/roles/doctor/chart_basis.h"
+#include "core/roles/hospital/stamp_cache.h"
 #include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/trie/trie_update.h"
@@ -83,6 +84,7 @@ class Parties {
     TrieDraft sup{PatriciaTrie()};
     std::vector<Served> served{};
     std::size_t served_at_backup = 0;
+    roles::StampCache stamps{};
   };
   struct Stored {
     std::string json{};
@@ -100,6 +102,8 @@ class Parties {
   void tell_choices();
   void deliver(const roles::patient::GrantView& grant);
   [[nodiscard]] Checked<roles::CataloguePage> answer(Id reader, const roles::agent::Right& right, const roles::CatalogueQuery& query);
+  // Says whether the hospital repeats the stamp of a right, which then gets no query.
+  [[nodiscard]] bool confirm_by_stamp(Id reader, const roles::agent::Right& right);
   void list(Id reader, const roles::agent::RightKey& key, std::size_t pages, ReaderChart& found);
   void fetch(Id reader, const roles::agent::Right& right, const RecordPlaces& places);
   void read_chart(const roles::agent::ChartBasis& basis, ReaderChart& found) const;

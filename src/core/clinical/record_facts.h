@@ -7,6 +7,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/secret.h"
+#include "core/clinical/original.h"
 #include "core/clinical/ranking.h"
 #include "core/clinical/topics.h"
 
@@ -50,10 +51,12 @@ struct RecordFacts {
   List<RecordUpdate, UINT32_MAX> updates{};      // between it and earlier records, in either direction
   Keys offers{}, seeks{};
   List<RankedEntry, UINT32_MAX> ranked{};
+  std::uint32_t derivation = derivation_version;  // by which the record was read
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
-                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked);
+                 self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked,
+                 self.derivation);
   }
 };
 

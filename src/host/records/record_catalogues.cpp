@@ -137,7 +137,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     while (!unanswered_.empty()) {
       Query& query = *unanswered_.front();
       roles::WriteSet step = context_.step();
-      query.page = roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_);
+      query.page =
+          roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_, is_caught_up(query.patient));
       if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient);
       unanswered_.pop_front();
       save(step);
@@ -153,7 +154,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     roles::WriteSet step = context_.step();
     for (std::size_t n = 0; n < rights_in_a_turn && !unstamped_.empty() && step.writes().empty(); ++n) {
       const auto stamp = service_.stamps_.stamp_of(step, unstamped_.back(), view);
-      if (!stamp && stamp.error() == Reject::hospital_busy) return await_analysis(unstamped_.back().first);
+      if (!stamp && stamp.error() == Reject::hospital_busy && !is_caught_up(unstamped_.back().first))
+        return await_analysis(unstamped_.back().first);
       if (stamp) answer_.stamps.items.push_back(*stamp);
       unstamped_.pop_back();
     }
@@ -164,12 +166,16 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     context_.write(context_.step(), [self = shared_from_this()] { self->seal(); });
   }
 
+  // The first analysis may have begun before the request came. Waiting for more than two would last as long as a feed runs.
+  [[nodiscard]] bool is_caught_up(const Identity& patient) const { return analysed_.count(patient) >= 2; }
+
   [[nodiscard]] std::chrono::milliseconds time_left() const {
     return patience_ - std::min(std::chrono::milliseconds(distance(context_.now(), answer_.time)), patience_);
   }
 
   void await_analysis(const Identity& patient) {
-    service_.analyses_.run(patient, time_left(), [self = shared_from_this()](bool has_succeeded) {
+    service_.analyses_.run(patient, time_left(), [self = shared_from_this(), patient](bool has_succeeded) {
+      if (has_succeeded) self->analysed_.insert(patient);
       if (!has_succeeded) self->unanswered_.empty() ? self->unstamped_.pop_back() : self->unanswered_.pop_front();
       self->answer_next();
     });
@@ -199,6 +205,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
   std::vector<Query> queries_;
   std::deque<Query*> unanswered_;  // emergencies first
   std::vector<roles::PatientRight> unstamped_;
+  std::multiset<Identity> analysed_;
   std::size_t room_ = roles::most_catalogue_bytes;
   std::chrono::milliseconds patience_ = RecordAnalyses::patience;
   roles::CatalogueAnswer answer_;

@@ -93,8 +93,8 @@ std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& c
   for (const ChainChange& one : chain) {
     if (one.item.state != ItemState::gone) listed.emplace(one.item.htxm, &one.item);
   }
+  if (chain.empty()) return ranked_items(file, cover, listed);
   std::vector<ChainItem> changed;
-  changed.reserve(cover.records.size());
   for (ChainItem& item : ranked_items(file, cover, listed)) {
     const auto before = listed.extract(item.htxm);
     if (before && !item.may_be_fetched()) item.rank = before.mapped()->state == item.state ? before.mapped()->rank : ending_rank;
@@ -103,7 +103,7 @@ std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& c
   for (const ChainChange& one : chain) {
     if (listed.contains(one.item.htxm)) changed.push_back({one.item.htxm, one.item.place, ItemState::gone, ending_rank});
   }
-  if (!chain.empty()) std::ranges::stable_sort(changed, {}, &ChainItem::rank);
+  std::ranges::stable_sort(changed, {}, &ChainItem::rank);
   return changed;
 }
 
@@ -116,14 +116,16 @@ void send_prompts(WriteSet& step, const KnownRight& right, const Identity* liste
   }
 }
 
-Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital, const KnownRight& right, const Identity* lister) {
+Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital, const KnownRight& right, const Identity* lister,
+                                        bool is_caught_up = false) {
   const FileVersion version = file_version_of(step, right);
   CatalogueHead before = step.get(catalogue_heads, right.id).value_or(CatalogueHead{});
   if (before.file == version) return before;
   const PatientFile file(step, hospital, version.first);
   const FileCover cover = cover_file(step, file, right);
-  if (cover.awaits_analysis) return reject(Reject::hospital_busy);
+  if (cover.awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
   CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
+  if (cover.awaits_analysis) head.file.second = UINT64_MAX;  // so that the next query judges again
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;
   }
@@ -246,10 +248,11 @@ bool covers_all(const WriteSet& step, const Policy& policy, std::set<RecordPlace
 
 }  // namespace
 
-Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query, const ReaderView& view, std::size_t& room) {
+Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query, const ReaderView& view, std::size_t& room,
+                                    bool is_caught_up) {
   const Identity& reader = view.licence.doctor;
   TRY(const KnownRight right, right_in_force(step, query.right, view));
-  TRY(const CatalogueHead head, update_catalogue(step, view.hospital, right, &reader));
+  TRY(const CatalogueHead head, update_catalogue(step, view.hospital, right, &reader, is_caught_up));
   if (step.get(right_readers, {right.id, reader})->is_prompted) step.put(right_readers, {right.id, reader}, {right.patient});
   std::vector<TransactionHash> lost = query.missing.items;
   std::erase_if(lost, [&](const TransactionHash& htxm) { return !is_lost_record(step, view.hospital, right, htxm); });

@@ -46,7 +46,7 @@ void reduce_erased_facts(WriteSet& step, const Identity& patient) {
 }
 
 FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
-    : patient_(patient), now_(now), file_(step, hospital, patient) {}
+    : patient_(patient), now_(now), file_(step, hospital, patient, PatientFile::Facts::whole) {}
 
 Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading& reading) {
   if (!finder_) finder_.emplace(to_analyse(file_), static_cast<clinical::Seconds>(now_.value() / 1000));
@@ -64,9 +64,19 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
 }
 
 void FileAnalysis::keep(WriteSet& step) const {
+  const auto is_erased = [&](std::uint64_t number) {
+    const auto found = file_.index_of(number);
+    return found && file_.records()[*found].is_erased;
+  };
   for (const std::size_t i : described_) {
     const FileRecord& record = file_.records()[i];
-    if (record_at(step, patient_, record.place)) step.put(record_facts, {patient_, record.place}, *finder_->records()[i].facts);
+    if (!record_at(step, patient_, record.place)) continue;
+    clinical::RecordFacts facts = *finder_->records()[i].facts;
+    // A record that is analysed again keeps its links to erased ones, which may hold it back and cannot be found anew.
+    const auto earlier = step.get(record_facts, {patient_, record.place}).value_or(clinical::RecordFacts{});
+    std::ranges::copy_if(earlier.updates.items, std::back_inserter(facts.updates.items),
+                         [&](const clinical::RecordUpdate& one) { return is_erased(one.record) || is_erased(one.by); });
+    step.put(record_facts, {patient_, record.place}, facts);
   }
   if (!described_.empty()) note_file_change(step, patient_);
 }

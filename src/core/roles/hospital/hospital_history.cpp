@@ -15,7 +15,8 @@ namespace caduceus::roles {
 void note_file_change(WriteSet& step, const Identity& patient) {
   const std::uint64_t version = step.get(file_versions, patient).value_or(0) + 1;
   step.put(file_versions, patient, version);
-  if (version % outline_row_records == 0 || step.has_under(known_rights, encode(patient))) step.put(changed_files, patient, Byte{1});
+  if (version >= outline_row_records || has_outline(step, patient) || step.has_under(known_rights, encode(patient)))
+    step.put(changed_files, patient, Byte{1});
 }
 
 std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record) {

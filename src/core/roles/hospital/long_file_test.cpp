@@ -71,6 +71,27 @@ TEST_F(LongFileTest, WhatIsWrittenBetweenPagesPassesTheWaitingResults) {
   EXPECT_EQ(listed.size(), bodies.size());
 }
 
+TEST_F(LongFileTest, ARunningFeedBlocksNoListingAndItsRecordsFollow) {
+  grant({}, clinical::all_topics);
+  feed(40);
+  ASSERT_TRUE(analyse());
+  write(allergy_to("Latex"));
+  EXPECT_EQ(extend_outline(step, patient), OutlineState::awaits_analysis);
+  std::size_t room = most_catalogue_bytes;
+  const CataloguePage page = answer_query(step, {right}, view(), room, true).value();
+  EXPECT_EQ(page.items.items.size(), 40U);
+  EXPECT_EQ(catalogue_stamp(step, right, view()).error(), Reject::hospital_busy);
+  cursor = page.cursor;
+  EXPECT_EQ(ask()->items.items.at(0).rank, Rank::allergy);
+}
+
+TEST_F(LongFileTest, FactsOfAnotherDerivationAreFoundAgain) {
+  grant({});
+  write(allergy_to("Latex"));
+  step.put(record_facts, {patient, {1, 1}}, {.derivation = clinical::derivation_version - 1U});
+  EXPECT_EQ(states(), "x");
+}
+
 TEST_F(LongFileTest, ARestoreThatLosesWhatAPageBroughtForwardStartsAgain) {
   grant({}, clinical::all_topics);
   feed(40);
@@ -107,7 +128,7 @@ TEST_F(LongFileTest, TheOutlineSaysWhatTheRecordsDoAndKeepsNothingErased) {
   ASSERT_TRUE(analyse());
   choose(corrected);
   correct(corrected, result("Zinc"));
-  const PatientFile outlined(step, hospital, patient);
+  const PatientFile outlined(step, hospital, patient, PatientFile::Facts::whole);
   EXPECT_FALSE(outgrows_outline(step, patient));
   drop_outline(step, patient);
   const PatientFile plain(step, hospital, patient);

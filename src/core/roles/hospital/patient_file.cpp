@@ -14,7 +14,8 @@ template <class T>
 using OutlineRow = std::array<T, outline_row_records>;
 using FoundFacts = std::optional<clinical::RecordFacts>;
 constexpr Table<OutlineKey, OutlineRow<FileRecord>> outlined_records{hospital_table::outlined_records};
-constexpr Table<OutlineKey, OutlineRow<FoundFacts>> outlined_facts{hospital_table::outlined_facts};
+using OutlinedKeys = OutlineRow<std::pair<clinical::RecordFacts::Keys, clinical::RecordFacts::Keys>>;
+constexpr Table<OutlineKey, std::pair<OutlineRow<FoundFacts>, OutlinedKeys>> outlined_facts{hospital_table::outlined_facts};
 
 struct OutlineEnd {
   std::uint32_t rows = 0;
@@ -24,7 +25,7 @@ struct OutlineEnd {
 OutlineEnd outline_end(const WriteSet& step, const Identity& patient) {
   OutlineEnd end;
   step.for_each_under(outlined_records, encode(patient), [&](const OutlineKey& key, const OutlineRow<FileRecord>& row) {
-    end = {~key.second + 1, row.back().place};
+    if (row.back().derivation == clinical::derivation_version) end = {~key.second + 1, row.back().place};
     return false;
   });
   // A release that keeps no outline may have given the records other numbers.
@@ -33,15 +34,25 @@ OutlineEnd outline_end(const WriteSet& step, const Identity& patient) {
 
 // Decodes in place, since moving the values would take as long again.
 template <class T>
-void read_outline(const WriteSet& step, const Table<OutlineKey, OutlineRow<T>>& table, const Identity& patient, std::size_t rows,
-                  std::vector<T>& into) {
-  if (rows == 0) return;
+void read_each(Reader& reader, std::span<T> row) {
+  for (T& one : row) CHECK(caduceus::read(reader, one).has_value());
+}
+
+void read_whole_facts(Reader& reader, std::span<FoundFacts> row) {
+  read_each(reader, row);
+  for (FoundFacts& one : row) CHECK(caduceus::read(reader, one.value().offers) && caduceus::read(reader, one.value().seeks));
+}
+
+template <class T>
+void read_outline(const WriteSet& step, TableId table, const Identity& patient, std::span<T> into,
+                  void (*read_row)(Reader&, std::span<T>)) {
+  if (into.empty()) return;
   const Bytes prefix = encode(patient);
-  step.for_each_bytes(table.id, prefix, prefix, [&](ByteView /*key*/, ByteView row) {
+  step.for_each_bytes(table, prefix, prefix, [&](ByteView /*key*/, ByteView row) {
     Reader reader(row);
-    for (T& one : std::span(into).subspan(--rows * outline_row_records, outline_row_records))
-      CHECK(caduceus::read(reader, one).has_value());
-    return rows > 0;
+    read_row(reader, into.last(outline_row_records));
+    into = into.first(into.size() - outline_row_records);
+    return !into.empty();
   });
 }
 
@@ -86,22 +97,24 @@ FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
 
 FoundFacts found_facts(const WriteSet& step, const Identity& patient, const FileRecord& record) {
   auto facts = step.get(record_facts, {patient, record.place});
+  if (facts && facts->derivation != clinical::derivation_version && !record.is_erased) facts.reset();
   if (!facts && (record.is_erased || record.is_notice)) facts.emplace();
   return facts;
 }
 
 }  // namespace
 
-PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts facts) : hospital_(std::move(hospital)) {
+PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts wanted) : hospital_(std::move(hospital)) {
   const OutlineEnd end = outline_end(step, patient);
   const std::size_t outlined = end.rows * outline_row_records;
   const std::vector<TransactionHash> rest = after_outline(step, patient, end, SIZE_MAX);
   records_.resize(outlined + rest.size());
-  read_outline(step, outlined_records, patient, end.rows, records_);
+  read_outline(step, outlined_records.id, patient, std::span(records_).first(outlined), read_each<FileRecord>);
   for (std::size_t i = outlined; i < records_.size(); ++i) records_[i] = file_record_of(step, rest[i - outlined]);
-  if (facts == Facts::read) {
+  if (wanted != Facts::skipped) {
     facts_.resize(records_.size());
-    read_outline(step, outlined_facts, patient, end.rows, facts_);
+    read_outline(step, outlined_facts.id, patient, std::span(facts_).first(outlined),
+                 wanted == Facts::whole ? &read_whole_facts : &read_each<FoundFacts>);
     for (std::size_t i = outlined; i < records_.size(); ++i) facts_[i] = found_facts(step, patient, records_[i]);
   }
   find_states();
@@ -158,6 +171,10 @@ std::optional<std::size_t> PatientFile::replaced_by(const FileRecord& record) co
   return record.replaces ? replaced_.at(*record.replaces) : std::nullopt;
 }
 
+bool has_outline(const WriteSet& step, const Identity& patient) {
+  return step.get_bytes(outlined_records.id, encode(OutlineKey(patient, ~0U))).has_value();
+}
+
 bool outgrows_outline(const WriteSet& step, const Identity& patient) {
   return after_outline(step, patient, outline_end(step, patient), outline_row_records).size() == outline_row_records;
 }
@@ -167,16 +184,20 @@ OutlineState extend_outline(WriteSet& step, const Identity& patient) {
   OutlineEnd end = outline_end(step, patient);
   if (end.rows == 0) drop_outline(step, patient);
   const std::vector<TransactionHash> rest = after_outline(step, patient, end, records_at_once);
-  for (std::size_t first = 0; first + outline_row_records <= rest.size(); first += outline_row_records, ++end.rows) {
-    OutlineRow<FileRecord> records;
-    OutlineRow<FoundFacts> facts;
-    for (std::size_t i = 0; i < outline_row_records; ++i) {
-      records.at(i) = file_record_of(step, rest[first + i]);
-      facts.at(i) = found_facts(step, patient, records.at(i));
-      if (!facts.at(i)) return OutlineState::awaits_analysis;
-    }
+  if (end.rows == 0 && rest.size() < outline_row_records) return OutlineState::complete;
+  OutlineRow<FileRecord> records;
+  std::pair<OutlineRow<FoundFacts>, OutlinedKeys> row;
+  for (std::size_t n = 0; n < rest.size(); ++n) {
+    const std::size_t i = n % outline_row_records;
+    records.at(i) = file_record_of(step, rest[n]);
+    FoundFacts facts = found_facts(step, patient, records.at(i));
+    if (!facts) return OutlineState::awaits_analysis;
+    row.second.at(i) = {std::exchange(facts->offers, {}), std::exchange(facts->seeks, {})};
+    row.first.at(i) = std::move(facts);
+    if (i + 1 < outline_row_records) continue;
     step.put(outlined_records, {patient, ~end.rows}, records);
-    step.put(outlined_facts, {patient, ~end.rows}, facts);
+    step.put(outlined_facts, {patient, ~end.rows}, row);
+    ++end.rows;
   }
   return rest.size() == records_at_once ? OutlineState::growing : OutlineState::complete;
 }

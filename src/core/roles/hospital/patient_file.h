@@ -35,6 +35,7 @@ struct FileRecord {
   std::optional<TransactionHash> replaces{};
   bool withdraws = false;
   clinical::RankedEntry keywords{};
+  std::uint32_t derivation = clinical::derivation_version;
   // These follow from the rest of the file, and are not stored.
   RecordState state = RecordState::current;
   std::optional<Time> excluded_since{};  // from emergencies
@@ -42,15 +43,19 @@ struct FileRecord {
   [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_notice,
-                 self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords);
+                 self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords, self.derivation);
   }
 };
 
 class PatientFile {
  public:
-  enum class Facts : std::uint8_t { read, skipped };
+  enum class Facts : std::uint8_t {
+    read,  // possibly without `offers` and `seeks`, which only an analysis needs
+    whole,
+    skipped,
+  };
 
-  PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts facts = Facts::read);
+  PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts wanted = Facts::read);
 
   [[nodiscard]] const Identity& hospital() const { return hospital_; }
   [[nodiscard]] const std::vector<FileRecord>& records() const { return records_; }  // by number
@@ -83,11 +88,12 @@ class PatientFile {
 
 constexpr std::size_t outline_row_records = 32;
 
+[[nodiscard]] bool has_outline(const WriteSet& step, const Identity& patient);
 // Says whether the records after the outline would fill a row.
 [[nodiscard]] bool outgrows_outline(const WriteSet& step, const Identity& patient);
 
 enum class OutlineState : std::uint8_t { complete, growing, awaits_analysis };
-// Adds a bounded number of full rows to the outline.
+// Adds a bounded number of full rows to the outline. A file that fills no row awaits no analysis.
 [[nodiscard]] OutlineState extend_outline(WriteSet& step, const Identity& patient);
 // Has to be called when a stored record is erased or moved. A new record always has the highest number.
 void drop_outline(WriteSet& step, const Identity& patient);
