@@ -11,16 +11,18 @@ void RecordAnalyses::run(const Identity& patient, std::chrono::milliseconds long
     if (*pending) std::exchange(*pending, nullptr)(has_succeeded);
   };
   context_.after(longest, [once] { once(false); });
-  if (!waiting_.contains(patient)) queued_.push_back(patient);
-  if (longest.count() > 0 && std::erase(queued_, patient) > 0) queued_.push_front(patient);
+  if (!waiting_.contains(patient)) background_.push_back(patient);
+  if (longest.count() > 0 && std::erase(background_, patient) > 0) awaited_.push_back(patient);
   waiting_[patient].push_back(once);
   begin_next();
 }
 
 void RecordAnalyses::begin_next() {
-  if (queued_.empty() || waiting_.size() - queued_.size() >= most_at_once) return;
-  const Identity patient = std::move(queued_.front());
-  queued_.pop_front();
+  const std::size_t running = waiting_.size() - awaited_.size() - background_.size();
+  std::deque<Identity>& queue = awaited_.empty() && running == 0 ? background_ : awaited_;
+  if (queue.empty() || running >= most_at_once) return;
+  const Identity patient = std::move(queue.front());
+  queue.pop_front();
   advance(patient, std::make_shared<roles::FileAnalysis>(context_.step(), context_.self(), patient, context_.now()));
 }
 

@@ -22,7 +22,7 @@ class RecordAnalyses {
   explicit RecordAnalyses(RecordContext& context) : context_(context) {}
 
   // Calls `then` once, in a later turn of the loop: when an analysis of the file has ended, or after `longest`. The
-  // analysis goes on in that case. It may have begun before the newest record came. A file that somebody waits for goes first.
+  // analysis goes on in that case. It may have begun before the newest record came. A file that nobody waits for begins only while no other runs.
   void run(const Identity& patient, std::chrono::milliseconds longest, Then then);
 
  private:
@@ -34,7 +34,7 @@ class RecordAnalyses {
 
   RecordContext& context_;
   std::map<Identity, std::vector<Then>> waiting_;  // has each patient who is queued or under way
-  std::deque<Identity> queued_;
+  std::deque<Identity> awaited_, background_;  // are queued
 };
 
 }  // namespace caduceus

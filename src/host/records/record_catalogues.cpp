@@ -139,7 +139,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       roles::WriteSet step = context_.step();
       query.page =
           roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_, is_caught_up(query.patient));
-      if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient);
+      if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient, patience_);
       unanswered_.pop_front();
       save(step);
       // Bringing a catalogue up to date takes a turn of the loop.
@@ -154,14 +154,16 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     roles::WriteSet step = context_.step();
     for (std::size_t n = 0; n < rights_in_a_turn && !unstamped_.empty() && step.writes().empty(); ++n) {
       const auto stamp = service_.stamps_.stamp_of(step, unstamped_.back(), view);
-      if (!stamp && stamp.error() == Reject::hospital_busy && !is_caught_up(unstamped_.back().first))
-        return await_analysis(unstamped_.back().first);
+      // A missing stamp would tell of a withheld record, so it waits, but briefly: the reader's emergencies queue behind it.
+      if (!stamp && stamp.error() == Reject::hospital_busy && time_left(emergency_patience).count() > 0)
+        return await_analysis(unstamped_.back().first, emergency_patience);
       if (stamp) answer_.stamps.items.push_back(*stamp);
       unstamped_.pop_back();
     }
     save(step);
     // A right without a stamp only gets a query.
-    if (!unstamped_.empty() && time_left().count() > 0) return context_.after({}, [self = shared_from_this()] { self->stamp_next(); });
+    if (!unstamped_.empty() && time_left(RecordAnalyses::patience).count() > 0)
+      return context_.after({}, [self = shared_from_this()] { self->stamp_next(); });
     std::ranges::sort(answer_.stamps.items);
     context_.write(context_.step(), [self = shared_from_this()] { self->seal(); });
   }
@@ -169,12 +171,12 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
   // The first analysis may have begun before the request came. Waiting for more than two would last as long as a feed runs.
   [[nodiscard]] bool is_caught_up(const Identity& patient) const { return analysed_.count(patient) >= 2; }
 
-  [[nodiscard]] std::chrono::milliseconds time_left() const {
-    return patience_ - std::min(std::chrono::milliseconds(distance(context_.now(), answer_.time)), patience_);
+  [[nodiscard]] std::chrono::milliseconds time_left(std::chrono::milliseconds patience) const {
+    return patience - std::min(std::chrono::milliseconds(distance(context_.now(), answer_.time)), patience);
   }
 
-  void await_analysis(const Identity& patient) {
-    service_.analyses_.run(patient, time_left(), [self = shared_from_this(), patient](bool has_succeeded) {
+  void await_analysis(const Identity& patient, std::chrono::milliseconds patience) {
+    service_.analyses_.run(patient, time_left(patience), [self = shared_from_this(), patient](bool has_succeeded) {
       if (has_succeeded) self->analysed_.insert(patient);
       if (!has_succeeded) self->unanswered_.empty() ? self->unstamped_.pop_back() : self->unanswered_.pop_front();
       self->answer_next();
@@ -243,6 +245,7 @@ void RecordCatalogues::find_long_files(roles::WriteSet& step) {
   constexpr std::size_t patients_at_once = 32;
   roles::ConsoleCursor next;
   for (const auto& [patient, batch] : roles::read_page(step, roles::batches_of_patients, {}, *next_patient_, next, patients_at_once)) {
+    roles::drop_stale_outline(step, patient);
     if (roles::outgrows_outline(step, patient)) step.put(roles::changed_files, patient, Byte{1});
   }
   next_patient_ = next.value.empty() ? std::nullopt : std::optional(next);

@@ -92,6 +92,23 @@ TEST_F(LongFileTest, FactsOfAnotherDerivationAreFoundAgain) {
   EXPECT_EQ(states(), "x");
 }
 
+TEST_F(LongFileTest, LettersBuryNoMedicine) {
+  write(taking("Warfarin"));
+  store({"A letter"}, {{{{"Allergy clinic"}}}, {}, false});
+  ASSERT_TRUE(analyse());
+  unlock();
+  EXPECT_EQ(ask()->items.items.at(0).place, (RecordPlace{1, 1}));
+}
+
+TEST_F(LongFileTest, AnErasureByAnEarlierReleaseDropsTheOutline) {
+  const auto record = write("A letter");
+  feed(40);
+  ASSERT_TRUE(analyse() && has_outline(step, patient));
+  step.put(erased_records, {patient, record}, Byte{1});
+  drop_stale_outline(step, patient);
+  EXPECT_FALSE(has_outline(step, patient));
+}
+
 TEST_F(LongFileTest, ARestoreThatLosesWhatAPageBroughtForwardStartsAgain) {
   grant({}, clinical::all_topics);
   feed(40);

@@ -74,11 +74,21 @@ Medium medium_of(std::string_view media_type) {
   return is_picture ? Medium::picture : Medium::other;
 }
 
+clinical::RankedEntry keyword_entry_of(const HeldRecord& held, const RecordNote& note) {
+  using clinical::Rank;
+  if (note.withdraws) return {};
+  clinical::Texts keywords{held.title.value};
+  for (const auto& word : note.keywords.items) keywords.push_back(word.value);
+  clinical::RankedEntry entry = clinical::entry_of_keywords(keywords);
+  // A summary is not made of letters, so they must not fill its first page.
+  if (medium_of(held.media_type.value) != Medium::fhir)
+    entry.rank = entry.rank == Rank::allergy ? Rank::history : std::max(entry.rank, Rank::finished);
+  return entry;
+}
+
 FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
   const HeldRecord held = step.get(held_records, htxm).value();
   const RecordNote note = held.note.value.value_or(RecordNote{});
-  clinical::Texts keywords{held.title.value};
-  for (const auto& word : note.keywords.items) keywords.push_back(word.value);
   return {held.place,
           htxm,
           held.terms,
@@ -92,7 +102,7 @@ FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
           step.get(record_digests, htxm),
           note.replaces,
           note.withdraws,
-          note.withdraws ? clinical::RankedEntry{} : clinical::entry_of_keywords(keywords)};
+          keyword_entry_of(held, note)};
 }
 
 FoundFacts found_facts(const WriteSet& step, const Identity& patient, const FileRecord& record) {
@@ -208,6 +218,20 @@ void drop_outline(WriteSet& step, const Identity& patient) {
     step.erase(outlined_facts, {patient, ~row});
     step.put(changed_files, patient, Byte{1});
   }
+}
+
+void drop_stale_outline(WriteSet& step, const Identity& patient) {
+  std::set<TransactionHash> erased;
+  step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) { return erased.insert(key.second).second; });
+  if (erased.empty()) return;
+  bool is_stale = false;
+  step.for_each_under(outlined_records, encode(patient), [&](const OutlineKey& /*key*/, const OutlineRow<FileRecord>& row) {
+    is_stale = std::ranges::any_of(row, [&](const FileRecord& one) { return !one.is_erased && erased.contains(one.htxm); });
+    return !is_stale;
+  });
+  if (!is_stale) return;
+  drop_outline(step, patient);
+  note_file_change(step, patient);
 }
 
 }  // namespace caduceus::roles

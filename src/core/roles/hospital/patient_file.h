@@ -97,5 +97,7 @@ enum class OutlineState : std::uint8_t { complete, growing, awaits_analysis };
 [[nodiscard]] OutlineState extend_outline(WriteSet& step, const Identity& patient);
 // Has to be called when a stored record is erased or moved. A new record always has the highest number.
 void drop_outline(WriteSet& step, const Identity& patient);
+// Does that if a release that keeps no outline has erased one of its records.
+void drop_stale_outline(WriteSet& step, const Identity& patient);
 
 }  // namespace caduceus::roles
