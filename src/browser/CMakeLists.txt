@@ -67,7 +67,7 @@ wallet_unit(core chains
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
-    record_queue
+    packed_terms record_queue
     author_reads consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)

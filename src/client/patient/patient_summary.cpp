@@ -13,6 +13,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
 #include "core/clinical/plain_names.h"
+#include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
@@ -116,17 +117,50 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   return all;
 }
 
+// Hashes all that a chart depends on. Where a record stands on MED and in the index is no part of that.
+Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, const std::set<TransactionHash>& hidden) {
+  constexpr std::uint64_t life = 600'000;  // ms
+  const roles::WriteSet step = wallet.step();
+  Bytes32 all = hash({encode(wall_clock().value() / life), encode(static_cast<Byte>(wallet.language()))});
+  const auto add = [&](ByteView first, ByteView second) {
+    all = hash({all, first, second});
+    return true;
+  };
+  for (const roles::TableId table : {pat::record_notes.id, pat::record_losses.id, roles::patient_table::record_readings.id,
+                                     roles::patient_table::held_hospital_names.id})
+    step.for_each_bytes(table, {}, {}, add);
+  for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
+  for (const clinical::Coverage& one : coverage_of(step, wallet.language(), &wallet)) add(as_bytes(one.text), {});
+  for (const auto& [htxm, text] : long_records) add(htxm, as_bytes(text));
+  for (const TransactionHash& htxm : hidden) add({}, htxm);
+  return all;
+}
+
+// Every page of the Health tab asks for the chart.
+std::shared_ptr<const PatientSummary> shown_summary(Wallet& wallet, LongRecords long_records,
+                                                    const std::set<TransactionHash>& hidden = {}) {
+  const std::scoped_lock lock(wallet.shown.mutex);
+  const Bytes32 inputs = chart_inputs(wallet, long_records, hidden);
+  if (!wallet.shown.summary || wallet.shown.inputs != inputs) {
+    wallet.shown.summary.reset();
+    wallet.shown.summary = std::make_shared<PatientSummary>(
+        summary_of(wallet.step(), std::move(long_records), wallet.language(), wall_clock(), hidden, &wallet));
+    wallet.shown.inputs = inputs;
+  }
+  return wallet.shown.summary;
+}
+
 Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
   const auto hidden = input.is_for_emergency ? pat::excluded_records(step) : std::set<TransactionHash>();
-  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock(), hidden, &wallet);
-  const clinical::ChartPresenter presenter(found.chart);
+  const auto found = shown_summary(wallet, std::move(long_records), hidden);
+  const clinical::ChartPresenter presenter(found->chart);
   Reported report(OwnChart{chart_summary(presenter), freshness.as_of});
   say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
-  if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, found, input.ips, report));
+  if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, *found, input.ips, report));
   if (!input.ips.empty()) report.output.ips = input.ips.string();
   say_freshness(wallet, freshness, report);
   return report;
@@ -135,9 +169,9 @@ Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
 Result<Reported<OwnResults>> own_results(Wallet& wallet, const OwnResultsInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
-  const PatientSummary found = summary_of(wallet.step(), std::move(long_records), wallet.language(), wall_clock(), {}, &wallet);
+  const auto found = shown_summary(wallet, std::move(long_records));
   Reported<OwnResults> report;
-  report.output.results = say_results(clinical::ChartPresenter(found.chart), input.test, report);
+  report.output.results = say_results(clinical::ChartPresenter(found->chart), input.test, report);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
@@ -151,7 +185,7 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   if (!wallet.step().get(pat::record_bytes, record.htxm())) TRY_VOID(fetch_long_record(wallet, record, own));
   const clinical::Resources resources(held_text(wallet.step(), own, record.htxm()));
   auto report = record_report(resources, source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
-                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
+                              shown_summary(wallet, std::move(own))->chart);
   report.troubles = freshness.troubles;
   return report;
 }

@@ -90,7 +90,7 @@ Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const Num
   return {};
 }
 
-Result<void> read_mail(Wallet& wallet, Synced& synced) {
+Result<void> read_mail(Wallet& wallet, bool is_short, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
   for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
@@ -110,6 +110,8 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
       return wallet.note_mail_read();
     }
+    synced.has_more_mail = is_short;
+    if (is_short) break;
   }
   return {};
 }
@@ -231,10 +233,9 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
   if (options.pages) load_first_pages(wallet, synced);
-  synced.is_first_page = synced.records > 0 && pat::is_loading(wallet.step());
   if (synced.is_first_page) return synced;
   // Records come from the other hospitals even while the one that keeps the mail is down.
-  const auto mail = read_mail(wallet, synced);
+  const auto mail = read_mail(wallet, options.pages.has_value(), synced);
   compare_with_hospitals(wallet, options, synced);
   refresh_own_entries(wallet, options.asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
@@ -313,9 +314,10 @@ struct PatientSyncOutput {
   std::uint64_t replica = 0;  // changes when any device changes what they share
   std::size_t checked_grants = 0, derived_again = 0;
   std::size_t records_waiting = 0;
-  bool loading = false;  // the next round will bring more of these
+  bool loading = false;  // the next round will bring more
+  Omittable<std::uint64_t> rows_read{}, commits{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, records_waiting, loading);
+                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -340,14 +342,17 @@ WalletStanding count_standing(const WriteSet& step) {
 struct PatientSyncInput {
   std::string device;
   std::optional<std::uint64_t> pages;
+  bool has_statistics = false;
 
   void declare(const Command& command) {
     command.add_option("--device", device, "This device's name in the list of your devices");
+    command.add_flag("--stats", has_statistics, "With --json, also count the rows that the round reads, and its commits");
     command.add_option("--pages", pages, "Load at most this many pages of records from each hospital, the most important first").positive();
   }
 };
 
 Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
+  const TableFolder::Work before = wallet.work();
   TRY_VOID(note_device(wallet, input.device));
   TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));
   const pat::LoadingState loading = pat::loading_state(wallet.step());
@@ -364,7 +369,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   report.output.checked_grants = synced.checked_grants;
   report.output.derived_again = synced.derived_again;
   report.output.records_waiting = loading.waiting;
-  report.output.loading = loading.is_loading;
+  report.output.loading = loading.is_loading || synced.is_first_page || synced.has_more_mail;
   if (loading.waiting > 0) report.say(loading_notice(wallet.step(), wallet.language()));
   if (wallet.has_changed(wallet.last_round.standing_at)) wallet.last_round.standing = count_standing(wallet.step());
   report.output.standing = wallet.last_round.standing;
@@ -372,6 +377,10 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();
+  if (input.has_statistics) {
+    report.output.rows_read = wallet.work().rows_read - before.rows_read;
+    report.output.commits = wallet.work().commits - before.commits;
+  }
   report.troubles = std::move(synced.troubles);
   return report;
 }

@@ -45,6 +45,7 @@ struct Synced {
   std::size_t checked_grants = 0;  // whose hospitals have said what they now cover
   std::size_t derived_again = 0;  // older records
   std::size_t questions = 0;  // open ones, in all
+  bool has_more_mail = false;  // a round with a bound on pages has left some
   bool is_first_page = false;  // a new device has stopped after it, to show it
   std::vector<std::string> troubles;  // what is to be tried again
 };

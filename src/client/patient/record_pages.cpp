@@ -4,6 +4,7 @@
 #include "client/patient/record_history.h"
 #include "client/words/refusals.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_recovery.h"
 
 namespace caduceus {
 namespace {
@@ -46,15 +47,24 @@ Result<void> load_pages(Wallet& wallet, const Identity& hospital, std::uint64_t 
 
 // The comparison with each hospital reports what fails here.
 void load_first_pages(Wallet& wallet, Synced& synced) {
+  roles::WriteSet step = wallet.step();
+  const auto recovery = pat::recovery_of(step);
   std::vector<Identity> unasked;
-  for (const Identity& hospital : pat::visited(wallet.step())) {
-    if (wallet.step().get(pat::hospital_cursors, hospital)) continue;
+  for (const Identity& hospital : pat::visited(step)) {
+    if (step.get(pat::hospital_cursors, hospital)) continue;
+    // One that did not answer the recovery is not waited for. A failed comparison long ago makes it a gap in the chart, and due.
+    if (recovery && std::ranges::count(recovery->to_tell.items, hospital) > 0) {
+      step.put(pat::hospital_cursors, hospital, pat::HospitalCursor{{}, Time(1), {}, {}});
+      continue;
+    }
     wallet.hospitals().connect_ahead(hospital);
     unasked.push_back(hospital);
   }
+  if (!wallet.commit(step)) return;
   for (const Identity& hospital : unasked) {
     if (wallet.hospitals().has_protocol_4(hospital).value_or(false)) static_cast<void>(load_pages(wallet, hospital, 1, synced));
   }
+  synced.is_first_page = synced.records > 0 && (!step.writes().empty() || pat::is_loading(wallet.step()));
 }
 
 void finish_loading(Wallet& wallet, std::vector<std::string>& troubles) {

@@ -26,6 +26,14 @@
 
 namespace caduceus {
 
+struct PatientSummary;
+// The chart that was shown last, and a hash of its inputs (patient_summary.cpp).
+struct ShownSummary {
+  std::recursive_mutex mutex;
+  Bytes32 inputs{};
+  std::shared_ptr<const PatientSummary> summary;
+};
+
 class Wallet final : public Session {
  public:
   static constexpr std::string_view folder_is = "The patient's data directory";
@@ -62,6 +70,7 @@ class Wallet final : public Session {
 
   // REQUIRES: the folder is taken (enter()).
   [[nodiscard]] const roles::Tables& tables() const { return *tables_; }
+  [[nodiscard]] TableFolder::Work work() const { return tables_->work(); }
   // Begins a step over the tables. What it writes is on disk when commit() returns.
   [[nodiscard]] roles::WriteSet step() const { return roles::WriteSet(*tables_); }
   [[nodiscard]] Result<void> commit(const roles::WriteSet& step);
@@ -80,6 +89,7 @@ class Wallet final : public Session {
   // Does the same. Errors: SUP has no such account.
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
+  ShownSummary shown;
   RoundMemory last_round;
   bool is_round_short = false;  // a screen waits for it, so look_at_records() leaves a long list to later rounds
   Time names_asked;  // when refresh_names() last asked

@@ -3,6 +3,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/hospital/record_mail.h"
 #include "test/node/access_world.h"
 
 namespace caduceus {
@@ -25,18 +26,6 @@ class OwnPagesTest : public AccessWorld {
     for (std::string& one : all) one = text(++written_);
     keep(all);
   }
-  // Messages keep their order, so all have come once the receipt for a last record has.
-  std::size_t mailed() {
-    const TransactionHash last = markers_.back();
-    markers_.pop_back();
-    erase(last);
-    EXPECT_TRUE(until([&] { return std::ranges::count(letters_of<roles::ErasureReceipt>(), last, &roles::ErasureReceipt::htxm) > 0; }));
-    const auto notices = letters_of<roles::RecordNotice>();
-    get<roles::Done>(patient(), roles::Discard{UINT64_MAX});
-    return static_cast<std::size_t>(std::ranges::count_if(notices, [](const roles::RecordNotice& one) { return one.place.batch > 1; }));
-  }
-
-  std::vector<TransactionHash> markers_;  // the first batch
 
  private:
   std::uint32_t written_ = 0;
@@ -72,19 +61,33 @@ TEST_F(OwnPagesTest, APageEndsWhenItIsFull) {
   EXPECT_EQ(page_of({{1, 1}, {1, 1}, {1, 1}}).answered, 2U);
 }
 
-TEST_F(OwnPagesTest, OnlyAWalletThatLoadsPagesGetsLessMail) {
+TEST_F(OwnPagesTest, AWalletThatLoadsPagesStillGetsItsMail) {
   visit();
-  markers_ = keep({text(101), text(102), text(103), text(104)});
-  keep_results(40);
-  EXPECT_EQ(mailed(), 40U);
   order_after({});
   keep_results(40);
-  EXPECT_EQ(mailed(), roles::least_mailed_records);
-  get<roles::History>(patient(), roles::AskHistory{});
-  keep_results(1);
-  EXPECT_EQ(mailed(), 1U);
-  get<roles::Done>(patient(), roles::TellAgain{});
-  EXPECT_EQ(mailed(), 81U);
+  EXPECT_TRUE(until([&] { return letters_of<roles::RecordNotice>().size() == 40; }));
+}
+
+TEST_F(OwnPagesTest, RecordsLeaveAQuarterOfTheMailboxFree) {
+  const roles::MemoryTables tables;
+  roles::WriteSet step(tables);
+  roles::HeldRecord record;
+  record.patient = patient();
+  record.terms = {doctor().identity(), hospital().identity(), {}, Time(1)};
+  const auto mailed = [&](std::size_t count, std::uint64_t size) {
+    const std::uint64_t before = roles::counts_of(step).next_notice;
+    record.size = size;
+    for (std::size_t i = 0; i < count; ++i) roles::mail_record(step, {}, record);
+    return roles::counts_of(step).next_notice - before;
+  };
+  constexpr std::uint64_t large = roles::RecordNotice::most_inline;
+  EXPECT_EQ(mailed(400, large), 400U) << "an earlier wallet may have nothing but its mail";
+  roles::set_loads_pages(step, patient(), true);
+  EXPECT_EQ(mailed(400, large), 256U);
+  record.terms.written = record.terms.written + 3'600'000;
+  EXPECT_EQ(mailed(2, large), 1U);
+  record.terms.written = record.terms.written + roles::MailLimits{}.life;
+  EXPECT_EQ(mailed(20'000, 4000), 20'000U);
 }
 
 }  // namespace

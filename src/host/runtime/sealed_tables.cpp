@@ -100,12 +100,21 @@ Result<std::unique_ptr<TableFolder>> TableFolder::open(const std::filesystem::pa
 
 std::optional<SecretBytes> TableFolder::get(roles::TableId table, ByteView key) const {
   const std::scoped_lock lock(mutex_);
+  ++rows_read_;
   return tables_.get(table, key);
 }
 
 void TableFolder::for_each_from(roles::TableId table, ByteView first, const Visit& visit) const {
   const std::scoped_lock lock(mutex_);
-  tables_.for_each_from(table, first, visit);
+  tables_.for_each_from(table, first, [&](ByteView key, ByteView value) {
+    ++rows_read_;
+    return visit(key, value);
+  });
+}
+
+TableFolder::Work TableFolder::work() const {
+  const std::scoped_lock lock(mutex_);
+  return {rows_read_, tables_.committed()};
 }
 
 Result<void> TableFolder::write(const roles::WriteSet& step) {

@@ -67,6 +67,12 @@ class TableFolder final : public roles::Tables {
   // Writes a step, which is on disk when this returns. Failure: as Store::write().
   [[nodiscard]] Result<void> write(const roles::WriteSet& step);
 
+  struct Work {
+    std::uint64_t rows_read = 0, commits = 0;
+  };
+  // Counts from the opening on.
+  [[nodiscard]] Work work() const;
+
  private:
   TableFolder(FileDescriptor lock, std::unique_ptr<store::Store> store, SecretKey key, Rng& rng)
       : lock_(std::move(lock)), store_(std::move(store)), tables_(*store_, store::Column{0}, std::move(key), rng) {}
@@ -75,6 +81,7 @@ class TableFolder final : public roles::Tables {
   std::unique_ptr<store::Store> store_;
   mutable std::recursive_mutex mutex_;
   SealedTables tables_;
+  mutable std::uint64_t rows_read_ = 0;
 };
 
 // Locks a folder until the descriptor closes. Failure: another process has the folder, still, after `patience`.

@@ -3,37 +3,36 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_tables.h"
-#include "core/roles/own_pages.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
 
-// What was mailed since the wallet last asked for its history.
+// What may still be in the mailbox.
 struct MailedRecords {
-  std::uint32_t count = 0;
-  std::uint64_t bytes = 0;
-  Time last{};  // when the last one was written
+  std::uint64_t count = 0, bytes = 0;  // of messages
+  Time first{}, last{};  // when their records were written
 
-  static auto fields(auto& self, auto visit) { return visit(self.count, self.bytes, self.last); }
+  static auto fields(auto& self, auto visit) { return visit(self.count, self.bytes, self.first, self.last); }
 };
 constexpr Table<Identity, MailedRecords> mailed_records{hospital_table::mailed_records};
 
+// A copy in the mailbox outlives a restore of the hospital, so only the last quarter of the room is kept free.
 bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
-  // A record with a note may have an allergy or a stop, and its copy in the mailbox outlives a restore of the hospital.
-  constexpr std::uint32_t most_with_notes = 1024;
-  constexpr std::uint64_t most_bytes = 32U << 20U;
-  static_assert(most_bytes >= least_mailed_records * RecordNotice::most_inline);
+  constexpr MailLimits limits{};
+  constexpr std::uint64_t around_record = 1024;  // bytes
   constexpr std::uint64_t pause = 3'600'000;  // ms; a message raises the patient's notification
 
-  const auto mailed = step.get(mailed_records, record.patient);
+  auto mailed = step.get(mailed_records, record.patient);
   if (!mailed) return true;
-  const bool has_room = mailed->count < (record.note.value ? most_with_notes : least_mailed_records) && mailed->bytes < most_bytes;
-  if (!has_room && distance(mailed->last, record.terms.written) < pause) return false;
-  const std::uint64_t size = record.size <= RecordNotice::most_inline ? record.size : 0;
-  MailedRecords after{mailed->count, mailed->bytes, record.terms.written};
-  if (has_room) after = {mailed->count + 1, mailed->bytes + size, record.terms.written};
-  step.put(mailed_records, record.patient, after);
+  const Time now = record.terms.written;
+  if (mailed->count == 0 || distance(mailed->first, now) > limits.life) mailed = MailedRecords{0, 0, now, now};
+  const bool has_room = mailed->count < limits.count / 4 * 3 && mailed->bytes < limits.bytes / 4 * 3;
+  if (!has_room && distance(mailed->last, now) < pause) return false;
+  mailed->count += record.note.value ? 2U : 1U;
+  mailed->bytes += around_record + (record.size <= RecordNotice::most_inline ? record.size : 0);
+  mailed->last = now;
+  step.put(mailed_records, record.patient, *mailed);
   return true;
 }
 

@@ -100,7 +100,7 @@ Checked<GrantView> seal_draft(WriteSet& step, const Policy& plain, const GrantDr
   const Policy policy = catalogue_policy(plain, terms);
   TRY_VOID(policy.check());
   TRY_VOID(check_terms(policy, terms));
-  step.put(grant_terms, policy.id, terms);
+  step.put(grant_terms, policy.id, PackedTerms::of(terms));
   return GrantView{{policy, {}, now, {}, {}}, std::move(terms)};
 }
 
@@ -180,8 +180,8 @@ std::span<const RecordPlace> GrantView::chosen() const {
 }
 
 GrantView view_of(const WriteSet& step, HeldGrant held) {
-  auto terms = is_catalogue_grant(held.policy) ? step.get(grant_terms, held.policy.id) : std::nullopt;
-  return {std::move(held), std::move(terms)};
+  const auto terms = is_catalogue_grant(held.policy) ? step.get(grant_terms, held.policy.id) : std::nullopt;
+  return {std::move(held), terms ? std::optional(terms->unpacked()) : std::nullopt};
 }
 
 std::vector<GrantView> open_grants(const WriteSet& step, Time now) {

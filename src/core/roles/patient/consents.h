@@ -4,6 +4,7 @@
 
 #include "core/clinical/topics.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/patient/packed_terms.h"
 #include "core/roles/patient/patient_grants.h"
 
 namespace caduceus::roles::patient {
@@ -11,7 +12,7 @@ namespace caduceus::roles::patient {
 using ConsentId = ByteArray<16>;
 using RecordNames = std::set<RecordName>;
 
-inline constexpr Table<PolicyId, GrantTerms> grant_terms{patient_table::grant_terms};
+inline constexpr Table<PolicyId, PackedTerms> grant_terms{patient_table::grant_terms};
 // The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
 using UnservedHospitals = List<Identity, 1024>;
 inline constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};

@@ -199,6 +199,10 @@ void note_catalogue_support(WriteSet& step, const Identity& party, bool has_it) 
 
 Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now, Rng& rng) {
   if (letter.to != self.identity()) return reject(Reject::letter_parties);
+  // A page may have brought the record already. Dropping a message needs no proof of its sender.
+  const auto* const notice = std::get_if<RecordNotice>(&letter.content);
+  if (notice != nullptr && step.get(records_by_hash, hash_of(notice->terms)) == RecordName{letter.from, notice->place})
+    return LetterOutcome::nothing_new;
   TRY_VOID(verify(self.ppub, from.key, letter));
   step.put(correspondents, letter.from, from);
   const auto outcome = std::visit(Receiver{step, self, from, letter, now, rng}, letter.content);

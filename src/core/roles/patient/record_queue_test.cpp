@@ -131,11 +131,24 @@ TEST_F(PagingWallet, shares_20000_records_in_one_grant) {
   load_all();
   ConsentChoice choice = choice_of({});
   for (const HeldRecord& one : records_of(view())) choice.chosen.insert(one.name());
-  EXPECT_EQ(must(give(choice)).size(), 1U);
+  const auto given = must(give(choice));
+  ASSERT_EQ(given.size(), 1U);
+  EXPECT_LT(encode(PackedTerms::of(*given[0].terms)).size(), 3000U);
+  EXPECT_EQ(encode(*view_of(view(), given[0].held).terms), encode(*given[0].terms));
 
   std::swap(choice.chosen, choice.withheld);
   choice.chosen.insert(*choice.withheld.begin());
   EXPECT_LT(encode(*must(give(choice)).at(0).terms).size(), ReplicaRow::most_bytes - 1024) << "other devices get the terms";
+}
+
+TEST(packed_terms, every_choice_of_twelve_records_comes_back) {
+  for (std::uint32_t choice = 0; choice < 1U << 12U; ++choice) {
+    GrantTerms terms;
+    for (std::uint32_t i = 0; i < 12; ++i) {
+      if ((choice >> i & 1U) != 0) terms.chosen.items.push_back({1 + (i / 3), 1 + (i % 3)});
+    }
+    ASSERT_EQ(PackedTerms::of(terms).unpacked().chosen.items, terms.chosen.items);
+  }
 }
 
 TEST_F(PatientTest, a_link_counts_from_the_hospitals_reply_on) {

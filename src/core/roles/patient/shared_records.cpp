@@ -62,7 +62,7 @@ Checked<void> take_coverage(WriteSet& step, const GrantView& grant, HeldBack ans
   if (!grant.terms) {
     if (!terms) return reject(Reject::right_unknown);
     TRY_VOID(check_terms(grant.held.policy, *terms));
-    step.put(grant_terms, grant.held.policy.id, *terms);
+    step.put(grant_terms, grant.held.policy.id, PackedTerms::of(*terms));
   }
   ReportedCoverage coverage = coverage_basis(step, newest_records(step), grant.hospital());
   coverage.answer = std::move(answer);
