@@ -5,12 +5,37 @@ import assert from 'node:assert/strict';
 import { forTest, miners } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
+import { networkWith } from './slow_links.mjs';
+import { RoundTrips } from './round_trips.mjs';
 import { runWithPhones } from './wallet/phones.mjs';
 import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('new_phone'));
 const [few, many] = [200, 2000];
+const work = new Map(); // of a sync, by the number of records
 const unlock = (card) => net.attemptOf('dr-chen', 'doctor', 'emergency', 'open', '--page', '--card', card, '--reason', '1', ...net.withPin);
+
+/** Takes all records from the mailbox, in round trips and commits that follow the pages. */
+async function syncAll(wallet, records) {
+  const counter = new RoundTrips();
+  const relayed = await networkWith(net, `${wallet}-relayed.json`, (hospital, address) => counter.relay(hospital, address));
+  await net.of(wallet, 'patient', 'init', ...relayed, '--relay', 'h1');
+  const { output, trips } = await counter.count(net.program, ['patient', 'sync', '--stats', '--dir', net.path(wallet), ...net.words, '--json']);
+  await net.of(wallet, 'patient', 'init', ...net.where, '--relay', 'h1');
+  console.log(`${records} records: a sync takes ${trips} round trips and ${output.commits} commits`);
+  assert.equal(output.anchored, records);
+  work.set(records, { trips, commits: output.commits });
+}
+
+/** Returns the rows that a round without news reads. Such a round stores only its time. */
+async function idleRows(tab) {
+  const round = async () => (await tab.page.evaluate(() => globalThis.askWorker('sync', '{"stats":true}'))).report;
+  const rounds = await until('three rounds have no news', async () => {
+    const some = [await round(), await round(), await round()];
+    return some.every((one) => one.commits === 1) && some;
+  });
+  return Math.min(...rounds.map((one) => one.rows_read));
+}
 
 /** Returns the recovery code. The old device has emptied the mailbox. */
 async function fallIll(wallet, records) {
@@ -18,7 +43,7 @@ async function fallIll(wallet, records) {
   await patient('visit', '--hospital', 'h1');
   await patient('emergency', 'card', '--out', net.path(`${wallet}.card`));
   await sendHistory(net, (await patient('status', '--offline')).identity, records);
-  await patient('sync');
+  await syncAll(wallet, records);
   return (await patient('recovery')).code;
 }
 
@@ -40,7 +65,7 @@ async function recover(tab, code, records) {
   console.log(`${records} records: the allergy after ${ms} ms, of which the first round took ${Math.round(round.ms)} ms`);
   await until('every record is loaded and final', async () => (await tab.lastCall('sync')).report.anchored === records);
   await tab.page.getByText('Loading your records').waitFor({ state: 'detached' });
-  return { firstPage: round.report.records, ms };
+  return { firstPage: round.report.records, ms, idleRows: await idleRows(tab) };
 }
 
 /** Returns a file with the new card's code. */
@@ -59,6 +84,7 @@ async function replaceCardAndClose(tab) {
 addLaboratory(net);
 await runWithPhones(net, async (newPhone, wrong) => {
   const [longCode, shortCode] = [await fallIll('pat-a', many), await fallIll('pat-b', few)];
+  for (const key of ['trips', 'commits']) assert(work.get(many)[key] - work.get(few)[key] <= 25, `${key}: ${JSON.stringify([...work])}`);
   for (const miner of miners) await net.daemon(miner).stop();
   const tab = await Tab.open(net, await newPhone(), wrong);
   const other = await Tab.open(net, await newPhone(), wrong);
@@ -66,6 +92,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await other.page.close();
   const long = await recover(tab, longCode, many);
   assert.equal(long.firstPage, short.firstPage);
+  assert(long.idleRows <= short.idleRows + 100, `an idle round reads ${short.idleRows} rows, and ${long.idleRows} with ten times the records`);
   console.log(`ten times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
 
   const [oldCard, newCard] = [net.path('pat-a.card'), await replaceCardAndClose(tab)];
