@@ -137,6 +137,13 @@ TEST_F(Consents, trust_no_release_that_only_the_hospital_reports) {
   EXPECT_EQ(reads(given, secret.notice.place), AccessConcern::none);
 }
 
+TEST_F(Consents, are_used_up_without_a_record_that_was_taken_back) {
+  const GrantView given = must(give(choice_of(batch_of(2)))).at(0);
+  reads(given, {1, 1});
+  takes_back(records_of(view()).back());
+  EXPECT_EQ(uses_of_grants(view()).at(given.held.policy.id), 1U);
+}
+
 TEST_F(Consents, count_uses_for_each_record) {
   const GrantView given = must(give(choice_of(batch_of(2)))).at(0);
   EXPECT_EQ(reads(given, {1, 1}), AccessConcern::none);

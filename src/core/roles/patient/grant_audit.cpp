@@ -4,6 +4,7 @@
 
 #include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/sharing_choices.h"
 
 namespace caduceus::roles::patient {
@@ -21,7 +22,18 @@ class SpentUses {
     for (const auto position : grant.terms->positions_spent(records)) highest = std::max(highest, ++counts_.at(position));
     return highest;
   }
-  [[nodiscard]] std::size_t least() const { return counts_.empty() ? 0 : std::ranges::min(counts_); }
+  // Passes over the records that can no longer be read.
+  [[nodiscard]] std::size_t least(const WriteSet& step, const GrantView& grant) const {
+    std::size_t lowest = counts_.empty() ? 0 : std::ranges::max(counts_);
+    for (std::size_t i = 0; i < counts_.size(); ++i) {
+      if (counts_[i] >= lowest) continue;
+      const auto record = step.get(held_records, RecordName{grant.hospital(), grant.chosen()[i]});
+      const bool is_gone =
+          record && (record->erased || step.get(record_losses, record->name()) || is_taken_back(step, grant.reader(), *record));
+      if (!is_gone) lowest = counts_[i];
+    }
+    return lowest;
+  }
 
  private:
   std::vector<std::size_t> counts_;
@@ -126,7 +138,7 @@ std::map<PolicyId, std::size_t> uses_of_grants(const WriteSet& step) {
     const GrantView grant = view_of(step, *std::move(held));
     SpentUses spent;
     for (const std::vector<RecordPlace>& places : all) spent.spend(grant, places);
-    uses[id] = spent.least();
+    uses[id] = spent.least(step, grant);
   }
   return uses;
 }
