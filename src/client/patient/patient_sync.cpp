@@ -90,10 +90,20 @@ Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const Num
   return {};
 }
 
-Result<void> read_mail(Wallet& wallet, bool is_short, Synced& synced) {
+// Mail comes oldest first, with a signature for each record. The comparison with each hospital reports what fails here.
+void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
+    const bool has_failed = cursor.complete < cursor.asked;
+    if (!has_failed && wallet.hospitals().has_protocol_4(hospital).value_or(false))
+      static_cast<void>(load_pages(wallet, hospital, pages, synced));
+  }
+}
+
+Result<void> read_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
-  for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
+  for (std::size_t page = 0; page < std::min<std::uint64_t>(pages, Mailbox::most_pages); ++page) {
     TRY(const auto answer, wallet.hospitals().try_ask<MailList>(card.relay, Collect{after}));
     if (const auto* const refusal = std::get_if<Refusal>(&answer)) {
       const auto why = RecordsClient::unexpected(card.relay, *refusal);
@@ -103,6 +113,7 @@ Result<void> read_mail(Wallet& wallet, bool is_short, Synced& synced) {
       return replicate(wallet, synced.troubles);
     }
     const auto& mail = std::get<MailList>(answer);
+    if (page == 0 && !mail.is_all) load_ahead_of_mail(wallet, pages, synced);
     TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
     if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
@@ -110,9 +121,8 @@ Result<void> read_mail(Wallet& wallet, bool is_short, Synced& synced) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
       return wallet.note_mail_read();
     }
-    synced.has_more_mail = is_short;
-    if (is_short) break;
   }
+  synced.has_more_mail = true;
   return {};
 }
 
@@ -235,7 +245,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (options.pages) load_first_pages(wallet, synced);
   if (synced.is_first_page) return synced;
   // Records come from the other hospitals even while the one that keeps the mail is down.
-  const auto mail = read_mail(wallet, options.pages.has_value(), synced);
+  const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
   compare_with_hospitals(wallet, options, synced);
   refresh_own_entries(wallet, options.asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));

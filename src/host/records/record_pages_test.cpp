@@ -68,7 +68,7 @@ TEST_F(OwnPagesTest, AWalletThatLoadsPagesStillGetsItsMail) {
   EXPECT_TRUE(until([&] { return letters_of<roles::RecordNotice>().size() == 40; }));
 }
 
-TEST_F(OwnPagesTest, RecordsLeaveAQuarterOfTheMailboxFree) {
+TEST_F(OwnPagesTest, RecordsTakeOnlyAShareOfTheMailbox) {
   const roles::MemoryTables tables;
   roles::WriteSet step(tables);
   roles::HeldRecord record;
@@ -83,7 +83,7 @@ TEST_F(OwnPagesTest, RecordsLeaveAQuarterOfTheMailboxFree) {
   constexpr std::uint64_t large = roles::RecordNotice::most_inline;
   EXPECT_EQ(mailed(400, large), 400U) << "an earlier wallet may have nothing but its mail";
   roles::set_loads_pages(step, patient(), true);
-  EXPECT_EQ(mailed(400, large), 256U);
+  EXPECT_EQ(mailed(400, large), 128U);
   record.terms.written = record.terms.written + 3'600'000;
   EXPECT_EQ(mailed(2, large), 1U);
   record.terms.written = record.terms.written + roles::MailLimits{}.life;

@@ -17,7 +17,7 @@ struct MailedRecords {
 };
 constexpr Table<Identity, MailedRecords> mailed_records{hospital_table::mailed_records};
 
-// A copy in the mailbox outlives a restore of the hospital, so only the last quarter of the room is kept free.
+// A copy in the mailbox outlives a restore of the hospital, so the share is large. Two such shares leave a quarter free.
 bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
   constexpr MailLimits limits{};
   constexpr std::uint64_t around_record = 1024;  // bytes
@@ -27,7 +27,7 @@ bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
   if (!mailed) return true;
   const Time now = record.terms.written;
   if (mailed->count == 0 || distance(mailed->first, now) > limits.life) mailed = MailedRecords{0, 0, now, now};
-  const bool has_room = mailed->count < limits.count / 4 * 3 && mailed->bytes < limits.bytes / 4 * 3;
+  const bool has_room = mailed->count < limits.count / 8 * 3 && mailed->bytes < limits.bytes / 8 * 3;
   if (!has_room && distance(mailed->last, now) < pause) return false;
   mailed->count += record.note.value ? 2U : 1U;
   mailed->bytes += around_record + (record.size <= RecordNotice::most_inline ? record.size : 0);
