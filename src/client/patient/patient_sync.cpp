@@ -90,10 +90,20 @@ Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const Num
   return {};
 }
 
-Result<void> read_mail(Wallet& wallet, Synced& synced) {
+// Mail comes oldest first, with a signature for each record. The comparison with each hospital reports what fails here.
+void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
+    const bool has_failed = cursor.complete < cursor.asked;
+    if (!has_failed && wallet.hospitals().has_protocol_4(hospital).value_or(false))
+      static_cast<void>(load_pages(wallet, hospital, pages, synced));
+  }
+}
+
+Result<void> read_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
-  for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
+  for (std::size_t page = 0; page < std::min<std::uint64_t>(pages, Mailbox::most_pages); ++page) {
     TRY(const auto answer, wallet.hospitals().try_ask<MailList>(card.relay, Collect{after}));
     if (const auto* const refusal = std::get_if<Refusal>(&answer)) {
       const auto why = RecordsClient::unexpected(card.relay, *refusal);
@@ -103,6 +113,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
       return replicate(wallet, synced.troubles);
     }
     const auto& mail = std::get<MailList>(answer);
+    if (page == 0 && !mail.is_all) load_ahead_of_mail(wallet, pages, synced);
     TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
     if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
@@ -111,6 +122,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
       return wallet.note_mail_read();
     }
   }
+  synced.has_more_mail = true;
   return {};
 }
 
@@ -231,10 +243,9 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
   if (options.pages) load_first_pages(wallet, synced);
-  synced.is_first_page = synced.records > 0 && pat::is_loading(wallet.step());
   if (synced.is_first_page) return synced;
   // Records come from the other hospitals even while the one that keeps the mail is down.
-  const auto mail = read_mail(wallet, synced);
+  const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
   compare_with_hospitals(wallet, options, synced);
   refresh_own_entries(wallet, options.asks_all, mail);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
@@ -313,9 +324,10 @@ struct PatientSyncOutput {
   std::uint64_t replica = 0;  // changes when any device changes what they share
   std::size_t checked_grants = 0, derived_again = 0;
   std::size_t records_waiting = 0;
-  bool loading = false;  // the next round will bring more of these
+  bool loading = false;  // the next round will bring more
+  Omittable<std::uint64_t> rows_read{}, commits{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, records_waiting, loading);
+                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -340,14 +352,17 @@ WalletStanding count_standing(const WriteSet& step) {
 struct PatientSyncInput {
   std::string device;
   std::optional<std::uint64_t> pages;
+  bool has_statistics = false;
 
   void declare(const Command& command) {
     command.add_option("--device", device, "This device's name in the list of your devices");
+    command.add_flag("--stats", has_statistics, "With --json, also count the rows that the round reads, and its commits");
     command.add_option("--pages", pages, "Load at most this many pages of records from each hospital, the most important first").positive();
   }
 };
 
 Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
+  const TableFolder::Work before = wallet.work();
   TRY_VOID(note_device(wallet, input.device));
   TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));
   const pat::LoadingState loading = pat::loading_state(wallet.step());
@@ -364,7 +379,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   report.output.checked_grants = synced.checked_grants;
   report.output.derived_again = synced.derived_again;
   report.output.records_waiting = loading.waiting;
-  report.output.loading = loading.is_loading;
+  report.output.loading = loading.is_loading || synced.is_first_page || synced.has_more_mail;
   if (loading.waiting > 0) report.say(loading_notice(wallet.step(), wallet.language()));
   if (wallet.has_changed(wallet.last_round.standing_at)) wallet.last_round.standing = count_standing(wallet.step());
   report.output.standing = wallet.last_round.standing;
@@ -372,6 +387,10 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();
+  if (input.has_statistics) {
+    report.output.rows_read = wallet.work().rows_read - before.rows_read;
+    report.output.commits = wallet.work().commits - before.commits;
+  }
   report.troubles = std::move(synced.troubles);
   return report;
 }
