@@ -228,6 +228,24 @@ void ListingOutcome::add_troubles(const Session& session, std::vector<std::strin
     troubles.push_back(session.say(Phrase::statuses_not_asked, {hospital.name.value, session.say(why)}));
 }
 
+std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles::agent::Right> rights) {
+  constexpr std::uint64_t left_out_for = 5000, remembered_for = 120'000;  // ms
+  const Time now = session.now();
+  std::set<Identity> hospitals;
+  bool is_unread = false;
+  for (const roles::agent::Right& right : rights) {
+    if (!right.is_in_force(now)) continue;
+    hospitals.insert(right.key.hospital);
+    is_unread = is_unread || (right.kind == roles::agent::RightKind::grant && !right.is_used);
+  }
+  if (!is_unread || hospitals.size() < 2) return {};
+  std::erase_if(session.late_since, [&](const auto& one) { return distance(one.second, now) > remembered_for; });
+  std::set<Identity> late = HospitalWatch(session.chains(), {hospitals.begin(), hospitals.end()}).late();
+  std::erase_if(late,
+                [&](const Identity& one) { return distance(session.late_since.try_emplace(one, now).first->second, now) > left_out_for; });
+  return late;
+}
+
 Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights, const ListingOptions& options) {
   std::erase_if(rights, [now = session.now()](const roles::agent::Right& one) { return !one.is_in_force(now); });
   if (!rights.empty()) TRY_VOID(note_successors(session, rights));

@@ -24,6 +24,10 @@ struct ListingOutcome {
   void add_troubles(const Session& session, std::vector<std::string>& troubles) const;
 };
 
+// Returns the hospitals that a first page leaves for later, so that one that hangs does not hold up the others. It probes them all at once
+// if a grant among these rights has not been read. A hospital is left out only for a few seconds, since it may just be slow.
+[[nodiscard]] std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles::agent::Right> rights);
+
 // Lists those of the rights that are in force. Errors: the disk fails.
 [[nodiscard]] Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights,
                                                  const ListingOptions& options = {});

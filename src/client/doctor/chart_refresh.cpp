@@ -79,6 +79,19 @@ class ChartRefresh {
     }
   }
 
+  void spare_late_hospitals(std::vector<Right> rights) {
+    if (options_.extent != Extent::page) return;
+    std::erase_if(rights, [&](const Right& one) {
+      return options_.unreachable.contains(one.key.hospital) ||
+             (options_.is_background && one.listing.contact != roles::agent::Contact::none);
+    });
+    std::set<Identity> late = late_hospitals(session_, rights);
+    progress_.has_more = !late.empty();
+    options_.unreachable.merge(late);
+    // A round must not use up the seconds for which the doctor's first page leaves a hospital out.
+    if (options_.is_background && !rights.empty()) session_.late_since.clear();
+  }
+
   [[nodiscard]] std::vector<Right> concerned_rights() const {
     std::vector<Right> rights;
     for (const RightKey& key : concerned_) {
@@ -151,6 +164,7 @@ class ChartRefresh {
 
   // Asks for new grants of the `open` patients in the same round trip.
   Result<void> list(std::vector<Right> rights, std::vector<Identity> open) {
+    spare_late_hospitals(rights);
     const Identity& home = session_.self().hospital();
     const bool is_home_there = !options_.unreachable.contains(home);
     if (!is_home_there) open.clear();

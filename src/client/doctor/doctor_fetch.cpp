@@ -210,6 +210,48 @@ Result<ReceivedRecords> fetch_listed(DoctorSession& session, UsedGrant& grant, c
   return left.items.empty() ? ReceivedRecords{} : fetch_these(session, grant, left, out);
 }
 
+// A restored agent may not know which records are used up, and one of them has its whole request refused. So that request is halved.
+// Each halving costs the hospital two pairings, and `halvings` bounds them.
+void halve_if_used_up(const DoctorSession& session, const UsedGrant& grant, std::vector<RecordPlaces>& requests, ReceivedRecords& received,
+                      std::size_t& halvings) {
+  const Policy& policy = grant.content.grant.policy;
+  if (!grant.catalogue || !received.is_refused_as(Reject::grant_used_up) || received.missing.size() < 2 || halvings == 0) return;
+  const auto history = session.step().get(roles::doctor_grant_histories, policy.id).value_or(roles::GrantHistory{});
+  const auto first = grant.catalogue->terms.positions_spent({&received.missing.front().place, 1});
+  if (first.empty() || !history.has_use(first.front(), policy.uses)) return;
+  --halvings;
+  std::array<RecordPlaces, 2> halves;
+  for (std::size_t i = 0; i < received.missing.size(); ++i)
+    halves.at(2 * i / received.missing.size()).items.push_back(received.missing[i].place);
+  requests.insert(requests.begin(), halves.begin(), halves.end());
+  received.missing.clear();
+}
+
+Result<Reading> fetch_in_requests(DoctorSession& session, UsedGrant& grant, const std::vector<RecordPlace>& wanted,
+                                  const std::filesystem::path& out, Reading reading) {
+  std::optional<MissingRecord> silence;  // A hospital that has not answered is not waited for again.
+  std::vector<RecordPlaces> requests =
+      roles::agent::requests_for(session.step(), grant.content.grant.policy, best_first(session, grant, wanted));
+  std::size_t halvings = most_records_at_once;
+  while (!requests.empty()) {
+    const RecordPlaces some = std::move(requests.front());
+    requests.erase(requests.begin());
+    if (silence) {
+      for (const RecordPlace& place : some.items)
+        reading.missing.push_back({silence->hospital, place, wanted_at(session, grant, place).title, silence->why, silence->reason});
+      continue;
+    }
+    TRY(ReceivedRecords received, fetch_listed(session, grant, some, out, reading));
+    if (received.is_refused_as_gone() && some.items.size() > 1 && refuses_all_for_one(session, grant.right.hospital))
+      return fetch_without_erased(session, grant, some, out);
+    if (!received.missing.empty() && received.missing.back().reason == MissingRecord::no_answer) silence = received.missing.back();
+    halve_if_used_up(session, grant, requests, received, halvings);
+    reading.add(std::move(received));
+  }
+  std::ranges::sort(reading.records, {}, [](const FetchedRecord& one) { return one.file.place; });
+  return reading;
+}
+
 // Says why a grant gives nothing, unless it only has no record yet.
 Result<void> explain_empty_grant(const DoctorSession& session, const UsedGrant& grant, const ListingOutcome& outcome) {
   const Policy& policy = grant.content.grant.policy;
@@ -303,6 +345,8 @@ Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::G
                                           PageProgress& progress) {
   using roles::agent::Standing;
   TRY(UsedGrant grant, grant_of(session, id));
+  progress.has_more = late_hospitals(session, roles::agent::rights_of(session.step(), grant.right.patient)).contains(grant.right.hospital);
+  if (progress.has_more) return Reading{};
   if (!grant.catalogue) return std::nullopt;
   const Policy& policy = grant.content.grant.policy;
   connect_for_fetch(session, policy);
@@ -388,22 +432,7 @@ Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, 
   Reading reading;
   const std::vector<RecordPlace> wanted = grant.is_listed || places.empty() ? covered_places(session, grant, places, reading) : places;
   if (wanted.empty()) TRY_VOID(explain_empty_grant(session, grant, outcome));
-  std::optional<MissingRecord> silence;  // A hospital that has not answered is not waited for again.
-  for (const RecordPlaces& some :
-       roles::agent::requests_for(session.step(), grant.content.grant.policy, best_first(session, grant, wanted))) {
-    if (silence) {
-      for (const RecordPlace& place : some.items)
-        reading.missing.push_back({silence->hospital, place, wanted_at(session, grant, place).title, silence->why, silence->reason});
-      continue;
-    }
-    TRY(ReceivedRecords received, fetch_listed(session, grant, some, out, reading));
-    if (received.is_refused_as_gone() && some.items.size() > 1 && refuses_all_for_one(session, grant.right.hospital))
-      return fetch_without_erased(session, grant, some, out);
-    if (!received.missing.empty() && received.missing.back().reason == MissingRecord::no_answer) silence = received.missing.back();
-    reading.add(std::move(received));
-  }
-  std::ranges::sort(reading.records, {}, [](const FetchedRecord& one) { return one.file.place; });
-  return reading;
+  return fetch_in_requests(session, grant, wanted, out, std::move(reading));
 }
 
 Result<std::optional<Reading>> fetched_before(DoctorSession& session, const roles::GrantId& id, const std::vector<RecordPlace>& places,

@@ -8,17 +8,19 @@ namespace {
 
 struct ResultsInput : ChartScopeInput {
   std::string test;
+  std::uint32_t most = 0;
 
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
     command.add_option("--test", test, "Only tests whose name contains this text");
+    command.add_option("--most", most, "Only the newest values of each test, up to this number");
   }
 };
 
 Result<Reported<ChartResults>> show_results(DoctorSession& session, const ResultsInput& input) {
   Reported<ChartResults> report;
   TRY(const auto chart, input.read(session, report));
-  report.output = say_results(clinical::ChartPresenter(chart->chart), input.test, report);
+  report.output = say_results(clinical::ChartPresenter(chart->chart), input.test, report, input.most == 0 ? SIZE_MAX : input.most);
   return report;
 }
 

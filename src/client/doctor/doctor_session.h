@@ -83,6 +83,7 @@ class DoctorSession final : public Session {
   Time rights_asked;  // when a round of sync last refreshed the charts, and asked for renewals
   Time thoroughly_asked;
   std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights
+  std::map<Identity, Time> late_since;  // see late_hospitals()
   std::map<TransactionHash, std::shared_ptr<IndexReader>> unread_indexes;  // by htxU; only the network's thread uses them
 
  private:

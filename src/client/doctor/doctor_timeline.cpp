@@ -37,15 +37,24 @@ struct Timeline {
   std::optional<ChartCutoff> cutoff;
   std::vector<ChartStay> stays;  // none in a search
   std::vector<std::string> gaps;  // why records may be missing from it
-  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays, gaps);
+  std::uint64_t older = 0;  // records that --most has left out
+  std::vector<std::string> hospitals;  // of all records
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays, gaps, older, hospitals);
 };
 
 struct TimelineInput : ChartScopeInput {
-  std::string search;
+  std::string search, hospital;
+  bool is_own = false;
+  std::uint32_t most = 0;
+  std::vector<std::string> also;
 
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
     command.add_option("--search", search, "Only the records that contain all of these words");
+    command.add_option("--hospital", hospital, "Only the records at this hospital");
+    command.add_flag("--own", is_own, "Only the records that you wrote");
+    command.add_option("--most", most, "Only the newest records, up to this number");
+    command.add_option("--also", also, "With --most: also these records, such as h2:1.2");
   }
 };
 
@@ -100,6 +109,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
     for (const std::string& excerpt : one.excerpts) rows.push_back({"", "", "  " + excerpt});
   }
   report.say_in_columns(rows);
+  if (report.output.older > 0) report.say("…");
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   say_stays(report.output.stays, session.language(), report);
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
@@ -111,6 +121,20 @@ std::vector<std::string> gap_texts(const clinical::Chart& chart) {
     if (one.is_gap) gaps.push_back(one.text);
   }
   return gaps;
+}
+
+void narrow_timeline(Timeline& timeline, const TimelineInput& input, const clinical::Chart& chart) {
+  for (const clinical::Source& source : chart.sources) {
+    if (std::ranges::count(timeline.hospitals, source.hospital) == 0) timeline.hospitals.push_back(source.hospital);
+  }
+  for (TimelineRecord& one : std::exchange(timeline.records, {})) {
+    if ((input.is_own && !one.is_own) || (!input.hospital.empty() && one.hospital != input.hospital)) continue;
+    if (input.most == 0 || timeline.records.size() < input.most || std::ranges::count(input.also, one.record) > 0) {
+      timeline.records.push_back(std::move(one));
+    } else {
+      ++timeline.older;
+    }
+  }
 }
 
 Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineInput& input) {
@@ -142,6 +166,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   }
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
+  narrow_timeline(report.output, input, chart->chart);
   report.output.cutoff = chart_cutoff(chart->chart);
   report.output.gaps = gap_texts(chart->chart);
   if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));

@@ -92,6 +92,21 @@ std::vector<Identity> HospitalWatch::ready_first(std::vector<Identity> hospitals
   return hospitals;
 }
 
+std::set<Identity> HospitalWatch::late() {
+  constexpr std::chrono::milliseconds grace{500};
+  const auto has_answered = [](const auto& one) { return one.second.answer.has_value(); };
+  const auto is_late = [](const auto& one) { return !one.second.answer && !one.second.is_over; };
+  std::unique_lock lock(mutex_);
+  changed_.wait_for(lock, probe_patience,
+                    [&] { return std::ranges::any_of(standings_, has_answered) || std::ranges::none_of(standings_, is_late); });
+  changed_.wait_for(lock, grace, [&] { return std::ranges::none_of(standings_, is_late); });
+  std::set<Identity> all;
+  for (const auto& one : standings_) {
+    if (is_late(one)) all.insert(one.first);
+  }
+  return all;
+}
+
 std::set<Identity> HospitalWatch::unreachable(const sup::Committed& block) {
   constexpr std::uint64_t far = 10'000;  // ms
   const std::scoped_lock lock(mutex_);

@@ -33,6 +33,8 @@ class HospitalWatch {
   [[nodiscard]] std::vector<Identity> ready_first(std::vector<Identity> hospitals, std::size_t count, Height height);
   // Returns the hospitals that have not answered at all, or whose SUP is far behind this block.
   [[nodiscard]] std::set<Identity> unreachable(const sup::Committed& block);
+  // Waits for one answer, and a little longer for the others. Returns the hospitals that have neither answered nor failed.
+  [[nodiscard]] std::set<Identity> late();
 
  private:
   using Clock = std::chrono::steady_clock;

@@ -60,6 +60,16 @@ class ResultPanels {
  public:
   explicit ResultPanels(const clinical::ChartPresenter& presenter) : presenter_(presenter), chart_(presenter.chart()) {}
 
+  // Returns how many it has dropped. The panels of their days would lack rows, and are dropped, too.
+  std::size_t keep_newest(std::vector<std::size_t>& values, std::size_t most) {
+    if (values.size() <= most) return 0;
+    const clinical::Entry& first = chart_.entries[values[most]];
+    if (first.kind == clinical::Kind::result) cut_day_ = std::max(cut_day_.value_or(""), first.time.substr(0, 10));
+    const std::size_t older = values.size() - most;
+    values.resize(most);
+    return older;
+  }
+
   void add(std::size_t series, const std::vector<std::size_t>& values) {
     for (std::size_t value = 0; value < values.size(); ++value) {
       const clinical::Entry& entry = chart_.entries[values[value]];
@@ -75,6 +85,7 @@ class ResultPanels {
     std::vector<ResultPanel> all;
     for (const auto& [key, rows] : rows_) {
       const auto& [day, time, source, report] = key;
+      if (cut_day_ && day <= *cut_day_) break;
       const clinical::Entry& head = chart_.entries[report.value_or(rows.begin()->first.second)];
       ResultPanel panel{report ? name_in_panel(head) : "",
                         chart_.sources[source].name,
@@ -104,12 +115,13 @@ class ResultPanels {
 
   const clinical::ChartPresenter& presenter_;
   const clinical::Chart& chart_;
+  std::optional<std::string> cut_day_;
   std::map<Key, std::map<std::pair<std::size_t, std::size_t>, ResultRow>, std::greater<>> rows_;  // by line number and entry
 };
 
 }  // namespace
 
-ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report) {
+ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report, std::size_t most) {
   ChartResults all{{}, chart_cutoff(presenter.chart()), {}, presenter.gaps()};
   const std::u32string wanted = clinical::folded_text(test);
   std::map<std::string, std::size_t> namesakes;
@@ -118,8 +130,10 @@ ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_
   for (const std::string& gap : presenter.gaps()) report.say("! " + one_line(gap));
   for (const clinical::Section section : {clinical::Section::results, clinical::Section::vital_signs}) {
     for (const clinical::Line& line : presenter.chart().lines(section)) {
-      const std::vector<std::size_t> values = values_of_line(presenter.chart(), line);
+      std::vector<std::size_t> values = values_of_line(presenter.chart(), line);
+      const std::size_t older = panels.keep_newest(values, most);
       ResultSeries series = series_of(presenter, line, values);
+      series.older = older;
       if (const std::size_t count = ++namesakes[series.name]; count > 1) series.id += " " + std::to_string(count);
       if (clinical::folded_text(series.search_words).find(wanted) == std::u32string::npos) continue;
       std::vector<std::vector<std::string>> rows;
@@ -130,6 +144,7 @@ ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_
                         one_line(format.clauses({format.clauses(one.labels), format.clauses(one.remarks)}))});
       }
       report.say(one_line(series.name)).say_in_columns(rows);
+      if (older > 0) report.say("  …");
       panels.add(all.series.size(), values);
       all.series.push_back(std::move(series));
     }

@@ -39,7 +39,8 @@ struct ResultSeries {
   std::vector<std::string> other_names{};  // that other values were recorded under
   std::string search_words{};  // all of its names and codes
   std::string plain_name{};  // for patients; the same as `name` if there is none
-  CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values, other_names, search_words, plain_name);
+  std::uint64_t older = 0;  // values that are left out
+  CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values, other_names, search_words, plain_name, older);
 };
 struct ResultRow {
   std::uint64_t series = 0;  // an index of ChartResults::series
@@ -67,6 +68,8 @@ struct ChartResults {
 };
 
 // Adds the tests that have `test` in a name as lines for people, and returns them.
-[[nodiscard]] ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report);
+// Each has its `most` newest values.
+[[nodiscard]] ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report,
+                                       std::size_t most = SIZE_MAX);
 
 }  // namespace caduceus

@@ -38,12 +38,9 @@ function useGrants(patient: string, brief = true) {
 function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boolean }) {
   const { isKnown, lacksName } = usePatient(patient);
   const { current, ended, questions, passedOn, isLoaded } = useGrants(patient);
-  const { reading, isBusy, error, pages } = useReading(patient);
-  const unloaded = useReport("chart", { ...scopeOf(patient).input, brief: true }).report?.summary.waiting ?? 0;
+  const { reading, isBusy, error } = useReading(patient);
   const unread = current.filter((one) => one.spends_uses && one.chosen > 0 && isUnread(one));
-  // Uses are counted by record, so a grant that is used up may still have unread ones.
-  const open = current.filter((one) => one.state !== "not_yet");
-  const begun = open.filter((one) => one.spends_uses && !isUnread(one));
+  const open = current.filter((one) => one.state === "in_force");
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
   const [waiting] = questions.filter((one) => one.state === "waits" && one.until > Date.now()).sort((a, b) => b.asked - a.asked);
   const isWaiting = !!waiting;
@@ -71,13 +68,6 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
           <strong>{say("new_to_read", { n: countChosen(unread) })}</strong>
           <Button kind="main" onPress={() => readGrants(patient, unread)}>
             {say("read_now")}
-          </Button>
-        </div>
-      )}
-      {unloaded > 0 && begun.length > 0 && unread.length === 0 && !isBusy && !pages && (
-        <div class="actions">
-          <Button kind="main" onPress={() => readGrants(patient, begun)}>
-            {say("complete_summary", { n: unloaded })}
           </Button>
         </div>
       )}

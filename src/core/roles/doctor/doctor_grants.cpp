@@ -96,12 +96,20 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
 }
 
 // Adds to the uses of each chosen record of a catalogue grant that the request names.
-void spend_uses(GrantHistory& history, const GrantTerms& terms, const GrantRequest& request, std::uint32_t uses) {
+void spend_uses(const WriteSet& view, GrantHistory& history, const GrantTerms& terms, const GrantRequest& request, std::uint32_t uses) {
   for (const std::uint32_t position : terms.positions_spent(request.records.items)) {
     if (!history.reads.value) history.reads.value.emplace().items.resize(terms.chosen.items.size());
     std::uint16_t& reads = history.reads.value->items.at(position);
     reads = static_cast<std::uint16_t>(std::min(reads + uses, Policy::most_uses));
-    history.used = std::max<std::uint32_t>(history.used, reads);
+  }
+  if (!history.reads.value) return;
+  const std::vector<std::uint16_t>& all = history.reads.value->items;
+  const agent::RightKey key = agent::key_of(request.policy);
+  history.used = std::ranges::max(all);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i] >= history.used) continue;
+    agent::Row row = agent::row_at(view, key, terms.chosen.items[i], {});
+    if (row.state != ItemState::erased && row.cover(key.id).standing <= agent::Standing::listed) history.used = all[i];
   }
 }
 
@@ -249,7 +257,7 @@ void count_use(WriteSet& step, const GrantFetch& fetch) {
   if (history.counted == request) return;
   history.counted = request;
   if (const auto held = step.get(catalogue_grants, id)) {
-    spend_uses(history, held->terms, asked, 1);
+    spend_uses(step, history, held->terms, asked, 1);
   } else {
     ++history.used;
   }
@@ -265,7 +273,9 @@ void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal) {
   const auto held = step.get(catalogue_grants, id);
   const auto fetch = step.get(doctor_fetches, id);
   if (!is_revoked && held && fetch) {
-    spend_uses(history, held->terms, fetch->requester.request(), Policy::most_uses);
+    // The refusal does not say which of several records is used up.
+    if (fetch->requester.request().records.items.size() == 1)
+      spend_uses(step, history, held->terms, fetch->requester.request(), Policy::most_uses);
   } else {
     history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
   }

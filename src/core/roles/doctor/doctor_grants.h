@@ -98,7 +98,7 @@ struct GrantHistory {
   Bytes32 counted{};  // H(newest request that was answered): the same request again is no second use
   std::optional<GrantEnd> end;
   List<FetchedFile, most_records_at_once> files;  // that an earlier release fetched: older_tables.h
-  // The reads of each chosen record of a catalogue grant; `used` is the most of them.
+  // The reads of each chosen record of a catalogue grant; `used` is the least among those that can be had.
   Tail<List<std::uint16_t, most_grant_records>> reads{};
 
   [[nodiscard]] bool has_use(std::uint32_t position, std::uint32_t uses) const {

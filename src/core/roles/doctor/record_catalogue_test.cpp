@@ -356,7 +356,23 @@ TEST_F(ReaderRows, pages_in_any_order_spend_one_use) {
     count_use(writes, must(begin_fetch(writes, self, held, some, hospital_sealing.public_key, now, world.rng)));
     left.push_back(standing_of(writes, held.policy, now).uses_left);
   }
-  EXPECT_EQ(left, (Numbers{2, 1, 1}));
+  EXPECT_EQ(left, (Numbers{2, 2, 1}));
+}
+
+TEST_F(ReaderRows, a_grant_is_used_up_only_when_no_record_can_be_read) {
+  const RightKey key = give({1, 2, 3});
+  list(key, {item(1), item(2), item(3, ItemState::gone)}, true);
+  const Grant held = writes.get(doctor_grants, right(key).grant.id)->content.grant;
+  const auto after_refusal = [&](const Numbers& numbers) {
+    RecordPlaces places;
+    for (const std::uint32_t n : numbers) places.items.push_back({n, 1});
+    EXPECT_TRUE(begin_fetch(writes, self, held, places, hospital_sealing.public_key, now, world.rng));
+    refuse_fetch(writes, held.policy.id, Refusal::of(Reject::grant_used_up));
+    return standing_of(writes, held.policy, now).state;
+  };
+  EXPECT_EQ(after_refusal({1, 2}), GrantState::in_force);
+  EXPECT_EQ(after_refusal({1}), GrantState::in_force);
+  EXPECT_EQ(after_refusal({2}), GrantState::used_up);
 }
 
 TEST_F(ReaderRows, the_first_page_writes_as_many_rows_for_ten_times_the_records) {

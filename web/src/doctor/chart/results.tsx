@@ -1,23 +1,33 @@
 // The chart's results: panels by date, a table of all tests, and one test over time.
 import type { ResultSeries } from "../../api_types.ts";
 import { hospitalName } from "../../names.ts";
-import { Empty, Loading, TextField, Troubles } from "../../parts/index.ts";
+import { Button, Empty, Loading, TextField, Troubles } from "../../parts/index.ts";
 import { Warnings, whenOf } from "../../records/line.tsx";
 import { Panels } from "../../records/panels.tsx";
 import { toneOf, Value } from "../../records/result_value.tsx";
 import { Sparkline, Trend } from "../../records/trend.tsx";
 import { useKept } from "../../route.ts";
 import { say } from "../../words/chart.ts";
+import { say as sayCommon } from "../../words/common.ts";
 import { say as sayRecords } from "../../words/records.ts";
 import { useReport } from "../operations.ts";
 import type { Scope } from "./scope.ts";
 
 export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
-  const { report, error } = useReport("results", scope.input);
+  const [most, setMost] = useKept("values", 200);
+  const { report, error } = useReport("results", { ...scope.input, most });
   const [text, setText] = useKept("test", "");
   if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
   const series = report.series.find((one) => one.id === chosen);
-  if (series) return <OverTime of={series} scope={scope} />;
+  const older = (series ? [series] : report.series).reduce((sum, one) => sum + one.older, 0);
+  const more = older > 0 && <Button onPress={() => setMost(4 * most)}>{sayCommon("show_older")}</Button>;
+  if (series)
+    return (
+      <>
+        {more}
+        <OverTime of={series} scope={scope} />
+      </>
+    );
   const matches = (one: ResultSeries) => one.search_words.toLowerCase().includes(text.trim().toLowerCase());
   const found = report.series.filter(matches);
   return (
@@ -26,6 +36,7 @@ export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
       {found.length === 0 && <Empty title={say("no_results")} />}
       {found.some((one) => !one.is_vital_sign) && <h2>{sayRecords("by_date")}</h2>}
       <Panels of={report} matches={matches} sourceAddress={scope.source} seriesAddress={(one) => scope.address("results", one.id)} />
+      {more}
       <Latest title={say("tests")} of={found.filter((one) => !one.is_vital_sign)} scope={scope} />
       <Latest title={say("vital_signs")} of={found.filter((one) => one.is_vital_sign)} scope={scope} />
     </>
@@ -64,7 +75,7 @@ function Latest({ title, of: all, scope }: { title: string; of: ResultSeries[]; 
               <td>{one.latest.range}</td>
               <td>{whenOf(one.latest)}</td>
               <td class="wide quiet">
-                <Sparkline of={one} /> {say("values", { n: one.values.length })}
+                <Sparkline of={one} /> {say("values", { n: one.values.length + one.older })}
               </td>
             </tr>
           ))}

@@ -12,7 +12,7 @@ import type { Scope } from "./scope.ts";
 import { dayOf, originOf, titleOf } from "./timeline.tsx";
 
 export function Sources({ scope, records: names }: { scope: Scope; records: readonly string[] }) {
-  const { report, error } = useReport("timeline", scope.input);
+  const { report, error } = useReport("timeline", { ...scope.input, most: 500, also: [...names] });
   const [other, setOther] = useState("");
   if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
   const others = report.records.filter((one) => one.file && !names.includes(one.record));

@@ -22,9 +22,12 @@ export function Timeline({ scope }: { scope: Scope }) {
     const pause = setTimeout(() => setSearch(text.trim()), 250);
     return () => clearTimeout(pause);
   }, [text]);
-  const hospitals = new Set(useReport("timeline", scope.input).report?.records.map((one) => one.hospital));
-  const { report, error } = useReport("timeline", search ? { ...scope.input, search } : scope.input);
-  const records = report?.records.filter((one) => !from || (from === own ? one.is_own : one.hospital === from));
+  const [most, setMost] = useKept("most", 500);
+  const hospitals = useReport("timeline", { ...scope.input, most: 500 }).report?.hospitals ?? [];
+  const only = { search: search || undefined, ...(from === own ? { own: true } : { hospital: from || undefined }) };
+  const { report, error } = useReport("timeline", { ...scope.input, most, ...only });
+  const records = report?.records;
+  const older = report?.older ?? 0;
   const stays = report?.stays.filter((one) => !from || one.hospital === from) ?? [];
   // A stay is above the records that were written during it.
   const rows = [
@@ -34,7 +37,7 @@ export function Timeline({ scope }: { scope: Scope }) {
   const options = [
     { value: "", label: say("all_hospitals") },
     { value: own, label: say("your_records") },
-    ...[...hospitals].map((value) => ({ value, label: hospitalName(value) })),
+    ...hospitals.map((value) => ({ value, label: hospitalName(value) })),
   ];
   return (
     <>
@@ -47,9 +50,9 @@ export function Timeline({ scope }: { scope: Scope }) {
       {records ? (
         <section class="panel timeline">
           <div class="heading">
-            <h2 aria-live="polite">{say("records", { n: records.length })}</h2>
+            <h2 aria-live="polite">{say("records", { n: records.length + older })}</h2>
           </div>
-          <List of={rows} step={40} keyOf={(one) => one.key} each={(one) => one.row} />
+          <List of={rows} step={40} keyOf={(one) => one.key} each={(one) => one.row} onMore={older > 0 ? () => setMost(2 * most) : undefined} />
         </section>
       ) : (
         !error && <Loading />
