@@ -108,7 +108,10 @@ class ChartRefresh {
       if (right.has_news) changed.insert(right.key.patient);
       if (is_thorough && right.has_unverified) unverified.insert({right.key.patient, right.key.hospital});
     }
-    for (const Identity& patient : changed) TRY_VOID(update_copies(patient, false));
+    for (const Identity& patient : changed) {
+      if (options_.extent == Extent::page && fetched_ >= roles::agent::largest_page) break;  // The next round goes on.
+      TRY_VOID(update_copies(patient, false));
+    }
     for (const RightKey& where : unverified) TRY_VOID(verify_copies(session_, where));
     return ask_grant_givers(session_, concerned_rights(), options_.extent);
   }
@@ -239,6 +242,7 @@ class ChartRefresh {
       if (reasons.insert(missing.why).second) troubles_.push_back(missing.why);
     }
     const std::uint64_t asked = share.wanted.size(), arrived = asked - fetched.missing.size();
+    fetched_ += arrived;
     progress_.add(share.loaded, wanted + share.coming, asked, arrived);
     return wanted > asked && arrived > 0 ? suppliers : fetched.postponed;
   }
@@ -278,6 +282,7 @@ class ChartRefresh {
   std::set<RightKey> concerned_;  // a round reads no other right
   std::map<Identity, std::vector<roles::CatalogueStamp>> stamps_;
   PageProgress progress_;
+  std::uint64_t fetched_ = 0;
   bool must_tidy_ = false;
 };
 

@@ -240,9 +240,9 @@ void label_unsent(DoctorChart& made, Language language) {
   }
 }
 
-// Rows know nothing of a deleted file, or of the copies of the doctor's own records.
+// The warning also stays for a record that no further page brings.
 bool is_urgently_missing(const ReadableRecord& one) {
-  return one.is_fhir && one.source.is_parsed() && one.source.feeds_chart() && one.is_fetchable(roles::agent::FetchCost::use) &&
+  return one.is_fhir && one.source.is_parsed() && one.source.feeds_chart() && one.file.empty() && !one.source.is_unconfirmed &&
          clinical::is_urgent(one.order.rank);
 }
 

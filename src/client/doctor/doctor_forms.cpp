@@ -162,6 +162,17 @@ Result<Reported<WriteOutput>> sign_allergy(DoctorSession& session, const Allergy
   });
 }
 
+// A form needs no old result, and an emergency would wait behind them.
+void load_urgent_records(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles) {
+  constexpr int most_pages = 64;
+  for (int page = 0; page < most_pages && refresh_page(session, patient, troubles, RefreshDepth::summary).has_more; ++page) {
+    const auto basis = roles::agent::chart_basis(session.step(), session.self().hospital(), patient, session.now());
+    const bool is_late = std::ranges::any_of(
+        basis.hospitals, [&](const auto& one) { return one.second.is_behind && session.late_since.contains(one.first); });
+    if (!basis.waiting.is_urgent && !is_late) return;
+  }
+}
+
 Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormInput& input) {
   TRY(const std::string medicine, field(session, "--medicine", input.medicine, Need::required));
   TRY(const std::string dosage, field(session, "--dosage", input.dosage, Need::required));
@@ -169,7 +180,7 @@ Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormI
   const auto make = [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); };
   TRY(const Identity patient, input.patient.read_identity(session));
   std::vector<std::string> unanswered;  // The chart names these hospitals.
-  refresh_chart(session, patient, unanswered);
+  load_urgent_records(session, patient, unanswered);
   const auto chart = check_may_read(session) ? chart_of(session, patient) : nullptr;
   const std::string unknown = clinical::Formatter(session.language()).say("Allergies not known: the chart cannot be read now."_t);
   Reported<WriteOutput> written;
@@ -216,7 +227,7 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
 // What only a lost record has ended is still current for other doctors.
 std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, const Identity& patient) {
   std::vector<std::string> troubles;
-  refresh_chart(session, patient, troubles);
+  load_urgent_records(session, patient, troubles);
   for (const std::string& trouble : troubles) session.tell(trouble);
   std::vector<ReadableRecord> records = readable_records(session, patient);
   std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.source.is_unconfirmed; });
@@ -244,7 +255,7 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   if (const std::uint64_t waiting = chart->basis.waiting.records; chart->basis.waiting.is_urgent) {
     chart.reset();
     std::vector<std::string> unanswered;  // The chart names these hospitals.
-    refresh_chart(session, patient, unanswered);
+    load_urgent_records(session, patient, unanswered);
     chart = chart_of(session, patient);
     if (kind == clinical::Kind::allergy && chart->basis.waiting.records < waiting) return session.fail(Phrase::form_allergy_changed);
   }

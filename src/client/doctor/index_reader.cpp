@@ -51,8 +51,9 @@ Result<void> IndexReader::read_first(roles::EmergencyCase& opened) {
 }
 
 Result<std::vector<IndexEntry>> IndexReader::read_next() {
+  constexpr std::uint32_t at_once = 1024;
   std::vector<roles::CaseHospital> none;
-  return read({}, none, next_ + roles::agent::first_page);
+  return read({}, none, next_ + std::min(at_once, next_));
 }
 
 bool IndexReader::is_at_end() const { return found_ >= count_ || next_ >= std::max(med::IndexLimits::entries, 4 * count_); }
@@ -113,12 +114,17 @@ Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& h
   roles::WriteSet step = session.step();
   const auto opened = step.get(roles::doctor_cases, htxu);
   if (!kept || !opened) return {};
+  // Entries under an earlier vault key are never found. The gap stays, since a long run of deleted ones looks the same.
+  constexpr int most_empty = 7;  // reads in a row, with over 4,096 ids
+  int empty = 0;
   for (IndexReader& index = *kept.mapped(); !index.is_at_end();) {
+    if (empty == most_empty) return session.write(step);
     auto entries = index.read_next();
     if (!entries) {
       session.tell(session.say(entries.error()));
       return session.write(step);
     }
+    empty = entries->empty() ? empty + 1 : 0;
     // A hospital that has listed only some pages may have fallen silent since.
     std::erase_if(*entries, [&](const IndexEntry& one) {
       const auto right = step.get(roles::agent::reader_rights, roles::agent::key_of(*opened, one.hospital));
