@@ -192,7 +192,7 @@ FhirResult<HttpResponse> DoctorFhirService::do_request(const Asked& asked, Sessi
   TRY_VOID(authorise(asked.bearer, request.language));
   session_.speak(request.language);
   try {
-    const auto asks = needs == SessionWork::Needs::network ? FhirChart::Asks::hospitals : FhirChart::Asks::nobody;
+    const auto asks = needs == SessionWork::Needs::network ? FhirChart::Asks::by_pages : FhirChart::Asks::nobody;
     if (request.body.empty()) return read_fhir(session_, request, asks);
     if (asked.is_gzip) {
       if (const auto done = inflate_body_file(request.body, most_posted(request.is_file)); !done)

@@ -127,6 +127,18 @@ bool awaits_listing(const AgentView& view, const Identity& patient) {
   });
 }
 
+// Returns whether it has fetched one page of a long history. A list grant is not split, since each of its requests spends a use.
+bool bring_one_page(DoctorSession& session, std::span<const ReadableRecord> wanted) {
+  if (wanted.size() <= roles::agent::largest_page) return false;
+  std::vector<ReadableRecord> page;
+  for (const ReadableRecord& one : wanted) {
+    if (page.size() == roles::agent::largest_page) break;
+    const auto right = session.step().get(roles::agent::reader_rights, one.fetch_by->right);
+    if (right && (right->grant.consent || !right->has_cost())) page.push_back(one);
+  }
+  return fetch_copies(session, page).missing.size() < page.size();
+}
+
 }  // namespace
 
 FhirChart::FhirChart(DoctorSession& session, const FhirRequest& request, Asks asks)
@@ -166,7 +178,10 @@ FhirResult<void> FhirChart::refresh() {
   if (stale.empty()) return {};
   if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
   std::vector<std::string> unanswered;  // The chart names these hospitals.
-  for (const Identity& patient : stale) refresh_chart(session_, patient, unanswered);
+  for (const Identity& patient : stale) {
+    if (refresh_page(session_, patient, unanswered, RefreshDepth::summary).has_more || awaits_listing(view_, patient))
+      refresh_chart(session_, patient, unanswered, RefreshDepth::rights);
+  }
   look_anew();
   return {};
 }
@@ -185,7 +200,8 @@ FhirResult<void> FhirChart::bring(const std::string& id) {
     return true;
   });
   if (!wanted.empty()) {
-    if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
+    if (asks_ == Asks::nobody || (asks_ == Asks::by_pages && bring_one_page(session_, wanted)))
+      return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
     fetched.missing.merge(fetch_copies(session_, wanted).missing);
     look_anew();
   }
