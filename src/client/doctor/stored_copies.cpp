@@ -83,7 +83,12 @@ Result<Reading> fetch_from(DoctorSession& session, const roles::agent::Supplier&
   while (!records.empty()) {
     const auto some = records.first(std::min(records.size(), most_records_at_once));
     TRY(ReceivedRecords received, fetch_authored(session, supplier.right, some));
-    records = records.subspan(received.answer ? some.size() : records.size());
+    records = records.subspan(some.size());
+    if (!received.answer) {
+      const MissingRecord first = received.missing.front();
+      for (const ReadableRecord* const one : std::exchange(records, {}))
+        received.missing.push_back({one->hospital, *one->place, one->title, first.why, first.reason});
+    }
     reading.add(std::move(received));
   }
   return reading;
