@@ -79,6 +79,19 @@ class ChartRefresh {
     }
   }
 
+  void spare_late_hospitals(std::vector<Right> rights) {
+    if (options_.extent != Extent::page) return;
+    std::erase_if(rights, [&](const Right& one) {
+      return options_.unreachable.contains(one.key.hospital) ||
+             (options_.is_background && one.listing.contact != roles::agent::Contact::none);
+    });
+    std::set<Identity> late = late_hospitals(session_, rights);
+    progress_.has_more = !late.empty();
+    options_.unreachable.merge(late);
+    // A round must not use up the seconds for which the doctor's first page leaves a hospital out.
+    if (options_.is_background && !rights.empty()) session_.late_since.clear();
+  }
+
   [[nodiscard]] std::vector<Right> concerned_rights() const {
     std::vector<Right> rights;
     for (const RightKey& key : concerned_) {
@@ -95,7 +108,10 @@ class ChartRefresh {
       if (right.has_news) changed.insert(right.key.patient);
       if (is_thorough && right.has_unverified) unverified.insert({right.key.patient, right.key.hospital});
     }
-    for (const Identity& patient : changed) TRY_VOID(update_copies(patient, false));
+    for (const Identity& patient : changed) {
+      if (options_.extent == Extent::page && fetched_ >= roles::agent::largest_page) break;  // The next round goes on.
+      TRY_VOID(update_copies(patient, false));
+    }
     for (const RightKey& where : unverified) TRY_VOID(verify_copies(session_, where));
     return ask_grant_givers(session_, concerned_rights(), options_.extent);
   }
@@ -151,6 +167,7 @@ class ChartRefresh {
 
   // Asks for new grants of the `open` patients in the same round trip.
   Result<void> list(std::vector<Right> rights, std::vector<Identity> open) {
+    spare_late_hospitals(rights);
     const Identity& home = session_.self().hospital();
     const bool is_home_there = !options_.unreachable.contains(home);
     if (!is_home_there) open.clear();
@@ -225,6 +242,7 @@ class ChartRefresh {
       if (reasons.insert(missing.why).second) troubles_.push_back(missing.why);
     }
     const std::uint64_t asked = share.wanted.size(), arrived = asked - fetched.missing.size();
+    fetched_ += arrived;
     progress_.add(share.loaded, wanted + share.coming, asked, arrived);
     return wanted > asked && arrived > 0 ? suppliers : fetched.postponed;
   }
@@ -264,6 +282,7 @@ class ChartRefresh {
   std::set<RightKey> concerned_;  // a round reads no other right
   std::map<Identity, std::vector<roles::CatalogueStamp>> stamps_;
   PageProgress progress_;
+  std::uint64_t fetched_ = 0;
   bool must_tidy_ = false;
 };
 
