@@ -66,7 +66,7 @@ wallet_unit(core chains
     front_desk representation
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
-    index_conflicts patient_devices replication shared_tables
+    index_conflicts retired_vaults patient_devices replication shared_tables
     record_queue
     author_reads consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports

@@ -17,6 +17,7 @@
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/record_queue.h"
+#include "core/roles/patient/retired_vaults.h"
 
 namespace caduceus {
 namespace {
@@ -154,6 +155,7 @@ class IndexRound {
     TRY(const bool knows_all, adopt_entries());
     if (!knows_all) return {};
     roles::WriteSet step = wallet_.step();
+    pat::sweep_retired_vaults(step, size_);
     pat::leave_out_replaced(step);
     std::vector<pat::HeldRecord> missing = pat::records_to_index(step);
     const std::size_t room = pat::room_in_index(step, size_);
@@ -318,7 +320,7 @@ bool is_published(const roles::WriteSet& step) {
 
 // Says whether nothing is left to do, as far as the wallet knows by itself.
 bool is_up_to_date(roles::WriteSet step) {
-  if (!pat::vault_of(step)->is_on_med || step.has_under(pat::calls, {})) return false;
+  if (!pat::vault_of(step)->is_on_med || step.has_under(pat::calls, {}) || step.has_under(pat::retired_vaults, {})) return false;
   if (pat::is_loading(step)) return true;
   pat::leave_out_replaced(step);  // the step is dropped
   return pat::count_outside_index(step) == 0 && pat::records_to_write_anew(step).empty() && pat::entries_to_delete(step).empty() &&
@@ -411,7 +413,7 @@ Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
   if (!pat::vault_of(step)) return {};
   static_cast<void>(look_at_records(wallet));  // Otherwise the newest records follow in a later round.
   TRY(const pat::IndexSize size, index_size(wallet));
-  pat::retire_unknown_entries(step, size);
+  pat::retire_vault(step, size);
   std::vector<pat::HeldRecord> all = pat::indexable_records(step);
   put_best_first(step, all, wall_clock());
   return {};

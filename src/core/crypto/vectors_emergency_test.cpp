@@ -78,6 +78,14 @@ class EmergencyVectors : public testing::Test {
   }
 };
 
+TEST_F(EmergencyVectors, the_list_mark) {
+  const Json& v = file.at("list_mark");
+  std::vector<Bytes32> marks(1, value_at<Bytes32>(v, "first"));
+  add_list_mark(marks, SecretKey(value_at<Bytes32>(v, "tau")));
+  EXPECT_EQ(to_hex(marks.at(1)), text_at(v, "mark"));
+  EXPECT_EQ(count_record_marks(marks), 1U);
+}
+
 TEST_F(EmergencyVectors, what_is_committed) {
   for (const char* which : {"open", "read"}) {
     SCOPED_TRACE(which);

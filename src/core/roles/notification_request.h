@@ -7,8 +7,8 @@
 namespace caduceus::roles {
 
 // All that a notification says. The last two are the patient's own wish, and no depositor's.
-enum class NotificationKind : Byte { request, record, emergency, answer, test, code };
-constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::code; }
+enum class NotificationKind : Byte { request, record, emergency, answer, test, code, card };
+constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::card; }
 
 using P256Point = ByteArray<65>;  // uncompressed
 

@@ -24,6 +24,7 @@ constexpr auto notification_texts = std::to_array<NotificationText>({
     {"answer", "Your report has been answered"_t, "Open Caduceus to read it."_t},
     {"test", "Notifications are working"_t, "This is the test that you asked for."_t},
     {"code", "Confirm your e-mail address"_t, "Enter this code in Caduceus: {0}. If you did not ask for it, ignore this message."_t},
+    {"card", "Check your emergency card"_t, "Your last change of card or fingerprint was not completed. Open Caduceus to finish it."_t},
 });
 
 const NotificationText& text_of(const roles::QueuedNotification& one) {

@@ -1,12 +1,20 @@
 #include "host/records/record_calls.h"
 
+#include "core/roles/hospital/hospital_notifications.h"
+
 namespace caduceus {
+namespace {
+
+bool is_slot_named(const ChainAccess& chains, const roles::KeptCalls& kept) {
+  return std::ranges::count(chains.keyslots_of(kept.request.calls.items.back().call.account), kept.slots.items.back()) > 0;
+}
+
+}  // namespace
 
 Checked<std::vector<med::SignedCall>> RecordCalls::missing(const roles::KeptCalls& kept) const {
   const ChainAccess& chains = context_.chains();
   const Call& last = kept.request.calls.items.back().call;
-  const bool is_named = std::ranges::count(chains.keyslots_of(last.account), kept.slots.items.back()) > 0;
-  if (!is_named && chains.fate_of_number(last) != ChainAccess::Fate::absent) return reject(Reject::call_number);
+  if (!is_slot_named(chains, kept) && chains.fate_of_number(last) != ChainAccess::Fate::absent) return reject(Reject::call_number);
   return chains.missing_calls(kept.request.calls.items);
 }
 
@@ -71,6 +79,8 @@ void RecordCalls::look_after_some() {
   for (const auto& [patient, kept] : some) {
     if (now > kept.until || context_.chains().fate_of_number(kept.request.calls.items.back().call) == ChainAccess::Fate::final) {
       step.erase(roles::kept_calls, patient);
+      if (!is_slot_named(context_.chains(), kept))
+        roles::raise_notification(step, context_.self(), patient, roles::NotificationKind::card, context_.now());
     } else if (auto calls = missing(kept); calls && !calls->empty()) {
       submit(*std::move(calls), [](Checked<void> /*verified*/) {});
     }

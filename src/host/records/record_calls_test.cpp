@@ -1,5 +1,6 @@
 #include "core/med/emr_index.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/kept_calls.h"
 #include "test/node/vault_world.h"
 
@@ -66,6 +67,24 @@ TEST_F(RecordCallsTest, refuses_a_change_that_it_cannot_complete) {
   chains_.fate = ChainAccess::Fate::in_block;
   EXPECT_EQ(hand_over(), name(Reject::call_number)) << "another device has used the number";
   EXPECT_FALSE(has_calls());
+}
+
+TEST_F(RecordCallsTest, notifies_the_patient_only_if_the_change_has_failed) {
+  roles::NotificationOffer offer;
+  offer.has_email = true;
+  roles::WriteSet step = holder(1).context().step();
+  ASSERT_TRUE(roles::manage_channels(step, offer, patient(), {roles::NotificationChannel{{"ann@example.org"}, {}, {"en"}}}, chains_.now));
+  holder(1).context().write(step, [] {});
+  const auto emails_once_final = [&](const Bytes32& named) {
+    chains_.fate = ChainAccess::Fate::absent;
+    EXPECT_EQ(hand_over(), "");
+    chains_.fate = ChainAccess::Fate::final;
+    chains_.named = {named};
+    EXPECT_EQ(submitted_after(1000), 0U);
+    return roles::due_notifications(holder(1).context().step(), 3, 1, chains_.now);
+  };
+  EXPECT_TRUE(emails_once_final(roles::hash_of_slot(slot_)).empty());
+  EXPECT_EQ(emails_once_final({1}).at(0).key.kind, roles::NotificationKind::card);
 }
 
 TEST_F(RecordCallsTest, a_second_change_does_not_displace_the_slot_of_the_first) {

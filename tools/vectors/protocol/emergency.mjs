@@ -25,6 +25,8 @@ export const requestedHash = (kind, asked) => (kind === kinds.open ? H(asked.pat
 
 /** What C finds in SUP */
 export const mark = (tau, doctor, ts3) => MAC(tau, doctor, u64(ts3));
+/** The last mark of a read request, under the hospital's token τ_A */
+export const listMark = (tau, first) => concat(Buffer.from('CADUCEUS-V1-LIST'), MAC(tau, 'list-mark', first).subarray(16));
 /** What shows A that B has τ_j, for this request only */
 export const tauMac = (tau, htxu, b_point, hospital) => MAC(tau, htxu, b_point, hospital);
 

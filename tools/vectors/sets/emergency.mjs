@@ -281,6 +281,7 @@ function answerVector(label, made, at) {
 }
 
 export default function emergency() {
+  const [tau, first] = [H('a list token'), reading.transaction.marks[0]];
   return {
     about:
       'Emergencies. open: the keyslot of one finger in vault.json, at the hospital of the doctor; read: two ' +
@@ -301,6 +302,7 @@ export default function emergency() {
     checked_at: asked,
     open: requestVector(opening),
     read: requestVector(reading),
+    list_mark: { tau, first, mark: protocol.listMark(tau, first) },
     refused_requests: refusedRequests(),
     refused_answers: refusedAnswers(),
     malformed_requests: malformedRequests(),

@@ -234,7 +234,7 @@ export const { say, tell, table } = wordsOf({
   // Emergencies.
   new_card_why: ["Your old card works until the new one does, in a few minutes. Print the new card, and change your lock screen. Your fingerprints stay.", "新卡将在几分钟后生效，在此之前旧卡仍可使用。请打印新卡并更换锁屏。您的指纹不受影响。"],
   card_is_lost: ["The old card is lost, or somebody else has it", "旧卡已丢失，或在他人手中"],
-  lost_card_why: ["Your old card, and every photo of it, stops working at once. For a few minutes no card works. Print the new card, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效，几分钟内将没有可用的急救卡。请打印新卡并更换锁屏。您的指纹不受影响。"],
+  lost_card_why: ["Your old card, and every photo of it, stops working at once. Keep this app open until the new card appears, or you will have none. It works a few minutes later. Print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。请保持本应用打开，直到显示新卡，否则您将没有急救卡。新卡显示几分钟后生效。请打印新卡并更换锁屏。您的指纹不受影响。"],
   card_waits: ["Your new card appears here once the hospitals have it. Keep this app open until then.", "医院收到新卡后，新卡会显示在这里。在此之前请保持本应用打开。"],
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital}的{doctor}通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],

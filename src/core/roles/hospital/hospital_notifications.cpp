@@ -103,7 +103,7 @@ class PatientChannels {
 
   void remove(const Bytes32& id) {
     std::erase_if(row_.channels.items, [&](const HeldChannel& one) { return one.id() == id; });
-    for (std::size_t kind = 0; kind < row_.paces.size(); ++kind) {
+    for (std::size_t kind = 0; is_known(static_cast<NotificationKind>(kind)); ++kind) {
       dequeue_notification(step_, {patient_, static_cast<NotificationKind>(kind), id});
     }
   }
@@ -154,7 +154,10 @@ class PatientChannels {
   }
 
  private:
-  NotificationPace& pace(NotificationKind kind) { return row_.paces.at(static_cast<std::size_t>(kind)); }
+  // The stored row has no pace for cards, so they share that of answers.
+  NotificationPace& pace(NotificationKind kind) {
+    return row_.paces.at(static_cast<std::size_t>(kind == NotificationKind::card ? NotificationKind::answer : kind));
+  }
 
   void settle_requests(NotificationState outcome) {
     for (auto& [doctor, state] : row_.requesters.items) {
@@ -229,7 +232,8 @@ void end_notifications(WriteSet& step, const Identity& patient) {
 
 void raise_notification(WriteSet& step, const Identity& depositor, const Identity& patient, NotificationKind kind, Time now) {
   const bool is_request = kind == NotificationKind::request;
-  if (kind > NotificationKind::answer || depositor.role != (is_request ? Role::doctor : Role::hospital)) return;
+  if (kind == NotificationKind::test || kind == NotificationKind::code || depositor.role != (is_request ? Role::doctor : Role::hospital))
+    return;
   if (!step.get(notified_patients, patient)) return;
   if (has_representation_ended(step, patient, now)) return end_notifications(step, patient);
   PatientChannels channels(step, patient);

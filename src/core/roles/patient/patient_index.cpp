@@ -85,12 +85,6 @@ std::size_t free_entries(const WriteSet& step, IndexSize size) {
   return excess_over(size.is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries, size.entries);
 }
 
-std::size_t count_index_rows(const WriteSet& step, TableId table) {
-  std::size_t count = 0;
-  step.for_each_bytes(table, {}, {}, [&](ByteView /*key*/, ByteView /*value*/) { return ++count > 0; });
-  return count;
-}
-
 // Writes entries in calls with numbers below `end`, until `most_bytes` wait.
 Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const RecordToIndex> records, std::uint64_t end,
                           std::size_t most_bytes) {
@@ -308,6 +302,12 @@ std::vector<HeldRecord> records_to_index(const WriteSet& step) {
   return all;
 }
 
+std::size_t count_index_rows(const WriteSet& step, TableId table) {
+  std::size_t count = 0;
+  step.for_each_bytes(table, {}, {}, [&](ByteView /*key*/, ByteView /*value*/) { return ++count > 0; });
+  return count;
+}
+
 std::size_t room_in_index(const WriteSet& step, IndexSize size) {
   const std::size_t unused = free_entries(step, size);
   const std::size_t of_first_page = excess_over(first_index_page, count_index_rows(step, indexed_records.id));
@@ -331,16 +331,6 @@ void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize siz
     if (!was_left_out) step.put(index_overflow, htxm, true);
     if (const auto entry = step.get(indexed_records, htxm)) make_old(step, vault->key, htxm, *entry);
   }
-}
-
-void retire_unknown_entries(WriteSet& step, IndexSize size) {
-  const auto vault = vault_of(step);
-  std::size_t known = 0;
-  for (const TableId table : {indexed_records.id, old_entries.id, hospital_entries.id}) known += count_index_rows(step, table);
-  if (!vault || size.entries <= known) return;
-  const std::size_t end = step.get(next_entry, only).value_or(0) + (size.entries - known);
-  for (std::uint32_t n = 0; n < end; ++n) step.put(old_entries, entry_id(vault->key, n), TransactionHash{});
-  for (const Identity& hospital : visited(step)) step.put(old_entries, hospital_entry_id(vault->key, hospital), TransactionHash{});
 }
 
 bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older) {

@@ -133,8 +133,7 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 [[nodiscard]] std::vector<HeldRecord> indexable_records(const WriteSet& step);
 // Takes these, the best first, and gives up those for which there will be no room. REQUIRES: no calls wait.
 void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize size);
-// Before begin_vault(), makes old entries of those under the present VK that this device may not know.
-void retire_unknown_entries(WriteSet& step, IndexSize size);
+[[nodiscard]] std::size_t count_index_rows(const WriteSet& step, TableId table);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
 [[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older = {});

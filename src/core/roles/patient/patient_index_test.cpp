@@ -2,6 +2,7 @@
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/patient/retired_vaults.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -587,10 +588,27 @@ TEST_F(CardChangeTest, entries_that_a_backup_lacks_are_adopted_in_pages) {
 
 TEST_F(CardChangeTest, entries_that_a_backup_lacks_are_deleted_after_a_change) {
   forget_entries();
-  change([](WriteSet& one) { retire_unknown_entries(one, {first_index_page + 1, true}); });
+  change([](WriteSet& one) { retire_vault(one, {first_index_page + 1, true}); });
   renew();
   mine();
   EXPECT_EQ(std::ranges::count_if(entries_to_delete(view()), [&](const EntryId& id) { return stored(id).has_value(); }), 65);
+}
+
+TEST_F(CardChangeTest, a_device_that_lost_the_old_entries_finds_them_by_the_retired_key) {
+  const auto sweep_and_forget = [&] {
+    change([](WriteSet& one) { sweep_retired_vaults(one, {130, true}); });
+    const std::vector<EntryId> ids = entries_to_delete(view());
+    for (const EntryId& id : ids) change([&](WriteSet& one) { one.erase(old_entries, id); });
+    return std::ranges::count_if(ids, [&](const EntryId& id) { return stored(id).has_value(); });
+  };
+  change([](WriteSet& one) { retire_vault(one, {65, true}); });
+  EXPECT_EQ(sweep_and_forget(), 0) << "this vault is still in use";
+  renew();
+  mine();
+  EXPECT_EQ(sweep_and_forget(), 65);
+  EXPECT_EQ(sweep_and_forget(), 65) << "from the key alone";
+  EXPECT_EQ(sweep_and_forget(), 0);
+  EXPECT_FALSE(view().has_under(retired_vaults, {}));
 }
 
 }  // namespace

@@ -25,6 +25,7 @@
   X(140, reported_accesses, backed_up, shared)                                                \
   X(75, disputes, backed_up, shared, 7)                                                       \
   X(76, disputes_by_hash, backed_up, shared, 8)                                               \
+  X(237, retired_vaults, backed_up, shared)                                                   \
   X(103, held_exclusions, backed_up, shared, 5)                                               \
   /* A backup would bring back a removed device, a cancelled code or an abandoned address. */ \
   X(153, devices, local, shared)                                                              \
@@ -73,6 +74,7 @@
   X(233, index_ranks, cache, per_device)                                                      \
   X(234, index_overflow, cache, per_device)                                                   \
   X(235, compared_entries, cache, per_device)                                                 \
+  X(238, swept_vaults, cache, per_device)                                                     \
   X(236, handed_change, cache, per_device)                                                    \
   X(176, held_entries, cache, per_device)                                                     \
   X(177, held_statement, cache, per_device)                                                   \

@@ -11,6 +11,7 @@
 #include "core/roles/patient/patient_notifications.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/patient_succession.h"
+#include "core/roles/patient/retired_vaults.h"
 
 namespace caduceus::roles::patient {
 namespace {
