@@ -97,6 +97,7 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
     const roles::ReaderView reader = reader_view(context_, request.licence.licence);
     auto handed = link ? roles::handed_token(context_.step(), request, reader, link->agreement.factors()) : std::nullopt;
     if (handed) read->handed = std::move(handed->token);
+    if (link) read->list_factor = catalogue_factor(link->agreement.factors());
     const auto lasts = [this, still, until = handed ? handed->until : Time(UINT64_MAX)]() -> Checked<void> {
       if (context_.now() >= until) return reject(Reject::emergency_expired);
       return still();

@@ -74,9 +74,6 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   }
   TRY_VOID(check_any_is_here(read.records));
   read.forms.takes_unbound = !step.get(retired_tokens, patient);
-  if (view.committed->marks.size() > read.records.size()) {
-    if (const auto link = active_visit_of(step, patient)) read.list_factor = catalogue_factor(link->agreement.factors());
-  }
   return read;
 }
 

@@ -41,7 +41,7 @@ struct EmergencyRead {
   RecordsAsked records;  // of a reading, in the request's order
   TokenForms forms;  // whoever asks MED adds the keyslots
   std::optional<SecretKey> handed{};  // likewise: handed_token()
-  std::optional<Secret<Scalar>> list_factor{};  // of τ_A, if the request has a list mark
+  std::optional<Secret<Scalar>> list_factor{};  // likewise: that of τ_A, for the list mark
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
 // A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.
