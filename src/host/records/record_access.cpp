@@ -1,8 +1,11 @@
 
 #include "host/records/record_access.h"
 
+#include <iostream>
+
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/hospital_backing.h"
 
 namespace caduceus {
 
@@ -121,7 +124,15 @@ Checked<void> EmergencyAccess::check(Rng& random) {
 }
 
 Checked<std::optional<roles::LogEntry>> EmergencyAccess::record(roles::WriteSet& step, Time now) {
-  return roles::record_emergency(step, request_, read_.memory, kept_, now);
+  const Identity& doctor = request_.licence.licence.doctor;
+  const auto is_alarming = [&] { return roles::count_patients_read(step, doctor, now) >= roles::alarming_backings; };
+  const bool was_alarming = is_alarming();
+  auto entry = roles::record_emergency(step, request_, read_.memory, kept_, now);
+  if (!was_alarming && is_alarming()) {
+    std::clog << "ALARM: " << to_string(doctor) << " has read the records of " << roles::alarming_backings
+              << " patients here in emergencies today: check them with caduceus hospital emergencies\n";
+  }
+  return entry;
 }
 
 Checked<Answer> EmergencyAccess::answer(std::span<const RecordBody* const> bodies) const {

@@ -42,6 +42,16 @@ std::vector<TransactionHash> unindexed_open_disputes(const WriteSet& step) {
   return all;
 }
 
+// Says how many read requests a doctor's last unlock still covers.
+struct ReadAllowance {
+  Time until;
+  std::uint32_t reads = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.until, self.reads); }
+};
+constexpr Table<Identity, ReadAllowance> read_allowances{hospital_table::read_allowances};
+constexpr Table<OpeningsKey, std::uint32_t> case_reads{hospital_table::case_reads};
+
 DoctorBackings backings_of(const WriteSet& step, const Identity& doctor) {
   return step.get(doctor_backings, doctor).value_or(DoctorBackings{});
 }
@@ -78,19 +88,34 @@ Checked<void> check_confirmation(const std::optional<G2>& key, bool is_required,
 }
 
 Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, EmergencyKind kind, Time now) {
-  DoctorBackings kept = backings_of(step, doctor);
-  std::optional<ReadAllowance>& allowance = kept.allowance.value;
-  const bool is_covered = kind == EmergencyKind::read && allowance && allowance->reads > 0 && now < allowance->until;
-  if (is_covered) {
-    --allowance->reads;
-  } else {
-    kept.backings = backings_today(kept, now) + 1;
-    if (kept.backings > most_backings_a_day) return reject(Reject::backing_limit);
-    kept.day = now.value() / day_length;
-    allowance = ReadAllowance{now + day_length, reads_of_unlock};
+  const ReadAllowance left = step.get(read_allowances, doctor).value_or(ReadAllowance{});
+  if (kind == EmergencyKind::read && left.reads > 0 && now < left.until) {
+    step.put(read_allowances, doctor, ReadAllowance{left.until, left.reads - 1});
+    return 0U;
   }
+  DoctorBackings kept = backings_of(step, doctor);
+  kept.backings = backings_today(kept, now) + 1;
+  if (kept.backings > most_backings_a_day) return reject(Reject::backing_limit);
+  kept.day = now.value() / day_length;
   step.put(doctor_backings, doctor, kept);
-  return is_covered ? 0U : kept.backings;
+  step.put(read_allowances, doctor, ReadAllowance{now + day_length, reads_of_unlock});
+  return kept.backings;
+}
+
+std::uint32_t count_patients_read(const WriteSet& step, const Identity& doctor, Time now) {
+  std::uint32_t count = 0;
+  step.for_each_under(case_reads, encode(std::pair(now.value() / day_length, doctor)),
+                      [&](const OpeningsKey& /*key*/, std::uint32_t /*reads*/) { return ++count > 0; });
+  return count;
+}
+
+Checked<void> count_read(WriteSet& step, const Identity& doctor, const Identity& patient, Time now) {
+  const OpeningsKey key{now.value() / day_length, doctor, patient};
+  const std::uint32_t reads = step.get(case_reads, key).value_or(0);
+  if (reads >= most_reads_of_case || (reads == 0 && count_patients_read(step, doctor, now) >= most_backings_a_day))
+    return reject(Reject::emergency_limit);
+  step.put(case_reads, key, reads + 1);
+  return {};
 }
 
 Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const DisputeWords& said,

@@ -21,22 +21,13 @@ constexpr std::uint32_t most_backings_a_day = 50;  // of a doctor
 constexpr std::uint32_t alarming_backings = 10;  // of a doctor, a day: the operator is told
 constexpr std::uint32_t reads_of_unlock = 255;  // of up to 256 records each
 
-// Says how many read requests a doctor's last unlock still covers.
-struct ReadAllowance {
-  Time until;
-  std::uint32_t reads = 0;
-
-  static auto fields(auto& self, auto visit) { return visit(self.until, self.reads); }
-};
-
 // What a hospital keeps of a doctor of its own.
 struct DoctorBackings {
   std::optional<G2> key;  // The public half of the key that his PIN opens.
   std::uint64_t day = 0;  // The day since 1970 on which the hospital last stood for him.
   std::uint32_t backings = 0;  // How many unlocks it counted on that day.
-  Tail<ReadAllowance> allowance{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.key, self.day, self.backings, self.allowance); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.day, self.backings); }
 };
 
 // Table 35: a doctor's entry under his identity. Under 0, which no identity begins with, stands whether emergencies
@@ -64,6 +55,12 @@ void reset_pin_key(WriteSet& step, const Identity& doctor);
 // Counts a request that the hospital is about to sign. A read beyond the allowance counts as another unlock. Returns the
 // unlock's number of the day, or 0 for a read within the allowance. Errors: Reject::backing_limit.
 [[nodiscard]] Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, EmergencyKind kind, Time now);
+
+// Only the storing hospital sees a read's patient. It bounds each case, and the cases of a doctor who reads with kept tokens.
+constexpr std::uint32_t most_reads_of_case = 1024;  // of one doctor and patient, a day
+// Errors: Reject::emergency_limit beyond that, or beyond most_backings_a_day patients.
+[[nodiscard]] Checked<void> count_read(WriteSet& step, const Identity& doctor, const Identity& patient, Time now);
+[[nodiscard]] std::uint32_t count_patients_read(const WriteSet& step, const Identity& doctor, Time now);
 
 struct HeldDispute {
   DisputeWords said;

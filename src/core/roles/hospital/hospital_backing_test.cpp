@@ -82,6 +82,18 @@ TEST_F(hospital_pins, an_allowance_lasts_over_midnight_for_a_day) {
   EXPECT_EQ(count_backing(step, lee, EmergencyKind::read, evening + 86'400'000), 1U);
 }
 
+TEST_F(hospital_pins, the_storing_hospital_bounds_each_case_and_the_patients_of_a_day) {
+  const Time now(20'000 * 86'400'000ULL);
+  const auto read_of = [&](std::uint32_t who, Time when) { return count_read(step, lee, {Role::patient, {std::to_string(who)}, 1}, when); };
+  for (std::uint32_t i = 0; i < most_reads_of_case; ++i) ASSERT_TRUE(read_of(0, now));
+  EXPECT_EQ(read_of(0, now).error(), Reject::emergency_limit);
+  EXPECT_EQ(count_patients_read(step, lee, now), 1U);
+  for (std::uint32_t i = 1; i < most_backings_a_day; ++i) ASSERT_TRUE(read_of(i, now));
+  EXPECT_EQ(read_of(most_backings_a_day, now).error(), Reject::emergency_limit);
+  EXPECT_TRUE(read_of(1, now));
+  EXPECT_TRUE(read_of(0, now + 86'400'000));
+}
+
 struct dispute_context : testing::Test, HospitalTables {
   dispute_context() {
     emergency.terms.kind = EmergencyKind::read;

@@ -1,6 +1,7 @@
 
 #include "core/roles/hospital/hospital_emergency.h"
 
+#include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
@@ -100,7 +101,8 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
                                                   const EmergencyMemory& to_persist, Time now) {
   if (to_persist.answered.items.size() == before.answered.items.size()) return std::nullopt;
   const Identity& patient = request.scope.patient;
-  if (request.kind == EmergencyKind::open) TRY_VOID(count_opening(step, request, now));
+  TRY_VOID(request.kind == EmergencyKind::open ? count_opening(step, request, now)
+                                               : count_read(step, request.licence.licence.doctor, patient, now));
   step.put(emergency_memories, request.htxu, to_persist);
   LogEntry entry = AccessLog(step).add(patient, request, now);
   announce(step, {patient, NewAccess{entry.number}}, NotificationKind::emergency);

@@ -48,6 +48,8 @@
   X(106, slot_cards, backed_up)                \
   X(107, awaited_slots, backed_up)             \
   X(108, comparison_attempts, backed_up)       \
+  X(110, read_allowances, backed_up)           \
+  X(111, case_reads, backed_up)                \
   X(112, kept_calls, backed_up)                \
   X(113, bound_keys, backed_up)                \
   X(114, excluded_subjects, backed_up)         \
