@@ -228,7 +228,7 @@ void Parties::store_newest_record() {
                                        made.note};
   roles::store_batch(step, {the_patient(), signer, terms.hospital}, std::span(&incoming, 1),
                      encryption_factors(people().links[one.hospital].factors(), place.batch, 1).value());
-  if (bug_ == "stale-catalogue" && version && one.replaces) step.put(roles::file_versions, the_patient(), *version);
+  if (bug_ == "stale-catalogue" && version && one.replaces) step.put(roles::file_versions, the_patient(), *version - 1);
   if (one.is_imported && bug_ != "follow-import") step.put(roles::imported_records, made.htxm, Byte{1});
   if (one.author) {
     Step own(*agents_.at(*one.author));
@@ -255,7 +255,9 @@ void Parties::analyse(WriteSet& step, const Identity& hospital) const {
     if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';
     return SecretBytes(as_bytes(json));
   };
+  const auto version = step.get(roles::file_versions, the_patient());
   CHECK(roles::analyse_file(step, hospital, the_patient(), read, now()).has_value());
+  if (bug_ == "stale-catalogue" && version) step.put(roles::file_versions, the_patient(), *version);
 }
 
 void Parties::erase(Id record) {

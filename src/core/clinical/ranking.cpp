@@ -43,6 +43,12 @@ std::uint64_t ranking_key(const Chart& chart, const Entry& entry) {
   return ranking_key(parts);
 }
 
+// Only keywords have no time. A record that was read and has nothing else is a letter, of which no summary is made.
+Rank capped_rank(const RankInput& record, const RankedEntry& entry) {
+  if (entry.time != 0 || record.is_unread) return entry.rank;
+  return entry.rank == Rank::allergy ? Rank::history : Rank::finished;
+}
+
 class RecordRanker {
  public:
   explicit RecordRanker(std::span<const RankInput> records) : records_(records), marks_(records.size()) {}
@@ -103,10 +109,11 @@ class RecordRanker {
       if (!records_[update.by].has_ended) (update.kind == UpdateKind::content ? contradicted : replaced).insert(update.position);
     }
     for (const RankedEntry& entry : records_[i].entries) {
-      if (entry.rank >= Rank::finished || replaced.contains(entry.position)) continue;
+      const Rank best = capped_rank(records_[i], entry);
+      if (best >= Rank::finished || replaced.contains(entry.position)) continue;
       const bool holds = !contradicted.contains(entry.position);
-      Newest& newest = newest_[holds ? entry.key : ~entry.key];
-      if (entry.time >= newest.time) newest = {entry.time, i, !holds && entry.rank == Rank::current ? Rank::history : entry.rank};
+      Newest& newest = newest_[holds && best == entry.rank ? entry.key : ~entry.key];
+      if (entry.time >= newest.time) newest = {entry.time, i, !holds && best == Rank::current ? Rank::history : best};
     }
   }
 

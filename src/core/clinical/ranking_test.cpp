@@ -88,7 +88,7 @@ TEST_F(RankingTest, TheUrgentRecordsDecideAllergiesAndMedicines) {
 }
 
 TEST_F(RankingTest, ALongCircleOfUpdatesPassesNoAllergy) {
-  const std::array entries{RankedEntry{0, Rank::allergy}};
+  const std::array entries{RankedEntry{0, Rank::allergy, 1, 1}};
   std::vector<RankInput> records(100'000);
   records.front().entries = entries;
   for (std::size_t i = 0; i < records.size(); ++i) records[i].updates.push_back({(i + 1) % records.size()});

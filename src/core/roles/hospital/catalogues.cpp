@@ -7,6 +7,7 @@
 #include "core/roles/hospital/catalogue_chain.h"
 #include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/file_ranking.h"
+#include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
@@ -41,7 +42,8 @@ std::map<Identity, RightReader> readers_of_right(const WriteSet& step, const Rig
 
 FileVersion file_version_of(const WriteSet& step, const KnownRight& right) {
   const Identity name = std::holds_alternative<KnownAuthor>(right.basis) ? file_name_of(step, right.patient) : right.patient;
-  return {name, step.get(file_versions, name).value_or(0)};
+  // After a downgrade, only the batches were counted.
+  return {name, step.get(file_versions, name).value_or(0) + step.get(batches_of_patients, name).value_or(0)};
 }
 
 const Policy* catalogue_policy_of(const KnownRight& right) {

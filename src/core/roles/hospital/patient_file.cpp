@@ -75,15 +75,10 @@ Medium medium_of(std::string_view media_type) {
 }
 
 clinical::RankedEntry keyword_entry_of(const HeldRecord& held, const RecordNote& note) {
-  using clinical::Rank;
   if (note.withdraws) return {};
   clinical::Texts keywords{held.title.value};
   for (const auto& word : note.keywords.items) keywords.push_back(word.value);
-  clinical::RankedEntry entry = clinical::entry_of_keywords(keywords);
-  // A summary is not made of letters, so they must not fill its first page.
-  if (medium_of(held.media_type.value) != Medium::fhir)
-    entry.rank = entry.rank == Rank::allergy ? Rank::history : std::max(entry.rank, Rank::finished);
-  return entry;
+  return clinical::entry_of_keywords(keywords);
 }
 
 FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
