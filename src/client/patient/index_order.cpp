@@ -16,17 +16,20 @@ constexpr roles::Table<TransactionHash, clinical::Rank> index_ranks{roles::patie
 clinical::Rank guessed_rank(const roles::WriteSet& step, const pat::HeldRecord& record) {
   std::vector<std::string> words = record_keywords(step, record);
   words.insert(words.begin(), record.notice.title.value);
-  return clinical::rank_by_keywords(words);
+  const clinical::Rank guess = clinical::rank_by_keywords(words);
+  return reads_as_fhir(step, record) ? guess : std::max(guess, clinical::Rank::history);
 }
 
 // An excluded record changes no rank, so the order of the index does not reveal it.
 void rank_for_index(roles::WriteSet& step, Time now) {
-  const PatientSummary summary = summary_of(step, {}, Language::english, now, pat::excluded_records(step));
+  PatientSummary summary = summary_of(step, {}, Language::english, now, pat::excluded_records(step));
+  for (std::size_t i = 0; i < summary.records.size(); ++i) {
+    clinical::Source& source = summary.chart.sources[i];
+    if (source.content != clinical::Content::fhir) source.keywords = record_keywords(step, summary.records[i]);
+  }
   for (const clinical::Ranked& one : clinical::rank_sources(summary.chart)) {
-    const pat::HeldRecord& record = summary.records[one.record];
-    const bool is_unread = summary.chart.sources[one.record].content != clinical::Content::fhir;
-    const clinical::Rank rank = is_unread ? std::min(one.rank, guessed_rank(step, record)) : one.rank;
-    if (step.get(index_ranks, record.htxm()) != rank) step.put(index_ranks, record.htxm(), rank);
+    const TransactionHash htxm = summary.records[one.record].htxm();
+    if (step.get(index_ranks, htxm) != one.rank) step.put(index_ranks, htxm, one.rank);
   }
 }
 
