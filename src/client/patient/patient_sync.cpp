@@ -113,7 +113,7 @@ Result<void> read_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
       return replicate(wallet, synced.troubles);
     }
     const auto& mail = std::get<MailList>(answer);
-    if (page == 0 && !mail.is_all) load_ahead_of_mail(wallet, pages, synced);
+    if (page == 0 && (!mail.is_all || mail.envelopes.items.size() > least_mailed_records)) load_ahead_of_mail(wallet, pages, synced);
     TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
     if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
