@@ -114,11 +114,10 @@ Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& h
   roles::WriteSet step = session.step();
   const auto opened = step.get(roles::doctor_cases, htxu);
   if (!kept || !opened) return {};
-  // Entries under an earlier vault key are never found. The gap stays, since a long run of deleted ones looks the same.
+  // Entries under an earlier vault key are never found, so a long run of absent ids counts as the end.
   constexpr int most_empty = 7;  // reads in a row, with over 4,096 ids
   int empty = 0;
-  for (IndexReader& index = *kept.mapped(); !index.is_at_end();) {
-    if (empty == most_empty) return session.write(step);
+  for (IndexReader& index = *kept.mapped(); !index.is_at_end() && empty < most_empty;) {
     auto entries = index.read_next();
     if (!entries) {
       session.tell(session.say(entries.error()));
