@@ -300,14 +300,19 @@ Result<std::vector<MblockHeader>> MedReader::headers(const MblockHeader& from, c
   return all;
 }
 
-Result<std::optional<Refusal>> MedReader::submit(const med::Item& item) {
-  std::optional<Refusal> refused;
-  TRY_VOID(ask_around([&](const AnchoredClient::Ask& node) -> Result<bool> {
-    TRY(const med::Response response, node(med::Submit{item}));
-    if (const auto* const refusal = std::get_if<Refusal>(&response)) refused = *refusal;
+Result<std::vector<Refusal>> MedReader::submit(std::span<const med::SignedCall> calls) {
+  std::vector<Refusal> refusals;
+  if (calls.empty()) return refusals;
+  std::vector<med::ClientRequest> requests(calls.size());
+  for (std::size_t i = 0; i < calls.size(); ++i) requests[i].request = med::Submit{calls[i]};
+  TRY_VOID(ask_around([&](const Asker& node) -> Result<bool> {
+    TRY(const auto answers, ask_all(node.node, requests));
+    for (const med::ClientResponse& answer : answers) {
+      if (const auto* const refusal = std::get_if<Refusal>(&answer.response)) refusals.push_back(*refusal);
+    }
     return false;
   }));
-  return refused;
+  return refusals;
 }
 
 }  // namespace caduceus

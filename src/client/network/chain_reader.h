@@ -92,8 +92,8 @@ class MedReader {
   [[nodiscard]] Result<std::vector<MblockHeader>> headers(const MblockHeader& from, const CommitProof& to);
   // Returns a final record's place, a certificate and the one path between them. Errors: nobody shows them.
   [[nodiscard]] Result<med::Places> short_proof(const TransactionHash& htxm);
-  // Hands an item to the first hospital that answers. Returns its refusal, if it refuses.
-  [[nodiscard]] Result<std::optional<Refusal>> submit(const med::Item& item);
+  // Hands calls to the first hospital that answers, all at once. Returns its refusals.
+  [[nodiscard]] Result<std::vector<Refusal>> submit(std::span<const med::SignedCall> calls);
 
   // Ends the connections, and forgets who was silent. The next reading is where the nodes are then.
   void leave();

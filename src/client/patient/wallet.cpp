@@ -253,13 +253,12 @@ Result<std::uint64_t> next_call(Wallet& wallet) {
 }
 
 Result<void> submit_calls(Wallet& wallet) {
-  for (const med::SignedCall& call : pat::calls_to_submit(wallet.step())) {
-    TRY(const auto refusal, wallet.med().submit(call));
-    if (!refusal) continue;
-    const std::string& reason = refusal->reason.value;
+  TRY(const auto refusals, wallet.med().submit(pat::calls_to_submit(wallet.step())));
+  for (const Refusal& refusal : refusals) {
+    const std::string& reason = refusal.reason.value;
     // The call waits there, is in a block already, or has no room yet.
     const bool is_known = reason == name(Reject::pool_known) || reason == name(Reject::call_number) || reason == name(Reject::pool_share);
-    if (!is_known) return wallet.fail(Phrase::refused_in_words, {wallet.say(Phrase::not_published), in_words(wallet.language(), *refusal)});
+    if (!is_known) return wallet.fail(Phrase::refused_in_words, {wallet.say(Phrase::not_published), in_words(wallet.language(), refusal)});
   }
   return {};
 }
