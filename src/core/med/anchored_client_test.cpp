@@ -113,6 +113,7 @@ TEST_F(anchored_client, a_nodes_word_makes_nothing_final) {
 TEST_F(anchored_client, false_certificates_proofs_and_work_are_named) {
   node.anchors.back() = TestCommittee(2).anchor(net, node.chain[6000], Height(6000));
   EXPECT_EQ(found(), "multi_signature_invalid");
+  node.anchors.pop_back();
   place.header = node.chain[6];
   EXPECT_EQ(found(), "merkle_root");
   place.header.target = {};
