@@ -220,9 +220,10 @@ Checked<void> RecordAnswers::read_ahead(Asked& asked) const {
   return roles::check_any_is_here(records);
 }
 
+// ConsentedAccess checks the coverage as it is now, so only a later change needs another check.
 RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& request) const {
   return [this, policy = request.policy, records = request.records, licence = request.licence.licence,
-          checked = std::optional<std::uint64_t>()]() mutable -> Checked<void> {
+          checked = context_.step().get(roles::file_versions, request.policy.patient).value_or(0)]() mutable -> Checked<void> {
     TRY_VOID(roles::check_in_force(context_.step(), policy, context_.now()));
     const std::uint64_t version = context_.step().get(roles::file_versions, policy.patient).value_or(0);
     if (version != checked) TRY_VOID(roles::check_covered(context_.step(), policy, records.items));
