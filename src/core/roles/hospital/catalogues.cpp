@@ -88,18 +88,26 @@ std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& co
   return items;
 }
 
+constexpr auto ending_rank = clinical::Rank::current;  // A reader may be showing that record.
+
+// A short file is analysed only on demand, so a new rank could tell that a withheld record has come. It fits one page anyway.
+clinical::Rank next_rank(const ChainItem& before, const ChainItem& item, bool is_short) {
+  if (!item.may_be_fetched()) return before.state == item.state ? before.rank : ending_rank;
+  return is_short && is_urgent(before.rank) ? before.rank : item.rank;
+}
+
 // Returns the items that differ from those of the chain.
 std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& cover, const std::vector<ChainChange>& chain) {
-  constexpr auto ending_rank = clinical::Rank::current;  // A reader may be showing that record.
   ListedItems listed(chain.size());
   for (const ChainChange& one : chain) {
     if (one.item.state != ItemState::gone) listed.emplace(one.item.htxm, &one.item);
   }
   if (chain.empty()) return ranked_items(file, cover, listed);
+  const bool is_short = listed.size() < outline_row_records;
   std::vector<ChainItem> changed;
   for (ChainItem& item : ranked_items(file, cover, listed)) {
     const auto before = listed.extract(item.htxm);
-    if (before && !item.may_be_fetched()) item.rank = before.mapped()->state == item.state ? before.mapped()->rank : ending_rank;
+    if (before) item.rank = next_rank(*before.mapped(), item, is_short);
     if (!before || *before.mapped() != item) changed.push_back(std::move(item));
   }
   for (const ChainChange& one : chain) {
