@@ -243,7 +243,11 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
   if (options.pages) load_first_pages(wallet, synced);
-  if (synced.is_first_page) return synced;
+  if (synced.is_first_page) {
+    refresh_own_entries(wallet, false, {});
+    refresh_names(wallet, true);
+    return synced;
+  }
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
   compare_with_hospitals(wallet, options, synced);

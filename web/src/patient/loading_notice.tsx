@@ -5,6 +5,7 @@ import { useReport } from "./operations.ts";
 
 export function LoadingNotice() {
   const { report: status } = useReport("status", { offline: true });
+  if (status?.last_sync === null && status.records === 0 && status.hospitals.length > 0) return <Progress text={say("loading_first")} />;
   if (!status?.records_waiting) return null;
   const all = status.records + status.records_waiting;
   return (

@@ -4,7 +4,7 @@ import { hear } from "../live.ts";
 import { say } from "../words/wallet.ts";
 import { family, shownPerson, subscriberOf } from "./family.ts";
 import type { Call, Outcome } from "./messages.ts";
-import { roundNow } from "./rounds.ts";
+import { isLoading, roundNow } from "./rounds.ts";
 import { unlockAgain } from "./unlock_again.tsx";
 import { answerOf } from "./wallet_worker.ts";
 
@@ -40,10 +40,18 @@ async function fhirDefinitions(): Promise<Uint8Array> {
 // The module knows operations as the command line does, with a space after a group: "emergency card", but "use-code".
 const commandName = (route: string) => route.replace(/^(document|emergency|error)-/, "$1 ");
 
+// A worker does one thing at a time, and checking the audit logs takes longer than loading the allergies.
+async function afterLoading(): Promise<void> {
+  const person = family.shown;
+  while (person && person === family.shown && isLoading(person)) await new Promise((done) => setTimeout(done, 250));
+  if (person !== family.shown) await new Promise(() => {}); // as in send()
+}
+
 export const wallet: Program = {
   unlockAgain,
   subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
+    if (name === "accesses" && !JSON.parse(json).offline) await afterLoading();
     const outcome = await send(commandName(name), json);
     if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundNow());
     return answerOf(outcome);

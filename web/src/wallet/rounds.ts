@@ -16,6 +16,7 @@ interface Rounds {
   report: string; // of the last one
   next: number; // by performance.now()
   pages: number; // doubles while records are loading, since every round redraws the screen
+  isLoading?: boolean; // the last one left records to load
   isRunning: boolean;
 }
 
@@ -49,8 +50,10 @@ async function round(person: Person, state: Rounds): Promise<number> {
     if (hasNews && person === family.shown) hear({ news: 0 });
     if (hasNews) await countWaiting(person);
     state.pages = report.loading ? Math.min(2 * state.pages, mostPages) : 1;
+    state.isLoading = report.loading;
     if (report.loading) return pauses.loading;
   } catch (error) {
+    state.isLoading = false;
     const [before] = person.troubles;
     const hasStopped = (error as CallError).status === 507;
     // A browser may say that it is offline although the hospital answers, so that only explains a failure.
@@ -76,6 +79,9 @@ async function roundIfDue(person: Person): Promise<void> {
   Object.assign(state, { isRunning: false, next: Math.min(state.next, performance.now() + pause) });
   if (shown() !== before) redraw();
 }
+
+// Before its first round, only a device that has never synced counts as loading.
+export const isLoading = (person: Person) => rounds.get(person)?.isLoading ?? !person.status?.last_sync;
 
 function hurry(person: Person): void {
   const state = rounds.get(person);
