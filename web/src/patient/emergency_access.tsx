@@ -8,7 +8,7 @@ import { Button, Card, Details, Dialog, Form, Notice, TextField } from "../parts
 import { isFinger } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { Concerns, isAlarm, sentenceOf } from "./accesses.tsx";
-import { joinPages } from "./looks.ts";
+import { joinPages, withoutRepeated } from "./looks.ts";
 import { type Access, call, type Dispute, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 
@@ -88,7 +88,7 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
       <p class="quiet">{[doctorSpeciality(whole.doctor), formatTime(whole.time)].filter(Boolean).join(" · ")}</p>
       <p>{tell("because", { reason: [...why].join(" · ") })}</p>
       {whole.opened_by && isFinger(whole.opened_by) && <p class="hint">{say("finger_may_differ")}</p>}
-      <Concerns of={accesses} />
+      <Concerns of={withoutRepeated(accesses)} />
       <Details summary={say("what_happened")}>
         <ol class="history">
           {steps.map((one) => (
