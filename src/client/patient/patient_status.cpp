@@ -6,6 +6,7 @@
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
@@ -86,7 +87,8 @@ struct WalletCounts {
   std::size_t records = 0, anchored = 0, questions = 0, grants = 0, unsent = 0;
   std::size_t records_waiting = 0;  // to be loaded
   bool urgent_waiting = false;  // allergies and medicines may be missing or out of date
-  CADUCEUS_KEYS(WalletCounts, records, anchored, questions, grants, unsent, records_waiting, urgent_waiting);
+  std::vector<std::string> unloaded_hospitals{};
+  CADUCEUS_KEYS(WalletCounts, records, anchored, questions, grants, unsent, records_waiting, urgent_waiting, unloaded_hospitals);
 };
 
 WalletCounts count(const roles::WriteSet& step) {
@@ -105,6 +107,9 @@ WalletCounts count(const roles::WriteSet& step) {
   const pat::LoadingState loading = pat::loading_state(step);
   counts.records_waiting = loading.waiting;
   counts.urgent_waiting = loading.lacks_urgent;
+  for (const Identity& hospital : pat::visited(step)) {
+    if (is_unloaded(step, hospital)) counts.unloaded_hospitals.push_back(short_name(hospital));
+  }
   return counts;
 }
 

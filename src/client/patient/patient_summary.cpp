@@ -99,6 +99,15 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
 std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, const Session* names) {
   std::vector<clinical::Coverage> all;
   if (std::string notice = loading_notice(step, language); !notice.empty()) all.push_back({std::move(notice), true});
+  const auto name_of = [&](const Identity& hospital) { return names != nullptr ? names->display_name(hospital) : short_name(hospital); };
+  for (const Identity& hospital : pat::visited(step)) {
+    if (!is_unloaded(step, hospital)) continue;
+    all.push_back(
+        {in_words(language,
+                  Failure("Your records at {0} are not on this device yet. Allergies and medicines may be missing or out of date.",
+                          {name_of(hospital)})),
+         true});
+  }
   const std::size_t missing = all.empty() ? pat::count_missing_indexed(step) : 0;
   if (missing > 0) {
     const Failure gap("Your emergency index names records that are missing here ({0}). Ask your hospitals whether they have lost data.",
@@ -107,12 +116,12 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   }
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
-    if (cursor.asked == Time(0)) continue;
+    if (cursor.asked == Time(0) || is_unloaded(step, hospital)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
     if (missing > 0 && !is_behind) continue;
-    all.push_back({say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up,
-                       {names != nullptr ? names->display_name(hospital) : short_name(hospital), to_text(cursor.complete)}),
-                   is_behind});
+    all.push_back(
+        {say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up, {name_of(hospital), to_text(cursor.complete)}),
+         is_behind});
   }
   return all;
 }

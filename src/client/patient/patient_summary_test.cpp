@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/operation/chart_report.h"
+#include "core/roles/patient/patient_history.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -51,6 +52,19 @@ TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
   EXPECT_TRUE(shown["problems"][0].value("when", "").starts_with("in a record of "));
   EXPECT_TRUE(shown["medicines"].empty());
   EXPECT_EQ(brief("left_out"), std::vector<std::string>{"letter|2020-01-02|st-mary:1.4"});
+}
+
+TEST_F(SummaryOfWallet, warns_of_a_hospital_that_was_never_loaded) {
+  visit();
+  const auto warns = [&](Time complete) {
+    change([&](WriteSet& one) {
+      note_catalogue_support(one, hospital_id, true);
+      one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, complete, {}});
+    });
+    return chart().dump().find("are not on this device yet") != std::string::npos;
+  };
+  EXPECT_TRUE(warns(Time(0)));
+  EXPECT_FALSE(warns(Sharing::now));
 }
 
 TEST_F(SummaryOfWallet, forgets_what_a_doctor_withdrew) {

@@ -80,6 +80,14 @@ std::string loading_notice(const roles::WriteSet& step, Language language) {
   return say(language, state.lacks_urgent ? Phrase::own_urgent_loading : Phrase::own_records_loading, {std::to_string(state.waiting)});
 }
 
+bool is_unloaded(const roles::WriteSet& step, const Identity& hospital) {
+  const auto cursor = step.get(pat::hospital_cursors, hospital);
+  if (!cursor || cursor->after || cursor->complete != Time(0) || pat::queue_at(step, hospital).has_begun) return false;
+  const auto recovery = pat::recovery_of(step);
+  if (recovery && std::ranges::count(recovery->to_tell.items, hospital) > 0) return true;
+  return pat::has_catalogue(step, hospital);
+}
+
 void announce_paging(Wallet& wallet, const Identity& hospital) {
   static_cast<void>(wallet.hospitals().exchange(hospital, consent_question(roles::AskOwnOrder{RecordPlace{UINT32_MAX, 1}})));
 }

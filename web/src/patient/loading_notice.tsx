@@ -1,17 +1,25 @@
 // Says on every page that this device does not have all records yet.
+import { formatList } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Notice, Progress } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
 import { useReport } from "./operations.ts";
 
 export function LoadingNotice() {
   const { report: status } = useReport("status", { offline: true });
-  if (status?.last_sync === null && status.records === 0 && status.hospitals.length > 0) return <Progress text={say("loading_first")} />;
-  if (!status?.records_waiting) return null;
+  if (!status) return null;
+  const hospitals = formatList(status.unloaded_hospitals.map(hospitalName));
   const all = status.records + status.records_waiting;
+  const isFirst = status.last_sync === null && all === 0 && status.hospitals.length > 0;
+  if (!hospitals && status.records_waiting === 0) return isFirst ? <Progress text={say("loading_first")} /> : null;
   return (
     <div class="app-news">
-      <Progress text={say("loading_records", { n: status.records, all })} part={status.records / all} />
-      {status.urgent_waiting && <Notice tone="warning">{say("loading_urgent")}</Notice>}
+      {status.records_waiting > 0 && <Progress text={say("loading_records", { n: status.records, all })} part={status.records / all} />}
+      {(status.urgent_waiting || hospitals) && (
+        <Notice tone="warning" title={hospitals && say("not_loaded", { hospitals })}>
+          {say("loading_urgent")}
+        </Notice>
+      )}
     </div>
   );
 }
