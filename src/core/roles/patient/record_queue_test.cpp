@@ -133,7 +133,7 @@ TEST_F(PagingWallet, shares_20000_records_in_one_grant) {
   for (const HeldRecord& one : records_of(view())) choice.chosen.insert(one.name());
   const auto given = must(give(choice));
   ASSERT_EQ(given.size(), 1U);
-  EXPECT_LT(encode(PackedTerms::of(*given[0].terms)).size(), 3000U);
+  EXPECT_LT(encode(PackedTerms::of(*given[0].terms).runs).size(), 3000U);
   EXPECT_EQ(encode(*view_of(view(), given[0].held).terms), encode(*given[0].terms));
 
   std::swap(choice.chosen, choice.withheld);
