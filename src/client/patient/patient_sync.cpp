@@ -243,7 +243,11 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
   if (options.pages) load_first_pages(wallet, synced);
-  if (synced.is_first_page) return synced;
+  if (synced.is_first_page) {
+    refresh_own_entries(wallet, false, {});
+    refresh_names(wallet, true);
+    return synced;
+  }
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
   compare_with_hospitals(wallet, options, synced);
@@ -357,7 +361,8 @@ struct PatientSyncInput {
   void declare(const Command& command) {
     command.add_option("--device", device, "This device's name in the list of your devices");
     command.add_flag("--stats", has_statistics, "With --json, also count the rows that the round reads, and its commits");
-    command.add_option("--pages", pages, "Load at most this many pages of records from each hospital, the most important first").positive();
+    command.add_option("--pages", pages, "Load at most this many batches of records from each hospital, the most important first")
+        .positive();
   }
 };
 
