@@ -1,5 +1,6 @@
 // The Emergency tab: whether a doctor could open the records now, and the one thing to do next.
 import type { ComponentChildren } from "preact";
+import { useRef } from "preact/hooks";
 import { inBrowser } from "../api.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
@@ -20,13 +21,16 @@ export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
   const { emergencies } = useHistory();
   const earlier = emergencies.filter((one) => !one.isWaiting);
+  // The card follows the state, and emergencies above them can fill a phone's screen.
+  const state = useRef<HTMLDivElement>(null);
+  const showChange = () => again().then(() => state.current?.scrollIntoView());
   return (
     <Page title={say("emergency")}>
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
-      {status && <State status={status} onChange={again} />}
-      {status?.has_biometrics && <EmergencyCard status={status} onChange={() => again().then(() => scrollTo(0, 0))} />}
+      <div ref={state}>{status && <State status={status} onChange={showChange} />}</div>
+      {status?.has_biometrics && <EmergencyCard status={status} onChange={showChange} />}
       <Menu>
         <MenuLink href={addressOf("emergency", "preview")} icon="eye" title={say("would_see")} />
         <MenuLink href={addressOf("emergency", "finger")} icon="person" title={say("fingers_title")} hint={say("find_title")} />
@@ -64,7 +68,11 @@ function State({ status, onChange }: Setup) {
   }
   if (status.not_in_index > 0) {
     const step = <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>;
-    return warning(say("almost_ready"), say("not_found_yet", { n: status.not_in_index }), step);
+    return (
+      <Card tone="good" title={say("access_works")} actions={step}>
+        <p role="status">{say("not_found_yet", { n: status.not_in_index })}</p>
+      </Card>
+    );
   }
   const lead = !status.locks.includes("card") ? "finger_lead" : status.locks.length === 1 ? "card_lead" : "emergency_lead";
   return (
