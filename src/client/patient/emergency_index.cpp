@@ -58,10 +58,26 @@ Result<std::vector<std::optional<SealedEntry>>> stored_entries(Wallet& wallet, s
   return entries;
 }
 
-Result<pat::IndexSize> index_size(Wallet& wallet) {
-  TRY(const auto index, stored_index(wallet));
-  TRY(const auto since, wallet.med().state(med::StateKey::extended()));
-  return pat::IndexSize{index ? index->entries : 0, since.has_value()};
+struct IndexHead {
+  std::optional<med::IndexRecord> record;
+  pat::IndexSize size;
+};
+Result<IndexHead> index_head(Wallet& wallet) {
+  TRY(const PatientAccount* const account, wallet.account());
+  const std::array keys{med::StateKey::storage(med::emr_index_name, med::index_record_key(account->key.identity.name.value)),
+                        med::StateKey::extended()};
+  TRY(const auto values, wallet.med().states(keys));
+  TRY(const auto record, index_value<med::IndexRecord>(wallet, values.front()));
+  return IndexHead{record, {record ? record->entries : 0, values.back().has_value()}};
+}
+
+Result<void> check_named_slot(Wallet& wallet, const std::optional<med::IndexRecord>& index) {
+  roles::WriteSet step = wallet.step();
+  const auto vault = pat::vault_of(step);
+  if (!vault->is_on_med || !index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
+  pat::remember_token_slot(step, index->slot->slot);
+  TRY_VOID(wallet.commit(step));
+  return wallet.fail(Phrase::newer_slot);
 }
 
 bool has_several_devices(const Wallet& wallet) { return pat::devices_of(wallet.step()).size() > 1; }
@@ -121,10 +137,10 @@ class IndexRound {
  public:
   static Result<IndexRound> begin(Wallet& wallet) {
     TRY(const std::uint64_t next, next_call(wallet));
-    TRY_VOID(check_slot(wallet));
-    TRY(const pat::IndexSize size, index_size(wallet));
+    TRY(const IndexHead head, index_head(wallet));
+    TRY_VOID(check_named_slot(wallet, head.record));
     TRY(const PatientAccount* const account, wallet.account());
-    return IndexRound(wallet, {wallet.net(), account->key, size.is_extended}, next, size);
+    return IndexRound(wallet, {wallet.net(), account->key, head.size.is_extended}, next, head.size);
   }
 
   // Takes a pending slot as far as it can go without a block.
@@ -388,11 +404,7 @@ Result<void> check_slot(Wallet& wallet) {
   const auto vault = pat::vault_of(wallet.step());
   if (!vault || !vault->is_on_med) return {};
   TRY(const auto index, stored_index(wallet));
-  if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
-  roles::WriteSet step = wallet.step();
-  pat::remember_token_slot(step, index->slot->slot);
-  TRY_VOID(wallet.commit(step));
-  return wallet.fail(Phrase::newer_slot);
+  return check_named_slot(wallet, index);
 }
 
 void look_for_custody(Wallet& wallet) {
@@ -412,8 +424,8 @@ Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
 Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
   if (!pat::vault_of(step)) return {};
   static_cast<void>(look_at_records(wallet));  // Otherwise the newest records follow in a later round.
-  TRY(const pat::IndexSize size, index_size(wallet));
-  pat::retire_vault(step, size);
+  TRY(const IndexHead head, index_head(wallet));
+  pat::retire_vault(step, head.size);
   std::vector<pat::HeldRecord> all = pat::indexable_records(step);
   put_best_first(step, all, wall_clock());
   return {};
@@ -435,11 +447,13 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (is_once && known.is_index_current && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
+  WalletVersion examined = 0;
   while (true) {
     TRY_VOID(make_round(wallet));
-    if (is_once || has_reached(wallet.step(), until)) return {};
+    const bool has_moved = wallet.has_changed(examined);
+    if (is_once || (has_moved && has_reached(wallet.step(), until))) return {};
     if (Clock::now() > end) return wallet.fail(Phrase::publish_slow);
-    const std::size_t missing = pat::count_outside_index(wallet.step());
+    const std::size_t missing = has_moved ? pat::count_outside_index(wallet.step()) : told.value_or(0);
     if (told != missing)
       wallet.tell(wallet.say(missing == 0 ? Phrase::chain_confirms : Phrase::index_is_written, {std::to_string(missing)}));
     told = missing;

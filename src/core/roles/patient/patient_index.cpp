@@ -129,8 +129,9 @@ void name_slot(CallMaker& maker, Vault& vault) {
 // withdraws, once MED has that one; and those that do nothing but withdraw another.
 std::set<TransactionHash> replaced_records(const WriteSet& step) {
   std::set<TransactionHash> all = excluded_records(step);
+  const bool has_losses = step.has_under(record_losses, {});
   step.for_each_under(held_records, {}, [&](const RecordName& /*name*/, const HeldRecord& record) {
-    if (record.erased || is_desk_notice(record.notice.terms.doctor) || is_resent(step, record)) all.insert(record.htxm());
+    if (record.erased || is_desk_notice(record.notice.terms.doctor) || (has_losses && is_resent(step, record))) all.insert(record.htxm());
     return true;
   });
   step.for_each_under(record_notes, {}, [&](const TransactionHash& later, const RecordNote& note) {
