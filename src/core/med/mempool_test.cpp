@@ -186,16 +186,17 @@ TEST_F(med_mempool, a_block_takes_what_came_first_and_nothing_that_clashes) {
   Mempool pool;
   const auto first = world.round(0, now, 0), clashes = world.round(0, now, 0), other = world.round(1, now, 0);
   for (const auto& one : {first, clashes, other}) ASSERT_TRUE(add(pool, one));
-  ASSERT_TRUE(add(pool, call(0, 1)));  // too early for this block
+  ASSERT_TRUE(add(pool, call(0, 2)));  // too early for this block
   ASSERT_TRUE(add(pool, call(0, 0)));
   const MedBody body = mine(pool);
   EXPECT_EQ(body.bundles.items, (std::vector{first.bundle, other.bundle}));
   ASSERT_EQ(body.calls.items.size(), 1U);
   EXPECT_EQ(body.calls.items[0].number, 0U);
   pool.sweep(state, next);
+  ASSERT_TRUE(add(pool, call(0, 1)));
   const MedBody later = mine(pool);
   EXPECT_TRUE(later.bundles.items.empty());
-  ASSERT_EQ(later.calls.items.size(), 1U);
+  ASSERT_EQ(later.calls.items.size(), 2U);
   EXPECT_EQ(later.calls.items[0].number, 1U);
 }
 
