@@ -39,6 +39,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
   const { isKnown, lacksName } = usePatient(patient);
   const { current, ended, questions, passedOn, isLoaded } = useGrants(patient);
   const { reading, isBusy, error } = useReading(patient);
+  const chart = useReport("chart", { ...scopeOf(patient).input, brief: true }).report?.summary;
   const unread = current.filter((one) => one.spends_uses && one.chosen > 0 && isUnread(one));
   const open = current.filter((one) => one.state === "in_force");
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
@@ -58,7 +59,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
     );
   return (
     <>
-      <ReadingProgress of={patient} text={say("fetching")} />
+      <ReadingProgress of={patient} text={say("fetching")} chart={current.some((one) => !one.spends_uses) ? chart : undefined} />
       <Troubles of={{ error, troubles: gaps }} />
       {reading && current.length > 0 && !isBusy && (
         <Missing of={reading.missing} again={open.length > 0 ? (records) => readGrants(patient, open, records) : undefined} />

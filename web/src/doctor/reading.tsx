@@ -1,7 +1,7 @@
 // What was read by a grant, or in an emergency. It stays while the page is open, so that whoever goes back and forth
 // asks no hospital again: each answer uses up a grant, and the patient sees each reading.
 import { useEffect, useState } from "preact/hooks";
-import type { FetchedRow, MissingRow, PageProgress, ReceivedRows } from "../api_types.ts";
+import type { DoctorSummary, FetchedRow, MissingRow, PageProgress, ReceivedRows } from "../api_types.ts";
 import { hear, heldReports, useProgress } from "../live.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Details, Messages, Notice, Progress } from "../parts/index.ts";
@@ -12,6 +12,7 @@ interface Kept {
   reading?: ReceivedRows;
   isBusy: boolean;
   error: string;
+  isAsking?: boolean; // for a page
   pages?: { loaded: number; total: number }; // while more of them follow
 }
 
@@ -45,6 +46,7 @@ export async function loadPages(key: string, sources: readonly NextPage[]): Prom
   const states = sources.map((next) => ({ next, has_more: true, loaded: 0, waiting: 0 }));
   const sum = (count: "loaded" | "waiting") => states.reduce((total, one) => total + one[count], 0);
   let drawn = 0;
+  change(key, { isAsking: true });
   try {
     for (;;) {
       for (const state of states.filter((one) => one.has_more)) {
@@ -61,7 +63,7 @@ export async function loadPages(key: string, sources: readonly NextPage[]): Prom
       hear({ news: 0 });
     }
   } finally {
-    change(key, { pages: undefined });
+    change(key, { isAsking: false, pages: undefined });
     if (heldReports.delete(key)) hear({ news: 0 });
   }
 }
@@ -75,8 +77,10 @@ export async function read(key: string, ...sources: NextPage[]): Promise<void> {
   hear({ news: 0 }); // the chart is asked for again, since it has more records now
 }
 
-export function ReadingProgress({ of: key, text }: { of: string; text: string }) {
-  const { pages, isBusy, progress } = useReading(key);
+// The agent may have loaded a first page by itself, so `chart` gives the numbers until the next one has come.
+export function ReadingProgress({ of: key, text, chart }: { of: string; text: string; chart?: DoctorSummary }) {
+  const { pages: counted, isAsking, isBusy, progress } = useReading(key);
+  const pages = counted ?? (isAsking && chart?.waiting && { loaded: chart.read, total: chart.read + chart.waiting });
   if (pages) return <Progress text={say("loading_more", pages)} part={pages.loaded / (pages.total || 1)} />;
   return isBusy ? <Progress text={progress || text} /> : null;
 }
