@@ -3,6 +3,7 @@
 #include <set>
 
 #include "client/doctor/readable_records.h"
+#include "client/words/refusals.h"
 
 namespace caduceus {
 namespace {
@@ -56,8 +57,14 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   std::vector<HospitalStanding> all;
   std::set<Identity> seen;
   const auto add = [&](const Identity& hospital, ListStateName state, Time as_of, Phrase phrase, std::size_t newer = 0) {
-    const std::string text = say(
-        language, phrase, {names != nullptr ? names->display_name(hospital) : hospital.name.value, to_text(as_of), std::to_string(newer)});
+    std::string text = say(language, phrase,
+                           {names != nullptr ? names->display_name(hospital) : hospital.name.value, to_text(as_of), std::to_string(newer)});
+    if (phrase == Phrase::list_no_answer)
+      text +=
+          " " +
+          in_words(
+              language,
+              Failure("Far more may be missing than is counted here: the patient's emergency index may be years old, or name only some."));
     if (seen.insert(hospital).second)
       all.push_back({hospital.name.value, state, as_of, {text, phrase != Phrase::list_answered && phrase != Phrase::list_answered_at}});
   };

@@ -4,6 +4,7 @@
 
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/names.h"
 #include "core/clinical/topics.h"
 
 namespace caduceus {
@@ -40,6 +41,24 @@ void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::ag
   } else if (one.is_behind || !is_said_by_case) {
     all.push_back({say(language, one.is_behind ? Phrase::chart_behind : Phrase::chart_as_of, {name, to_text(one.as_of)}), one.is_behind});
   }
+}
+
+// Returns the current medicines that an unread record names with another status, as in "(stopped) Warfarin".
+std::set<std::size_t> doubted_by_keywords(const clinical::Chart& chart) {
+  std::set<std::string> drugs;
+  for (const clinical::Source& source : chart.sources) {
+    if (!source.feeds_chart() || source.content != clinical::Content::not_fetched) continue;
+    for (const std::string& word : source.keywords) {
+      if (const std::size_t end = word.find(") "); word.starts_with('(') && end != std::string::npos)
+        drugs.insert(clinical::drug_word(word.substr(end + 2)));
+    }
+  }
+  drugs.erase("");
+  std::set<std::size_t> all;
+  for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) {
+    if (drugs.contains(clinical::drug_word(chart.entries[line.entry].name))) all.insert(line.entry);
+  }
+  return all;
 }
 
 }  // namespace
@@ -85,7 +104,9 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
   if (basis.waiting.is_urgent) chart.patient_warnings.push_back(say(chart.language, Phrase::chart_urgent_waiting));
   std::set<std::string> names;
-  for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) {
+  std::set<std::size_t> doubted = doubted_by_keywords(chart);
+  for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) doubted.insert(i);
+  for (const std::size_t i : doubted) {
     chart.entries[i].labels.push_back(say(chart.language, Phrase::chart_outdated_label));
     chart.entries[i].assessment = clinical::Assessment::doubtful;
     names.insert(shown_text(chart.entries[i].name, 80));

@@ -59,6 +59,20 @@ TEST_F(ChartCoverage, an_outdated_entry_is_named_in_the_banner_and_as_a_gap) {
   EXPECT_EQ(chart.patient_warnings, clinical::Texts{chart.coverage.at(0).text});
 }
 
+TEST_F(ChartCoverage, a_medicine_whose_stop_is_unread_may_be_outdated) {
+  basis.records.resize(2);
+  clinical::ChartInput input;
+  input.sources.resize(2);
+  input.sources[1].content = clinical::Content::not_fetched;
+  input.sources[1].keywords = {"(stopped) Warfarin"};
+  input.json_of = [](std::size_t /*source*/) {
+    return R"({"resourceType":"MedicationStatement","status":"active","medicationCodeableConcept":{"text":"Warfarin 5 mg"}})";
+  };
+  clinical::Chart chart = clinical::chart_of(input);
+  warn_of_outdated(chart, basis);
+  EXPECT_EQ(chart.coverage.at(0).text, "These entries may be outdated, so ask the patient: Warfarin 5 mg.");
+}
+
 TEST_F(ChartCoverage, the_cutoff_is_the_first_gap_in_the_language_of_its_reader) {
   at("h1").cutoff = march(5);
   const DoctorChart made = chart_of(std::vector<ReadableRecord>(), Language::chinese, march(20), said(Language::chinese));

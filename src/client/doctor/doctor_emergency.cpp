@@ -7,6 +7,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/doctor_renewals.h"
 #include "client/doctor/emergency_handover.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
@@ -220,6 +221,9 @@ Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& sess
 Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput& input) {
   TRY(const std::uint16_t reason, input.reason.read(session));
   TRY(const auto shown, presented(session, input));
+  const auto has_expired = [&] { return session.self().licence.licence.expires <= session.now(); };
+  if (has_expired()) static_cast<void>(take_renewals(session));
+  if (has_expired()) return session.refused(session.say(Phrase::the_licence), Reject::licence_expired);
   TRY(const PinOptions pin, input.pin.confirming(session));
   HospitalWatch watch(session.chains());
   MatchingReport matching;

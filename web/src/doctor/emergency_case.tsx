@@ -1,5 +1,5 @@
 // An open emergency of a patient who cannot speak: what can kill her first, then her records.
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { CaseEntryRow, CaseHospitalRow, CaseRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
@@ -97,6 +97,14 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const isPinInDoubt = !pins.has(of.case) || isPinRefused || error.includes("PIN");
   const withPin = (work: () => unknown) => () => (hasPin && isPinInDoubt ? setWaiting({ work }) : work());
   const retrieve = (records?: readonly string[]) => void withPin(() => readRecords(of.case, records))();
+  // Loading goes on by itself when a silent hospital has listed its records, unless that takes the PIN again.
+  const answered = of.hospitals.filter((one) => one.state === "answered").length;
+  const loadedFrom = useRef(answered);
+  useEffect(() => {
+    if (isBusy) return;
+    if (answered > loadedFrom.current && unread > 0 && !(hasPin && isPinInDoubt)) void readRecords(of.case);
+    loadedFrom.current = answered;
+  });
   const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
   const news = (
     <>

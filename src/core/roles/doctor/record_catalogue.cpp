@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/roles/doctor/catalogue_grants.h"
+#include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/rights_overview.h"
@@ -53,6 +54,14 @@ void note_ended_consent(WriteSet& step, Right right, Time now) {
   const std::pair where{right.key.patient, right.key.hospital};
   step.put(ended_consents, where, std::max(step.get(ended_consents, where).value_or(Time(0)), std::min(right.until, now)));
   put_right(step, right);
+}
+
+// Once all rights have expired, a later one brings every record anew, and marking them all as new would say nothing.
+void forget_look_without_rights(WriteSet& step, const Identity& patient) {
+  const auto is_own = [](const Right& one) { return one.kind == RightKind::authorship; };
+  auto look = step.get(chart_looks, patient);
+  if (look && std::exchange(look->had_records, false) && std::ranges::all_of(rights_of(step, patient), is_own))
+    step.put(chart_looks, patient, *look);
 }
 
 }  // namespace
@@ -262,6 +271,7 @@ void prune(WriteSet& step, Time now) {
   }
   for (const auto& [where, ids] : over) {
     for (Row& row : rows_beside(step, where)) prune_row(step, std::move(row), ids, emergencies);
+    forget_look_without_rights(step, where.patient);
   }
   Progress progress = progress_of(step);
   progress.has_stale_copies = false;
