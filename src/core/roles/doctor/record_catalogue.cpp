@@ -56,11 +56,11 @@ void note_ended_consent(WriteSet& step, Right right, Time now) {
   put_right(step, right);
 }
 
-// Once all rights have expired, a later one brings every record anew, and marking them all as new would say nothing.
-void forget_look_without_rights(WriteSet& step, const Identity& patient) {
-  const auto is_own = [](const Right& one) { return one.kind == RightKind::authorship; };
+// Once all rights are over, a later one brings every record anew, and marking them all as new would say nothing.
+void forget_look_without_rights(WriteSet& step, const Identity& patient, Time now) {
+  const auto is_own_or_over = [&](const Right& one) { return one.kind == RightKind::authorship || one.is_over(now); };
   auto look = step.get(chart_looks, patient);
-  if (look && std::exchange(look->had_records, false) && std::ranges::all_of(rights_of(step, patient), is_own))
+  if (look && std::exchange(look->had_records, false) && std::ranges::all_of(rights_of(step, patient), is_own_or_over))
     step.put(chart_looks, patient, *look);
 }
 
@@ -271,7 +271,7 @@ void prune(WriteSet& step, Time now) {
   }
   for (const auto& [where, ids] : over) {
     for (Row& row : rows_beside(step, where)) prune_row(step, std::move(row), ids, emergencies);
-    forget_look_without_rights(step, where.patient);
+    forget_look_without_rights(step, where.patient, now);
   }
   Progress progress = progress_of(step);
   progress.has_stale_copies = false;
