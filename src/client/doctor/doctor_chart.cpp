@@ -1,6 +1,8 @@
 // caduceus doctor chart, show, refresh, seen: what the doctor holds of a patient, and one record as it was written.
 #include "client/doctor/doctor_chart.h"
 
+#include <malloc.h>
+
 #include <future>
 #include <set>
 #include <thread>
@@ -246,6 +248,11 @@ bool is_urgently_missing(const ReadableRecord& one) {
          clinical::is_urgent(one.order.rank);
 }
 
+// Each thread's allocator keeps what a page or a report has freed, which would add to a large chart's memory.
+void return_free_memory(std::size_t records) {
+  if (records > roles::agent::largest_page) malloc_trim(0);
+}
+
 // A hospital's "as of" moves every minute, which is no reason to merge all entries again.
 void replace_coverage(DoctorChart& made, const std::vector<clinical::Coverage>& given) {
   std::vector<clinical::Coverage>& all = made.chart.coverage;
@@ -316,6 +323,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   const TokenTerms everybody;
   const ReaderTerms terms = ReaderTerms::of(session, everybody);
   auto basis = check_may_read(session) ? roles::agent::chart_basis(view, terms.hospital, patient, terms.now) : roles::agent::ChartBasis{};
+  return_free_memory(basis.records.size());
   if (emergency) basis.emergency = emergency;
   for (auto& [hospital, one] : basis.hospitals) {
     if (!emergency || !one.is_listed_in_emergency) continue;
@@ -352,6 +360,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     } else {
       const ParsedRecords parsed = earlier ? earlier->read : ParsedRecords();
       earlier.reset();
+      return_free_memory(records.size());
       made = chart_of(std::move(records), language, terms.now, std::move(coverage), parsed);
       warn_of_outdated(made.chart, basis);
       label_by_chart(session, patient, made.chart);

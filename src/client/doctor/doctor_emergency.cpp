@@ -354,7 +354,7 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
   if (!input.page.is_set) report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);
   progress.say(session, report);
   report.say("");
-  add_records(session, reading.records, report);
+  if (!progress.has_more) add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
   return report;
 }

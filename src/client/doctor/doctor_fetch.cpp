@@ -340,6 +340,28 @@ Result<Reported<FetchOutput>> repeat(DoctorSession& session, const FetchInput& i
   return report;
 }
 
+// Lists the grant's next page, unless its first one has just been listed and not read.
+Result<void> list_next_page(DoctorSession& session, UsedGrant& grant) {
+  constexpr std::uint64_t just_listed = 15'000;  // ms
+  const auto right = session.step().get(roles::agent::reader_rights, grant.right);
+  if (right && !right->is_used && right->listing.is_loading() && distance(right->listing.as_of, session.now()) < just_listed) return {};
+  grant.extent = roles::agent::Extent::page;
+  TRY_VOID(list_grant(session, grant));
+  return {};
+}
+
+// While more pages are coming, only the listed records count, however many are chosen.
+std::vector<roles::agent::GrantedRecord> records_so_far(const DoctorSession& session, const UsedGrant& grant, std::uint64_t coming) {
+  if (coming == 0) return roles::agent::granted_records(session.step(), grant.content.grant.policy.id);
+  std::vector<roles::agent::GrantedRecord> all;
+  for (roles::agent::Row& row : roles::agent::rows_beside(session.step(), grant.right)) {
+    const roles::agent::Cover& cover = row.cover(grant.right.id);
+    if (cover.standing == roles::agent::Standing::listed && (cover.is_chosen || !row.has_ended()))
+      all.push_back({row.key.place, {}, cover, cover.order, std::move(row.copies.items)});
+  }
+  return all;
+}
+
 // Returns nothing if no page is left, and for a list grant, of which every request spends a use.
 Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::GrantId& id, const std::filesystem::path& out,
                                           PageProgress& progress) {
@@ -350,21 +372,20 @@ Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::G
   if (!grant.catalogue) return std::nullopt;
   const Policy& policy = grant.content.grant.policy;
   connect_for_fetch(session, policy);
-  grant.extent = roles::agent::Extent::page;
-  TRY_VOID(list_grant(session, grant));
+  TRY_VOID(list_next_page(session, grant));
   const std::uint64_t coming = session.now() < policy.expires ? grant.listing(session).coming() : 0;
   const auto history = session.step().get(roles::doctor_grant_histories, id).value_or(roles::GrantHistory{});
   std::vector<roles::agent::GrantedRecord> page;
   std::vector<RecordPlace> lost;
   std::uint64_t loaded = 0;
-  for (roles::agent::GrantedRecord& one : roles::agent::granted_records(session.step(), id)) {
+  for (roles::agent::GrantedRecord& one : records_so_far(session, grant, coming)) {
     const roles::agent::Cover& cover = one.cover;
     const bool may_come = !cover.was_missed && (!cover.position || history.has_use(*cover.position, policy.uses));
     if (has_file(one.copies, &grant.right.id)) {
       ++loaded;
     } else if (cover.standing > Standing::listed) {
       lost.push_back(one.place);
-    } else if (may_come && (coming == 0 || cover.standing == Standing::listed)) {
+    } else if (may_come) {
       page.push_back(std::move(one));
     }
   }
@@ -406,8 +427,9 @@ Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& in
   PageProgress progress;
   TRY(const auto page, input.page.is_set ? fetch_page(session, id, input.out, progress) : Result<std::optional<Reading>>());
   if (!page) return fetch_whole(session, input, id, std::move(report));
-  report = with_reading(session, *page, false, std::move(report));
-  report.output.progress = {progress};
+  report.output = {received_rows(session, page->records, page->missing), false, {}, {progress}};
+  report.missing = what_is_missing(session, page->missing);
+  if (!progress.has_more) add_records(session, page->records, report);
   progress.say(session, report);
   return report;
 }

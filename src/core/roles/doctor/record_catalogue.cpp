@@ -131,6 +131,7 @@ void put_row(WriteSet& step, Row row) {
   } else {
     count_change(step);
   }
+  if (before.key.patient == row.key.patient) return step.put(reader_rows, row.key, row);  // Its id is indexed.
   store_row(step, row);
 }
 
