@@ -418,6 +418,7 @@ TEST_F(ReaderRows, a_partly_listed_emergency_overrules_no_earlier_one) {
 }
 
 TEST_F(ReaderRows, an_idle_round_reads_one_row_however_many_grants_there_are) {
+  points.policy.not_before = Time(now.value() - 100);  // Each grant begins a millisecond after the one before.
   std::vector<CatalogueStamp> stamps;
   for (const std::size_t size : {3U, 30U}) {
     while (stamps.size() < size) {
