@@ -7,6 +7,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/doctor_renewals.h"
 #include "client/doctor/emergency_handover.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
@@ -220,6 +221,9 @@ Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& sess
 Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput& input) {
   TRY(const std::uint16_t reason, input.reason.read(session));
   TRY(const auto shown, presented(session, input));
+  const auto has_expired = [&] { return session.self().licence.licence.expires <= session.now(); };
+  if (has_expired()) static_cast<void>(take_renewals(session));
+  if (has_expired()) return session.refused(session.say(Phrase::the_licence), Reject::licence_expired);
   TRY(const PinOptions pin, input.pin.confirming(session));
   HospitalWatch watch(session.chains());
   MatchingReport matching;
@@ -350,7 +354,7 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
   if (!input.page.is_set) report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);
   progress.say(session, report);
   report.say("");
-  add_records(session, reading.records, report);
+  if (!progress.has_more) add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
   return report;
 }
