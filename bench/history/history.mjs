@@ -62,31 +62,29 @@ function print(name, figures) {
 }
 
 async function measure(net, rows, { sizes, grants, days }) {
-  const floorOf = (records) => net.step('floor', net.path('past', walletOf(records)));
   if (rows.includes('proof')) {
     const proof = await net.step('proof');
     print('proof', { days, ...proof });
     assert.equal(proof.requests, 1, 'the client had to load headers');
   }
-  if (rows.includes('idle_doctor')) print('idle_doctor', { ...(await idleDoctor(net, grants)), pairing_ms: (await floorOf(1)).pairing_ms });
+  if (rows.includes('idle_doctor')) print('idle_doctor', await idleDoctor(net, grants));
 
   const smaller = new Map(); // each row's figures at the size before
   const report = async (records, name, figures) => {
     if (records === 1) return;
-    const { pairing_ms, floor_ms } = await floorOf(records);
-    const cpu_ms = figures.client_ms + figures.hospitals_ms;
-    const each = (ms) => ms / pairing_ms / records;
+    const floor_ms = await net.step('floor', net.path('past', walletOf(records)));
+    const pairings = (figures.client_ms + figures.hospitals_ms) / figures.pairing_ms;
+    const each = (ms) => ms / figures.pairing_ms / records;
     const before = smaller.get(name);
-    smaller.set(name, { cpu_ms, ...figures });
+    smaller.set(name, { pairings, ...figures });
     print(name, {
       records,
       ...figures,
-      pairing_ms,
       floor_ms,
-      pairings_each: each(cpu_ms),
+      pairings_each: pairings / records,
       client_pairings_each: each(figures.client_ms),
       floor_pairings_each: each(floor_ms),
-      cpu_growth: before && cpu_ms / before.cpu_ms,
+      cpu_growth: before && pairings / before.pairings,
       wall_growth: before?.wall_ms && figures.wall_ms / before.wall_ms,
     });
   };
@@ -106,8 +104,9 @@ try {
   } else {
     process.env.LD_PRELOAD = [join(build, 'test', 'libcheap_argon2.so'), process.env.LD_PRELOAD].filter(Boolean).join(':');
     net = new OldNetwork({ dir: mkdtempSync(join(tmpdir(), 'history-')), build, port: portsOfMyOwn() });
-    for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => net.reset().finally(() => process.exit(1)));
-    await measure(net, options.rows, await prepare(net, options));
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => net.reset().finally(() => process.exit(1)));
+    const past = await prepare(net, options);
+    await net.timingPairings(() => measure(net, options.rows, past));
   }
 } catch (error) {
   console.error(net ? error : `caduceus-lab: ${error.message}\n${usage}`);

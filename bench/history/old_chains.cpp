@@ -27,7 +27,7 @@ std::map<std::uint64_t, MedBody> planned_bodies(const HistoryPlan& plan) {
 
 void grow_old_chains(const HistoryPlan& plan, CertifiedSup& sup, store::Store& disk) {
   using Columns = MedStore::Columns;
-  constexpr Bytes32 live_target{0, 0, 0x20};  // 2^19 hashes; new blocks inherit it from the last old one
+  constexpr Bytes32 live_target{0, 0, 0x80};  // 2^17 hashes; new blocks inherit it from the last old one
   const std::uint64_t last = plan.at("blocks");
   const std::map<std::uint64_t, MedBody> bodies = planned_bodies(plan);
   const MedBody empty;

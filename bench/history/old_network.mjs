@@ -1,8 +1,10 @@
 // Builds a network with production's timing and a past: a long MED, patients whose wallets were closed while their records
 // arrived, and a doctor with many grants. Its one miner runs only when it is asked to.
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DoctorApp } from '../../test/e2e/history/doctor_app.mjs';
 import { until } from '../../test/e2e/newcomers.mjs';
@@ -23,6 +25,8 @@ export function cpuOf(pid, { children = false } = {}) {
 }
 
 export class OldNetwork extends Devnet {
+  pairings = []; // ms
+
   get servers() {
     return [...super.servers, ...Object.keys(doctors).map((name) => `${name}.agent`)];
   }
@@ -49,6 +53,13 @@ export class OldNetwork extends Devnet {
     });
     assert.equal(status, 0, err);
     return json;
+  }
+
+  /** Times pairings beside `work`, into `this.pairings`. A shared machine's speed changes from second to second. */
+  timingPairings(work) {
+    const timer = spawn(join(this.build, 'caduceus-lab'), ['bench', 'history-step', 'pairings']);
+    createInterface(timer.stdout).on('line', (line) => this.pairings.push(Number(line)));
+    return work().finally(() => timer.kill());
   }
 
   // A node's threads never end, so their clocks can be added up, which are finer than the 10 ms of cpuOf().

@@ -1,5 +1,6 @@
-// Measures what no command of the product shows: the floor, and the size of a proof.
+// Measures what no command of the product shows: the floor, a pairing, and the size of a proof.
 #include <ctime>
+#include <thread>
 
 #include "bench/history/plan.h"
 #include "bench/history/steps.h"
@@ -12,12 +13,14 @@
 namespace caduceus::bench {
 namespace {
 
+double cpu_ms_since(std::clock_t begin) { return 1e3 * static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC; }
+
 // Returns the mean over a quarter of a second. The commands that it is compared with cannot pick their best round either.
 double mean_cpu_ms(const std::function<void()>& work) {
   const std::clock_t begin = std::clock();
   std::size_t calls = 0;
-  for (; std::clock() - begin < CLOCKS_PER_SEC / 4; ++calls) work();
-  return 1e3 * static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC / static_cast<double>(calls);
+  for (; cpu_ms_since(begin) < 250; ++calls) work();
+  return cpu_ms_since(begin) / static_cast<double>(calls);
 }
 
 void chart_local_files(const std::vector<std::filesystem::path>& files) {
@@ -40,11 +43,20 @@ void chart_local_files(const std::vector<std::filesystem::path>& files) {
 void print_floor(const std::filesystem::path& records) {
   std::vector<std::filesystem::path> files(std::filesystem::directory_iterator(records), std::filesystem::directory_iterator{});
   std::ranges::sort(files);
+  std::cout << mean_cpu_ms([&] { chart_local_files(files); }) << '\n';
+}
+
+void print_pairings() {
   SeededRng rng(1);
   const G1 p = Scalar::random(rng) * G1::generator();
   const G2 q = Scalar::random(rng) * G2::generator();
-  const double pairing_ms = mean_cpu_ms([&] { CHECK(!pairing(p, q).is_one()); });
-  std::cout << nlohmann::json{{"pairing_ms", pairing_ms}, {"floor_ms", mean_cpu_ms([&] { chart_local_files(files); })}} << '\n';
+  while (std::cout) {
+    CHECK(!pairing(p, q).is_one());  // warms the caches
+    const std::clock_t begin = std::clock();
+    CHECK(!pairing(p, q).is_one());
+    std::cout << cpu_ms_since(begin) << '\n' << std::flush;
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  }
 }
 
 void print_oldest_proof(const std::filesystem::path& network) {

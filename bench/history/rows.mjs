@@ -17,7 +17,11 @@ function stopwatch(net, agent) {
     wall_ms: performance.now(),
   });
   const start = now();
-  return () => Object.fromEntries(Object.entries(now()).map(([key, value]) => [key, value - start[key]]));
+  const first = Math.max(0, net.pairings.length - 1);
+  return () => ({
+    ...Object.fromEntries(Object.entries(now()).map(([key, value]) => [key, value - start[key]])),
+    pairing_ms: net.pairings.slice(first).reduce((sum, ms) => sum + ms, 0) / (net.pairings.length - first),
+  });
 }
 
 /** The rows of one patient, in the order in which they have to run: the wallet is closed until `sync`. */
@@ -37,7 +41,7 @@ export class PatientRows {
     const first = spent();
     assert.deepEqual(namesOf(medicines), this.records > 1 ? ['Ramipril'] : []);
     await app.wholeChart(loading, this.records);
-    const whole = spent();
+    const whole = { ...spent(), agent_mb: app.peakMegabytes };
     for (const tab of ['timeline', 'results', 'chart']) await app.call(tab, { ...loading.scope, offline: true });
     await this.report(`${name}.first_screen`, { ...first, shown: read });
     await this.report(`${name}.fetch_and_chart`, { ...whole, agent_peak_mb: app.peakMegabytes });
@@ -93,7 +97,7 @@ export class PatientRows {
     const status = () => net.of('h1', 'hospital', 'status');
     const finalHeight = () => until('the block is final', () => status().then(({ med, med_final }) => med === med_final && med));
     const open = ['doctor', 'emergency', 'open', '--page', '--card', net.path('new.card'), '--reason', '1', ...net.withPin];
-    await net.mining(10, () => this.#patient('publish', '--patience', '1800'));
+    await net.mining(30, () => this.#patient('publish', '--patience', '1800'));
     await net.untilQuiet();
     const shownAt = await finalHeight();
     const spent = stopwatch(net);
@@ -103,7 +107,7 @@ export class PatientRows {
     for (let opened; opened?.status !== 0; opened = await net.attemptOf(emergencyDoctor, ...open)) {
       assert(height < shownAt + 25, `the new card does not work: ${opened?.err}`);
       // The miner may find a block before it has the calls, so the count can be too high.
-      await net.mining(1, () => until('a block is mined', async () => (await status()).med > height));
+      await net.mining(2, () => until('a block is mined', async () => (await status()).med > height));
       height = await finalHeight();
     }
     await this.report('card', { ...cost, blocks: height - shownAt });
@@ -132,10 +136,11 @@ export async function idleDoctor(net, grants) {
     assert.equal((await net.of(doctor, 'doctor', 'sync')).grants, expected);
     for (const key of ['client_ms', 'hospitals_ms']) mean[prefix + key] += spent()[key] / turns;
   };
+  const throughout = stopwatch(net);
   for (let turn = 0; turn < turns; ++turn) {
     await sync(oldDoctor, grants, '');
     await sync(consentedDoctor, 0, 'bare_');
   }
   const ratio_with_hospitals = (mean.client_ms + mean.hospitals_ms) / (mean.bare_client_ms + mean.bare_hospitals_ms);
-  return { grants, ...mean, ratio: mean.client_ms / mean.bare_client_ms, ratio_with_hospitals };
+  return { grants, ...mean, pairing_ms: throughout().pairing_ms, ratio: mean.client_ms / mean.bare_client_ms, ratio_with_hospitals };
 }

@@ -156,6 +156,7 @@ void add_bench_history(CLI::App& parent, int& status) {
   add("people", bench::write_old_people);
   add("floor", bench::print_floor);
   add("proof", bench::print_oldest_proof);
+  steps.add_subcommand("pairings")->callback(bench::print_pairings);
 }
 
 void add_bench_biometrics(CLI::App& parent) {
