@@ -41,10 +41,9 @@ export class PatientRows {
     const first = spent();
     assert.deepEqual(namesOf(medicines), this.records > 1 ? ['Ramipril'] : []);
     await app.wholeChart(loading, this.records);
-    const whole = { ...spent(), agent_mb: app.peakMegabytes };
-    for (const tab of ['timeline', 'results', 'chart']) await app.call(tab, { ...loading.scope, offline: true });
+    const whole = { ...spent(), agent_peak_mb: await app.openTabs(loading) };
     await this.report(`${name}.first_screen`, { ...first, shown: read });
-    await this.report(`${name}.fetch_and_chart`, { ...whole, agent_peak_mb: app.peakMegabytes });
+    await this.report(`${name}.fetch_and_chart`, whole);
   }
 
   emergency() {

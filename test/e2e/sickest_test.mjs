@@ -26,7 +26,7 @@ await runAndReset(net, async () => {
     const first = await app.firstScreen(sickest, records);
     assert(first.read <= 128, `${first.read} records came before the first screen`);
     await app.wholeChart(sickest, records);
-    for (const tab of ['timeline', 'results', 'chart']) await app.call(tab, { ...sickest.scope, offline: true });
+    await app.openTabs(sickest);
     await app.firstScreen(await app.unlock(net.path('pat-b.card')), 2);
     console.log(`the agent took ${Math.round(app.peakMegabytes)} MB for ${records} records`);
     assert(app.peakMegabytes <= 500);

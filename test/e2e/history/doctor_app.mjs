@@ -79,6 +79,16 @@ export class DoctorApp {
     return summary;
   }
 
+  /** Opens the chart's other tabs. Returns the agent's peak memory in MB, before them and after each. */
+  async openTabs({ scope }) {
+    const peaks = { summary: this.peakMegabytes };
+    for (const [tab, most] of [['timeline', 500], ['results', 200], ['chart']]) {
+      await this.call(tab, { ...scope, offline: true, most });
+      peaks[tab] = this.peakMegabytes;
+    }
+    return peaks;
+  }
+
   /** Loads the other pages, after which the chart has to hold every record. */
   async wholeChart(loading, records) {
     for (let pages = 1; await loading.loadPage(); ++pages) assert(pages < records, 'the loading does not end');
