@@ -61,6 +61,15 @@ test("the kept example holds", () => {
   assert.equal(found.terms.hospital.name, "h1");
 });
 
+test("a short receipt holds by its whole path, and only with its anchor", () => {
+  const file = JSON.parse(kept("short/record.receipt"));
+  const changed = (members) => checkReceipt(JSON.stringify({ ...file, ...members }), parseGenesis(new Uint8Array(kept("short/genesis"))));
+  assert.equal(changed({}).standing, "confirmed");
+  assert.equal(changed({ above: file.above.slice(1) }).refused, "above");
+  assert.equal(changed({ anchor: undefined, epochs: undefined, epoch: 0 }).refused, "above");
+  assert.equal(changed({ version: 1 }).refused, "version");
+});
+
 test("one changed character is refused at its part", () => {
   for (const part of ["record", "block", "anchor"]) assert.equal(change((file) => (file[part] = flip(file[part]))).refused, part);
   assert.equal(change((file) => (file.salt = flip(file.salt))).refused, "record");

@@ -61,6 +61,15 @@ TEST_F(receipt_files, the_kept_example_with_lists_of_signatures_holds) {
   EXPECT_GE(parse_receipt(text, genesis.network())->anchor->qc.sum.list.size(), 3U);
 }
 
+TEST_F(receipt_files, the_kept_short_example_holds) {
+  genesis = *load<sup::Genesis>(std::filesystem::path(checkout_path("test/receipts")) / "short/genesis", "a genesis");
+  text = text_of("short/record.receipt");
+  ASSERT_EQ(checked(text), med::ReceiptStanding::confirmed);
+  EXPECT_EQ(receipt_text(genesis.network(), *parse_receipt(text, genesis.network())), text);
+  EXPECT_EQ(refused([](Json& file) { file["above"][0] = file["above"][1]; }), "above");
+  EXPECT_EQ(refused([](Json& file) { file["version"] = 1; }), "version");
+}
+
 // One character in every so many, wherever it stands.
 TEST_F(receipt_files, one_changed_character_is_refused) {
   constexpr std::size_t stride = 37;
