@@ -146,7 +146,7 @@ Result<void> read_access_log(Wallet& wallet, const Identity& hospital) {
   return take_author_log(wallet, authors.front());
 }
 
-std::vector<std::string> read_access_logs(Wallet& wallet) {
+std::vector<std::string> read_access_logs(Wallet& wallet, std::span<const Identity> reported) {
   SupReader& sup = wallet.chains().sup();
   sup.client().connect_ahead();
   const std::set<Identity> keepers = log_keepers(wallet);
@@ -156,7 +156,8 @@ std::vector<std::string> read_access_logs(Wallet& wallet) {
   const auto take_logs = [&] {
     are_taken = true;
     for (RecordsClient::Call& log : logs) {
-      if (const auto read = take_log(wallet, log); !read) troubles.push_back(short_name(log.hospital) + ": " + wallet.say(read.error()));
+      if (const auto read = take_log(wallet, log); !read && std::ranges::count(reported, log.hospital) == 0)
+        troubles.push_back(short_name(log.hospital) + ": " + wallet.say(read.error()));
     }
   };
   const auto checked = sup.together(accounts_needed_for(wallet, logs), [&]() -> Result<void> {
@@ -167,7 +168,7 @@ std::vector<std::string> read_access_logs(Wallet& wallet) {
   if (!are_taken) take_logs();
   if (!checked) troubles.push_back("SUP: " + wallet.say(checked.error()));
   // SUP's proofs may have shown that the members have changed.
-  if (log_keepers(wallet) != keepers) return read_access_logs(wallet);
+  if (log_keepers(wallet) != keepers) return read_access_logs(wallet, reported);
   conclude_with_hospitals(wallet, logs, troubles);
   return troubles;
 }

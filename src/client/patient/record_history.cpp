@@ -109,13 +109,9 @@ void fetch_dispute_replies(Wallet& wallet, Synced& synced) {
 void fetch_accesses(Wallet& wallet, Synced& synced) {
   const auto count = [&] { return pat::accesses_of(wallet.step()).size() - pat::unlogged_reports(wallet.step()).size(); };
   const std::size_t before = count();
-  const std::vector<Identity> hospitals = pat::visited(wallet.step());
-  for (std::string& trouble : read_access_logs(wallet)) {
-    const auto is_reported = [&](const Identity& one) {
-      return trouble.starts_with(short_name(one) + ": ") && is_unloaded(wallet.step(), one);
-    };
-    if (std::ranges::none_of(hospitals, is_reported)) synced.troubles.push_back(std::move(trouble));
-  }
+  std::vector<Identity> unloaded = pat::visited(wallet.step());
+  std::erase_if(unloaded, [&](const Identity& one) { return !is_unloaded(wallet.step(), one); });
+  for (std::string& trouble : read_access_logs(wallet, unloaded)) synced.troubles.push_back(std::move(trouble));
   synced.accesses += std::max(before, count()) - before;
 }
 
