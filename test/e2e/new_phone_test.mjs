@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { forTest, miners } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
-import { networkWith } from './slow_links.mjs';
 import { RoundTrips } from './round_trips.mjs';
+import { networkWith } from './slow_links.mjs';
 import { runWithPhones } from './wallet/phones.mjs';
 import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
@@ -20,7 +20,15 @@ async function syncAll(wallet, records) {
   const counter = new RoundTrips();
   const relayed = await networkWith(net, `${wallet}-relayed.json`, (hospital, address) => counter.relay(hospital, address));
   await net.of(wallet, 'patient', 'init', ...relayed, '--relay', 'h1');
-  const { output, trips } = await counter.count(net.program, ['patient', 'sync', '--stats', '--dir', net.path(wallet), ...net.words, '--json']);
+  const { output, trips } = await counter.count(net.program, [
+    'patient',
+    'sync',
+    '--stats',
+    '--dir',
+    net.path(wallet),
+    ...net.words,
+    '--json',
+  ]);
   await net.of(wallet, 'patient', 'init', ...net.where, '--relay', 'h1');
   console.log(`${records} records: a sync takes ${trips} round trips and ${output.commits} commits`);
   assert.equal(output.anchored, records);
@@ -92,7 +100,10 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await other.page.close();
   const long = await recover(tab, longCode, many);
   assert.equal(long.firstPage, short.firstPage);
-  assert(long.idleRows <= short.idleRows + 100, `an idle round reads ${short.idleRows} rows, and ${long.idleRows} with ten times the records`);
+  assert(
+    long.idleRows <= short.idleRows + 100,
+    `an idle round reads ${short.idleRows} rows, and ${long.idleRows} with ten times the records`,
+  );
   console.log(`ten times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
 
   const [oldCard, newCard] = [net.path('pat-a.card'), await replaceCardAndClose(tab)];

@@ -4,7 +4,16 @@ import { load } from "./load.mjs";
 
 const { joinPages, withoutRepeated } = await load("patient/looks.ts");
 
-const read = (time, records, more) => ({ kind: "consented", doctor: "dr-lee", hospital: "h1", grant: "g", concern: "", time, records, ...more });
+const read = (time, records, more) => ({
+  kind: "consented",
+  doctor: "dr-lee",
+  hospital: "h1",
+  grant: "g",
+  concern: "",
+  time,
+  records,
+  ...more,
+});
 const sizes = (accesses) => joinPages(accesses).map((one) => one.records.length);
 
 test("the pages of one look are one entry", () => {

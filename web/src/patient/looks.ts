@@ -25,5 +25,7 @@ export function joinPages(accesses: readonly Access[]): Access[] {
 // Leaves out an unanswered request whose records were all read by another request, as after a hospital was down.
 export function withoutRepeated(accesses: readonly Access[]): Access[] {
   const read = new Set(accesses.flatMap((one) => (one.in_log ? one.records : [])));
-  return accesses.filter((one) => one.concern !== "not_answered" || one.records.length === 0 || !one.records.every((name) => read.has(name)));
+  return accesses.filter(
+    (one) => one.concern !== "not_answered" || one.records.length === 0 || !one.records.every((name) => read.has(name)),
+  );
 }
