@@ -137,7 +137,12 @@ async function hospitalsCompleteRenewal() {
   await opens('dr-chen', byCard('fourth'));
   for (const name of hospitals) await net.daemon(name).stop();
   for (const name of [...hospitals, ...miners]) await net.start(name);
-  await until('the new card works', () => opens('dr-garcia', byCard('fifth')).then(() => true, () => false));
+  await until('the new card works', () =>
+    opens('dr-garcia', byCard('fifth')).then(
+      () => true,
+      () => false,
+    ),
+  );
   await assert.rejects(emergency('dr-chen', ...byCard('fourth')), /card_cancelled/);
 }
 

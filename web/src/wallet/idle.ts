@@ -7,7 +7,8 @@ export const idleMinutes = 5;
 const mostMinutes = 30; // even if work has not ended
 
 // A new emergency card needs further rounds unless the hospitals have taken the change over.
-const hasWork = () => isAtWork() || (!document.hidden && family.people.some(({ status }) => status?.locks_pending && !status.locks_handed_over));
+const hasWork = () =>
+  isAtWork() || (!document.hidden && family.people.some(({ status }) => status?.locks_pending && !status.locks_handed_over));
 
 // Returns true once the time is up while work goes on. The pages must then be hidden, and the lock follows the work.
 export function useIdleLock(isUnlocked: boolean): boolean {
