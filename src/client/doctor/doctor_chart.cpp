@@ -253,6 +253,25 @@ void return_free_memory(std::size_t records) {
   if (records > roles::agent::largest_page) malloc_trim(0);
 }
 
+// A consent's limits do not apply at a hospital that the emergency has listed.
+void view_as_emergency(roles::agent::ChartBasis& basis, const TransactionHash& htxu) {
+  basis.emergency = htxu;
+  for (auto& [hospital, one] : basis.hospitals) {
+    if (!one.is_listed_in_emergency) continue;
+    one.cutoff.reset();
+    one.topics = 0;
+  }
+}
+
+void add_case_coverage(const DoctorSession& session, const TransactionHash& htxu, Language language,
+                       std::vector<clinical::Coverage>& coverage) {
+  const auto opened = session.step().get(roles::doctor_cases, htxu);
+  if (!opened) return;
+  for (const HospitalStanding& one : standings_of(session.step(), *opened, language, &session)) {
+    if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
+  }
+}
+
 // A hospital's "as of" moves every minute, which is no reason to merge all entries again.
 void replace_coverage(DoctorChart& made, const std::vector<clinical::Coverage>& given) {
   std::vector<clinical::Coverage>& all = made.chart.coverage;
@@ -324,20 +343,11 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   const ReaderTerms terms = ReaderTerms::of(session, everybody);
   auto basis = check_may_read(session) ? roles::agent::chart_basis(view, terms.hospital, patient, terms.now) : roles::agent::ChartBasis{};
   return_free_memory(basis.records.size());
-  if (emergency) basis.emergency = emergency;
-  for (auto& [hospital, one] : basis.hospitals) {
-    if (!emergency || !one.is_listed_in_emergency) continue;
-    one.cutoff.reset();
-    one.topics = 0;
-  }
+  if (emergency) view_as_emergency(basis, *emergency);
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
   if (std::ranges::any_of(records, is_urgently_missing)) basis.waiting.is_urgent = true;
   std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
-  if (const auto opened = basis.emergency ? view.get(roles::doctor_cases, *basis.emergency) : std::nullopt) {
-    for (const HospitalStanding& one : standings_of(view, *opened, language, &session)) {
-      if (std::ranges::count(coverage, one.coverage.text, &clinical::Coverage::text) == 0) coverage.push_back(one.coverage);
-    }
-  }
+  if (basis.emergency) add_case_coverage(session, *basis.emergency, language, coverage);
   std::string key =
       std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + (basis.waiting.is_urgent ? "!" : " ");
   if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;

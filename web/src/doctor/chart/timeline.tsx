@@ -52,7 +52,13 @@ export function Timeline({ scope }: { scope: Scope }) {
           <div class="heading">
             <h2 aria-live="polite">{say("records", { n: records.length + older })}</h2>
           </div>
-          <List of={rows} step={40} keyOf={(one) => one.key} each={(one) => one.row} onMore={older > 0 ? () => setMost(2 * most) : undefined} />
+          <List
+            of={rows}
+            step={40}
+            keyOf={(one) => one.key}
+            each={(one) => one.row}
+            onMore={older > 0 ? () => setMost(2 * most) : undefined}
+          />
         </section>
       ) : (
         !error && <Loading />
