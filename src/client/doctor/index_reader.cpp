@@ -1,5 +1,6 @@
 #include "client/doctor/index_reader.h"
 
+#include "client/doctor/catalogue_client.h"
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/case_records.h"
@@ -14,11 +15,6 @@ std::vector<Identity> members_ever(const CommitteeChain& committees) {
     for (const Seat& seat : committees.at(epoch).seats) members.insert(seat.hospital);
   }
   return {members.begin(), members.end()};
-}
-
-bool has_listed(const roles::EmergencyCase& opened, const Identity& hospital) {
-  const roles::CaseHospital* const linked = opened.find(hospital);
-  return linked != nullptr && linked->state == roles::ListState::answered && linked->is_all;
 }
 
 void set_awaits_index(roles::WriteSet& step, const roles::EmergencyCase& opened, bool awaits) {
@@ -74,7 +70,9 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
     ++found_;
     auto entry = decode<SealedEntry>(*value).and_then([&](const SealedEntry& sealed) { return open_entry(vault_, index_, sealed); });
     if (i < hospitals.size()) {
-      take_hospital(hospitals[i], std::move(entry), linked);
+      if (!entry) continue;
+      linked.emplace_back().hospital = hospitals[i];
+      linked.back().token = std::move(entry->token);
       continue;
     }
     last_found_ = first + i - hospitals.size();
@@ -87,23 +85,13 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
   return records;
 }
 
-void IndexReader::take_hospital(const Identity& hospital, Checked<IndexEntry> entry, std::vector<roles::CaseHospital>& linked) {
-  const auto says_all = [](const auto& keyword) { return keyword.value == roles::all_hospitals_keyword; };
-  names_all_hospitals_ = names_all_hospitals_.value_or(true) && entry && std::ranges::any_of(entry->keywords.items, says_all);
-  if (!entry) return;
-  linked.emplace_back().hospital = hospital;
-  linked.back().token = std::move(entry->token);
-}
-
 Bytes IndexReader::key_of(const roles::EntryId& id) const {
   return med::StateKey::storage(med::emr_index_name, med::index_entry_key(account_, id));
 }
 
 Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index) {
   roles::WriteSet step = session.step();
-  const auto is_listed = [&](const roles::agent::Right& one) { return has_listed(opened, one.key.hospital); };
-  if (index.is_at_end() || (index.names_all_hospitals() && std::ranges::all_of(roles::agent::rights_of_case(step, opened), is_listed)))
-    return {};
+  if (index.is_at_end()) return {};
   session.unread_indexes[opened.htxu()] = std::make_shared<IndexReader>(std::move(index));
   set_awaits_index(step, opened, true);
   return session.write(step);
@@ -124,16 +112,17 @@ Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& h
       return session.write(step);
     }
     empty = entries->empty() ? empty + 1 : 0;
-    // A hospital that has listed only some pages may have fallen silent since.
-    std::erase_if(*entries, [&](const IndexEntry& one) {
-      const auto right = step.get(roles::agent::reader_rights, roles::agent::key_of(*opened, one.hospital));
-      return right &&
-             (right->has_ended || (has_listed(*opened, one.hospital) && (right->listing.was_complete || right->listing.is_loading())));
-    });
     roles::agent::add_indexed(step, *opened, *entries);
   }
   set_awaits_index(step, *opened, false);
-  return session.write(step);
+  TRY_VOID(session.write(step));
+  // A further query finds out which of these records a complete catalogue lacks. An unfinished one does so at its end.
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), *opened);
+  std::erase_if(rights, [](const roles::agent::Right& one) {
+    return one.listing.contact != roles::agent::Contact::complete || one.listing.is_older || !one.listing.expects_records;
+  });
+  TRY_VOID(list_rights(session, std::move(rights)));
+  return {};
 }
 
 Result<void> read_overdue_indexes(DoctorSession& session) {

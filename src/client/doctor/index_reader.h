@@ -21,13 +21,10 @@ class IndexReader {
   [[nodiscard]] bool is_at_end() const;
   // Says whether it is unlikely that further ids have records.
   [[nodiscard]] bool seems_whole() const;
-  // Says whether the wallet has stated that each hospital with records in the index has an entry of its own.
-  [[nodiscard]] bool names_all_hospitals() const { return names_all_hospitals_.value_or(false); }
 
  private:
   [[nodiscard]] Result<std::vector<IndexEntry>> read(std::span<const Identity> hospitals, std::vector<roles::CaseHospital>& linked,
                                                      std::uint32_t end);
-  void take_hospital(const Identity& hospital, Checked<IndexEntry> entry, std::vector<roles::CaseHospital>& linked);
   [[nodiscard]] Bytes key_of(const roles::EntryId& id) const;
 
   DoctorSession& session_;
@@ -38,10 +35,9 @@ class IndexReader {
   std::uint32_t found_ = 0;
   std::uint32_t next_ = 0;
   std::size_t last_found_ = 0;
-  std::optional<bool> names_all_hospitals_;
 };
 
-// The rest of the index stands in for the hospitals that have given no list. If the case needs it, the session keeps the reader, and the
+// The rest of the index names what a hospital does not list, or has lost. If there is a rest, the session keeps the reader, and the
 // case has a gap until read_rest_of_index(). Errors of both: the disk fails.
 [[nodiscard]] Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index);
 // Wipes the vault key whatever happens. Does nothing if the session has no reader for the case.
