@@ -260,6 +260,10 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader, 1);
     log("one page" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
+    // The pages that the reader did not ask for were theirs, too. A later removal tells only a record's number.
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (parties_.is_up(at(r).hospital) && model_.may_see(reader, r)) ever_named_.insert(r);
+    }
     had_.at(reader) = chart.shown;
     for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
       const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
