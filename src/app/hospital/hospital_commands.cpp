@@ -1,7 +1,6 @@
 // Runs `caduceus hospital`: a hospital's node, and its desk.
 #include "app/hospital/hospital_commands.h"
 
-#include <algorithm>
 #include <iostream>
 
 #include "app/commands.h"
@@ -10,7 +9,6 @@
 #include "app/terminal.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_folder.h"
-#include "client/hospital/hospital_invite.h"
 #include "client/network/node_peers.h"
 #include "hospital_fhir/system_tokens.h"
 #include "host/runtime/epoch_files.h"
@@ -89,32 +87,6 @@ Result<void> init_hospital(const HospitalInitOptions& options) {
   return {};
 }
 
-struct InviteOptions : LanguageOption {
-  std::filesystem::path directory;
-  InviteInput input;
-  PassphraseOptions passphrase;
-  bool json = false;
-
-  void declare(const Command& command) {
-    command.add_option("--dir", directory, "The hospital's data directory").required();
-    input.declare(command);
-    passphrase.declare(command);
-    declare_language(command);
-    command.add_flag("--json", json, "Print one JSON object");
-  }
-};
-
-// Runs `caduceus hospital invite` (client/hospital/hospital_invite.h).
-Result<void> run_invite(const InviteOptions& options) {
-  const Speaker speaker(language_of(options.language));
-  const HospitalFolder folder(options.directory);
-  TRY_VOID(options.input.check(folder, speaker));
-  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
-  TRY(const MemberSecrets hospital, MemberFolder(options.directory).open(words));
-  TRY(const Report report, untyped(invite(folder, hospital, options.input, speaker)));
-  return show_report(options.json, report);
-}
-
 }  // namespace
 
 void add_hospital_init(const Command& hospital) {
@@ -123,17 +95,11 @@ void add_hospital_init(const Command& hospital) {
                                    init_hospital);
 }
 
-void add_hospital_invite(const Command& hospital) {
-  add_command<InviteOptions>(hospital, "invite", "Create an invitation for a patient or a doctor",
-                             "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", run_invite);
-}
-
 void add_hospital(const Command& app) {
   const Command hospital = app.add_group("hospital", "Run a hospital's node, and manage its patients, staff and audit log");
   add_hospital_init(hospital);
   add_hospital_join(hospital);
   add_hospital_serve(hospital);
-  add_hospital_invite(hospital);
   add_hospital_import(hospital);
   add_hospital_backup(hospital);
   add_hospital_restore(hospital);
@@ -141,15 +107,10 @@ void add_hospital(const Command& app) {
   add_hospital_accept_clock(hospital);
   add_hospital_share_backup(hospital);
   add_hospital_people(hospital);
-  // A command that is there already does more than the page's operation of this name.
   static_cast<void>(hospital.add_group("finger", "Take a patient's fingerprint"));
-  std::vector<Operation<Desk>> table = desk_operations();
-  std::erase_if(table, [&](const Operation<Desk>& one) {
-    return std::ranges::any_of(hospital.description().commands, [&](const Command& there) { return there.description().name == one.name; });
-  });
-  add_operations(hospital, table);
+  add_operations(hospital, desk_operations());
   static_cast<void>(hospital.add_group("token", "Manage FHIR API tokens for other programs, such as an EHR"));
-  add_operations(hospital, system_token_operations());
+  add_operations(hospital, dispatched(system_token_operations()));
 }
 
 }  // namespace caduceus

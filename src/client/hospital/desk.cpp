@@ -130,7 +130,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_consortium_rules(of_node);
   add_closing(of_node);
   for (Operation<Desk>& one : of_node) table.push_back(with_node(std::move(one)));
-  return table;
+  return dispatched(std::move(table));
 }
 
 }  // namespace caduceus

@@ -6,6 +6,7 @@
 #include "client/network/node_client.h"
 #include "client/network/sup_client.h"
 #include "client/operation/operation.h"
+#include "core/roles/staff_actor.h"
 
 namespace caduceus {
 
@@ -29,13 +30,11 @@ class Desk final : public Session {
   [[nodiscard]] const Identity& self() const { return member_.known.identity; }
   [[nodiscard]] DirectoryCache& directory() { return directory_; }
   [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
-  // Names the person who is signed in at the staff portal. It is empty for commands and for a console opened by its link.
-  [[nodiscard]] const std::string& signed_in() const { return signed_in_; }
-  [[nodiscard]] bool is_clerk() const { return is_clerk_; }
-  void sign_in(std::string person, bool as_clerk) {
-    signed_in_ = std::move(person);
-    is_clerk_ = as_clerk;
-  }
+  // Who acts: the operator on the command line, until act_as().
+  [[nodiscard]] const roles::StaffActor& actor() const { return actor_; }
+  void act_as(roles::StaffActor actor) { actor_ = std::move(actor); }
+  // Whether the actor has this role's rights. An account that was since removed or given another role has none.
+  [[nodiscard]] bool allows(LeastRole least) const;
 
   // Fails before `hospital init`. desk_operations() says it for every operation that asks the node.
   [[nodiscard]] Result<void> check_node() const;
@@ -60,8 +59,7 @@ class Desk final : public Session {
   HospitalFolder folder_;
   MemberSecrets member_;
   DirectoryCache directory_{folder_.path(), member_.known.authority.parameters.signing};
-  std::string signed_in_;
-  bool is_clerk_ = false;
+  roles::StaffActor actor_;
   sup::Genesis genesis_;
   Network network_;
   std::optional<SupReader> sup_;  // a desk with a node has it
@@ -86,6 +84,8 @@ template <std::size_t Min, std::size_t Max>
 // What a clerk or operator can do at a hospital's desk, in one table (client/operation/operation.h). Each topic has a
 // file of its own, which adds its operations.
 [[nodiscard]] std::vector<Operation<Desk>> desk_operations();
+// Returns the same operations, each of which checks the actor's role and writes to the staff log. Every table goes through it.
+[[nodiscard]] std::vector<Operation<Desk>> dispatched(std::vector<Operation<Desk>> table);
 
 void add_hiring(std::vector<Operation<Desk>>& table);           // hire: it needs no node, nor does the next one
 void add_doctors(std::vector<Operation<Desk>>& table);          // doctors, revoke, reinstate

@@ -31,10 +31,11 @@ Result<Reported<DeskFingerCode>> make_finger_code(Desk& desk, const FingerCodeIn
 }  // namespace
 
 void add_fingers(std::vector<Operation<Desk>>& table) {
-  table.push_back(touch_operation<Desk>("hospital finger touch --dir h1 --picture touch.png"));
+  table.push_back(touch_operation<Desk>("hospital finger touch --dir h1 --picture touch.png").open_to(LeastRole::clerk));
   table.push_back(operation(Effect::reads, "finger code",
                             "Turn four fingerprint images into a code with which the patient enrols the finger",
-                            "hospital finger code --dir h1 --scan touches --finger right-index", make_finger_code));
+                            "hospital finger code --dir h1 --scan touches --finger right-index", make_finger_code)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

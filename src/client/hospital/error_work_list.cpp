@@ -102,7 +102,7 @@ Result<Bytes32> find_error_report(Desk& desk, const std::string& text) {
 Result<Reported<AnsweredErrorReport>> answer_patients_report(Desk& desk, const AnswerReportInput& input) {
   if (one_line(input.words).empty() || input.words.size() > roles::longest_report_text) return desk.fail(Phrase::report_text_size);
   TRY(const Bytes32 id, find_error_report(desk, input.report));
-  const roles::AnswerErrorReport answer{id, {input.words}, {shown_text(desk.signed_in(), 512)}};
+  const roles::AnswerErrorReport answer{id, {input.words}, {shown_text(desk.actor().person(), 512)}};
   TRY(const auto in_force, ConsoleClient(desk).ask<std::optional<roles::ErrorAnswer>>(answer));
   if (!in_force) return desk.fail(Phrase::no_open_report, {one_line(input.report)});
   if (in_force->words != answer.words) return desk.fail(Phrase::report_answered_before, {one_line(in_force->words.value)});
@@ -115,10 +115,12 @@ Result<Reported<AnsweredErrorReport>> answer_patients_report(Desk& desk, const A
 
 void add_error_work_list(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "error-reports", "List the unanswered errors that patients have reported in their records",
-                            "hospital error-reports --dir h1", show_error_work_list));
+                            "hospital error-reports --dir h1", show_error_work_list)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "answer-report", "Answer a patient's error report",
                             "hospital answer-report --dir h1 --report 5f3a91c2 --words \"Dr Lee has corrected the note.\"",
-                            answer_patients_report));
+                            answer_patients_report)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

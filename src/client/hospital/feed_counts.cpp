@@ -119,7 +119,8 @@ Result<std::vector<std::string>> feed_warnings(Desk& desk) {
 
 void add_feed_counts(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "feeds", "Count what each of the hospital's systems has sent, by outcome",
-                            "hospital feeds --dir h1", list_feeds));
+                            "hospital feeds --dir h1", list_feeds)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "watch-feed", "Set how long one of the hospital's systems may be silent",
                             "hospital watch-feed --dir h1 --source hl7v2:LAB@H1 --minutes 60", watch_feed));
 }

@@ -177,7 +177,8 @@ Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
 }  // namespace
 
 void add_access_log(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "audit", "Verify the audit log, and check it against SUP", "hospital audit --dir h1", audit));
+  table.push_back(operation(Effect::reads, "audit", "Verify the audit log, and check it against SUP", "hospital audit --dir h1", audit)
+                      .open_to(LeastRole::privacy_officer));
 }
 
 }  // namespace caduceus

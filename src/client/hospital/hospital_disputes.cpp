@@ -143,9 +143,11 @@ Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
 
 void add_disputes(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "disputes", "List patients' disputes of emergency accesses that this hospital endorsed",
-                            "hospital disputes --dir h1", disputes));
+                            "hospital disputes --dir h1", disputes)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "answer", "Answer a patient's dispute",
-                            "hospital answer --dir h1 --dispute 5f3a91c2 --words \"The patient was unconscious.\"", answer));
+                            "hospital answer --dir h1 --dispute 5f3a91c2 --words \"The patient was unconscious.\"", answer)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

@@ -19,9 +19,11 @@ struct SupInput {
   std::vector<std::string> nodes;
 
   void declare(const Command& command) {
-    command.add_option("--genesis", genesis, "The consortium's genesis file; by default the one in the data directory");
-    command.add_option("--node", nodes,
-                       "A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first");
+    command.add_option("--genesis", genesis, "The consortium's genesis file; by default the one in the data directory").for_operator();
+    command
+        .add_option("--node", nodes,
+                    "A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first")
+        .for_operator();
   }
 };
 struct LicenceInput : SupInput {
@@ -279,7 +281,8 @@ Result<Reported<ResetPinOutput>> reset_pin(Desk& desk, const DoctorInput& input)
 void add_doctors(std::vector<Operation<Desk>>& table) {
   const std::string example = " --dir h1 --doctor dr-lee.h1";
   table.push_back(operation(Effect::reads, "doctors", "List the hospital's doctors, with licence expiry and revocation status",
-                            "hospital doctors --dir h1", doctors));
+                            "hospital doctors --dir h1", doctors)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "renew", "Renew a doctor's licence; the doctor's app collects it automatically",
                             "hospital renew" + example, renew_licences));
   table.push_back(
@@ -290,7 +293,8 @@ void add_doctors(std::vector<Operation<Desk>>& table) {
 
 void add_pins(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::writes, "reset-pin", "Reset a doctor's emergency access PIN, so that they can choose a new one",
-                            "hospital reset-pin --dir h1 --doctor dr-lee.h1", reset_pin));
+                            "hospital reset-pin --dir h1 --doctor dr-lee.h1", reset_pin)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

@@ -141,9 +141,9 @@ Result<Reported<HospitalEmergencies>> show_emergencies(Desk& desk, const Emergen
 }
 
 Result<Reported<KeptReview>> keep_review(Desk& desk, const ReviewInput& input) {
-  if (!desk.signed_in().empty() && !input.reviewer.empty()) return desk.fail(Phrase::review_own_name);
-  if (desk.is_clerk() && input.verdict == "justified") return desk.fail(Phrase::review_needs_officer);
-  const std::string reviewer = desk.signed_in().empty() ? one_line(input.reviewer) : desk.signed_in();
+  if (!desk.actor().person().empty() && !input.reviewer.empty()) return desk.fail(Phrase::review_own_name);
+  if (desk.actor().role == roles::StaffRole::unassigned && input.verdict == "justified") return desk.fail(Phrase::review_needs_officer);
+  const std::string reviewer = desk.actor().person().empty() ? one_line(input.reviewer) : desk.actor().person();
   if (reviewer.empty()) return desk.fail(Phrase::review_needs_name);
   const auto id = from_hex(trimmed_id(input.emergency));
   if (!id || id->size() < 4 || id->size() > sizeof(Bytes32)) return desk.fail(Phrase::review_unknown);
@@ -162,9 +162,11 @@ Result<Reported<KeptReview>> keep_review(Desk& desk, const ReviewInput& input) {
 
 void add_emergency_review(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "emergencies", "List emergency accesses to this hospital's records or by its doctors",
-                            "hospital emergencies --dir h1 --from 2026-12-01", show_emergencies));
+                            "hospital emergencies --dir h1 --from 2026-12-01", show_emergencies)
+                      .open_to(LeastRole::privacy_officer));
   table.push_back(operation(Effect::writes, "review", "Mark an emergency access as justified or as needing investigation",
-                            "hospital review --dir h1 --emergency 5f3a91c207be --verdict justified --reviewer \"Mei Lin\"", keep_review));
+                            "hospital review --dir h1 --emergency 5f3a91c207be --verdict justified --reviewer \"Mei Lin\"", keep_review)
+                      .open_to(LeastRole::privacy_officer));
 }
 
 }  // namespace caduceus

@@ -327,15 +327,17 @@ Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& inpu
 }  // namespace
 
 void InviteInput::declare(const Command& command) {
-  command.add_option("--authority", authority, "The enrolment authority's HOST:PORT; by default taken from the network file");
+  command.add_option("--authority", authority, "The enrolment authority's HOST:PORT; by default taken from the network file")
+      .for_operator();
   command.add_option("--role", role, "The new member's role; miners and hospitals can be invited only after the hand-over")
       .required()
       .one_of({"doctor", "patient", "miner", "hospital"});
   command.add_option("--name", name, "The account name (a-z, 0-9, dots and hyphens); a patient gets a random one");
   doctor.declare(command);
-  command.add_option("--version", version, "The key version; increase it by one when someone enrols again").positive();
+  command.add_option("--version", version, "The key version; increase it by one when someone enrols again").positive().for_operator();
   command.add_option("--days", days, "How many days a doctor's licence is valid; 365 by default")
-      .range(std::uint64_t{1}, std::uint64_t{3660});
+      .range(std::uint64_t{1}, std::uint64_t{3660})
+      .for_operator();
   const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
   command.add_option("--born", person.born.value, "The patient's date of birth, such as 1950-03-02, which only this hospital sees")
       .needs(known_as);
@@ -346,7 +348,7 @@ void InviteInput::declare(const Command& command) {
   command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").needs(registered);
   command.add_option("--number", numbers, "The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system");
   representative.declare(command);
-  command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel").makes_file();
+  command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel").makes_file().for_operator();
 }
 
 Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& speaker) const {
@@ -426,7 +428,8 @@ Result<Reported<MadeInvitation>> invite_at_desk(Desk& desk, const InviteInput& i
 
 Operation<Desk> invite_operation() {
   return operation(Effect::writes, "invite", "Create an invitation for a patient or a doctor",
-                   "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk);
+                   "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk)
+      .open_to(LeastRole::clerk);
 }
 
 Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& signer) {
@@ -457,12 +460,14 @@ Result<NamesOfPatients> all_patient_names(Desk& desk) {
 void add_invitations(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::writes, "name-patient", "Set a patient's name and date of birth in this hospital's register",
                             "hospital name-patient --dir h1 --patient d077e5ce11a4b0c95f3e --known-as \"Ann Lee\" --born 1950-03-02",
-                            name_patient));
+                            name_patient)
+                      .open_to(LeastRole::clerk));
 }
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::writes, "readmit", "Readmit a patient who has lost their keys and come to the front desk",
-                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
+                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

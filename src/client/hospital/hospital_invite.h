@@ -46,8 +46,7 @@ struct MadeInvitation {
 [[nodiscard]] Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
                                                       const Speaker& speaker);
 
-// The same as an operation for the desk's page. The command line has add_hospital_invite(), which works where the
-// hospital is in no network yet.
+// The same as an operation.
 [[nodiscard]] Operation<Desk> invite_operation();
 
 // Invites and enrols one of the hospital's own service signers (docs/protocol.md §5). Of the hospital's secrets it uses

@@ -217,10 +217,12 @@ Result<Reported<LoggedDoctors>> logged_doctors(Desk& desk, const NoInput& /*inpu
 
 void add_log_search(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "log", "Show the audit log: who accessed which records, and on what basis",
-                            "hospital log --dir h1 --from 2026-12-01 --kind emergency --csv", show_log));
+                            "hospital log --dir h1 --from 2026-12-01 --kind emergency --csv", show_log)
+                      .open_to(LeastRole::privacy_officer));
   table.push_back(operation(Effect::reads, "logged-doctors",
                             "List the doctors, from any hospital, who appear in the audit log or in emergency accesses",
-                            "hospital logged-doctors --dir h1", logged_doctors));
+                            "hospital logged-doctors --dir h1", logged_doctors)
+                      .open_to(LeastRole::privacy_officer));
 }
 
 }  // namespace caduceus

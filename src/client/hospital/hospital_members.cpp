@@ -406,9 +406,11 @@ Result<Reported<MemberApplication>> apply_for_seat(Desk& desk, const std::filesy
 
 void add_members(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "members", "List current and pending members, and past membership changes",
-                            "hospital members --dir h1", members));
+                            "hospital members --dir h1", members)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "apply", "Apply to join the consortium, or to replace a lost consensus key",
-                            "hospital apply --dir h5 --out h5.application", apply));
+                            "hospital apply --dir h5 --out h5.application", apply)
+                      .open_to(LeastRole::command_line));
   table.push_back(operation(Effect::writes, "admit", "Vote to admit a hospital; it joins when a quorum has voted",
                             "hospital admit --dir h1 --application h5.application --fingerprint \"3fa2 90bc …\"", admit));
   table.push_back(operation(Effect::writes, "expel", "Vote to expel a member permanently; it takes effect when a quorum has voted",
@@ -419,7 +421,8 @@ void add_members(std::vector<Operation<Desk>>& table) {
 
 void add_shares(std::vector<Operation<Desk>>& table) {
   table.push_back(
-      operation(Effect::reads, "shares", "Show which hospitals hold shares of the master secrets", "hospital shares --dir h1", shares));
+      operation(Effect::reads, "shares", "Show which hospitals hold shares of the master secrets", "hospital shares --dir h1", shares)
+          .open_to(LeastRole::any_staff));
 }
 
 }  // namespace caduceus

@@ -323,7 +323,8 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
 
 void add_hospital_status(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "status", "Show the node's storage, its progress on both chains, and any warnings",
-                            "hospital status --dir h1", status));
+                            "hospital status --dir h1", status)
+                      .open_to(LeastRole::any_staff));
 }
 
 }  // namespace caduceus

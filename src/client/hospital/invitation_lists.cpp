@@ -75,9 +75,11 @@ Result<std::vector<NamesakeRow>> warn_of_namesakes(const ConsoleClient& node, co
 
 void add_invitation_lists(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "invitations", "List unused invitations for patients and doctors",
-                            "hospital invitations --dir h1", show_invitations));
+                            "hospital invitations --dir h1", show_invitations)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::reads, "namesakes", "Find registered patients with the same name and birth date",
-                            "hospital namesakes --dir h1 --known-as \"Ann Lee\" --born 1950-03-02", show_namesakes));
+                            "hospital namesakes --dir h1 --known-as \"Ann Lee\" --born 1950-03-02", show_namesakes)
+                      .open_to(LeastRole::any_staff));
 }
 
 }  // namespace caduceus

@@ -196,15 +196,20 @@ Result<Reported<RefusedMerges>> dismiss_refused_merge(Desk& desk, const DismissM
 
 void add_number_commands(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "numbers", "List or find patients' medical record numbers",
-                            "hospital numbers --dir h1 --number 100234", list_numbers));
+                            "hospital numbers --dir h1 --number 100234", list_numbers)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "bind-number", "Bind a medical record number to a registered patient",
-                            "hospital bind-number --dir h1 --patient d077e5ce11a4b0c95f3e --number 100234", bind_number_at_desk));
+                            "hospital bind-number --dir h1 --patient d077e5ce11a4b0c95f3e --number 100234", bind_number_at_desk)
+                      .open_to(LeastRole::clerk));
   table.push_back(operation(Effect::writes, "unbind-number", "Remove a medical record number from a patient; their records stay",
-                            "hospital unbind-number --dir h1 --patient d077e5ce11a4b0c95f3e --number 100234", unbind_number_at_desk));
+                            "hospital unbind-number --dir h1 --patient d077e5ce11a4b0c95f3e --number 100234", unbind_number_at_desk)
+                      .open_to(LeastRole::clerk));
   table.push_back(operation(Effect::reads, "refused-merges", "List the EHR's patient merges that staff must check",
-                            "hospital refused-merges --dir h1", list_refused_merges));
+                            "hospital refused-merges --dir h1", list_refused_merges)
+                      .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "dismiss-merge", "Take a refused merge off the list once it is dealt with",
-                            "hospital dismiss-merge --dir h1 --merge 5f0c2a9e71b3d846", dismiss_refused_merge));
+                            "hospital dismiss-merge --dir h1 --merge 5f0c2a9e71b3d846", dismiss_refused_merge)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

@@ -245,7 +245,7 @@ struct HospitalErasure {
 };
 
 Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
-  const std::string by = desk.signed_in().empty() || input.reason.empty() ? "" : " (" + desk.signed_in() + ")";
+  const std::string by = desk.actor().person().empty() || input.reason.empty() ? "" : " (" + desk.actor().person() + ")";
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
@@ -354,11 +354,14 @@ Result<std::vector<roles::FoundPatient>> described_patients(Desk& desk, const st
 
 void add_record_search(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "records", "Find records by patient, doctor, date or title",
-                            "hospital records --dir h1 --doctor dr-lee --since 2026-12-01", records));
+                            "hospital records --dir h1 --doctor dr-lee --since 2026-12-01", records)
+                      .open_to(LeastRole::any_staff));
   table.push_back(
-      operation(Effect::reads, "patients", "List the registered patients and their record counts", "hospital patients --dir h1", patients));
+      operation(Effect::reads, "patients", "List the registered patients and their record counts", "hospital patients --dir h1", patients)
+          .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "erase", "Permanently erase a record by destroying its key and salt",
-                            "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"court order\"", erase));
+                            "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"court order\"", erase)
+                      .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

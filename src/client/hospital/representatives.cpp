@@ -78,9 +78,10 @@ Result<roles::NamePatient> register_entry(RecordsClient& node, const Identity& h
 }
 
 void add_representatives(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(
-      Effect::writes, "represent", "Record who acts for a patient, or end the representation",
-      "hospital represent --dir h1 --patient d077e5ce11a4b0c95f3e --representative \"Mary Lee\" --relationship parent", represent));
+  table.push_back(
+      operation(Effect::writes, "represent", "Record who acts for a patient, or end the representation",
+                "hospital represent --dir h1 --patient d077e5ce11a4b0c95f3e --representative \"Mary Lee\" --relationship parent", represent)
+          .open_to(LeastRole::clerk));
 }
 
 }  // namespace caduceus

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <limits>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "core/base/bounded_json.h"
 #include "core/base/secret.h"
@@ -244,23 +243,22 @@ Result<void> fill_input(const Command& command, const std::string& body, Languag
   const Input input(body);
   const json& object = input.object;
   if (!object.is_object()) return failure(say(language, Phrase::page_wants_object));
-  std::set<const OptionDescription*> given;
   for (const auto& [key, value] : object.items()) {
     const auto option = std::ranges::find(options, key, &OptionDescription::key);
     if (option == options.end()) return refuse_unknown(key, options, language);
     TRY_VOID(Value(*option, value, language, files).fill());
-    if (value != false) given.insert(&*option);  // a flag that is false is one that was not given
+    option->is_sent = value != false;  // a flag that is false is one that was not given
   }
   for (const OptionDescription& option : options) {
-    if (!given.contains(&option)) {
+    if (!option.is_sent) {
       if (option.is_required) return failure(say(language, Phrase::page_key_missing, {option.key(), option.description}));
       continue;
     }
     for (const OptionDescription* const other : option.needs) {
-      if (!given.contains(other)) return failure(say(language, Phrase::page_key_needs, {option.key(), other->key()}));
+      if (!other->is_sent) return failure(say(language, Phrase::page_key_needs, {option.key(), other->key()}));
     }
     for (const OptionDescription* const other : option.excludes) {
-      if (given.contains(other)) return failure(say(language, Phrase::page_key_excludes, {option.key(), other->key()}));
+      if (other->is_sent) return failure(say(language, Phrase::page_key_excludes, {option.key(), other->key()}));
     }
   }
   return {};
@@ -268,6 +266,11 @@ Result<void> fill_input(const Command& command, const std::string& body, Languag
 
 Option& Option::is_secret() {
   description_->is_secret = true;
+  return *this;
+}
+
+Option& Option::for_operator() {
+  description_->is_for_operator = true;
   return *this;
 }
 

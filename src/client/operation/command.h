@@ -40,6 +40,8 @@ struct OptionDescription {
   bool shows_default = false;
   bool is_made = false;  // a file or folder that the command makes
   bool is_secret = false;
+  bool is_for_operator = false;
+  mutable bool is_sent = false;  // fill_input() found it in the request
 
   // Returns the name without dashes, as JSON has it: "records".
   [[nodiscard]] std::string key() const;
@@ -69,6 +71,8 @@ class Option {
   Option& makes_file();
   // The value names files with a secret. A page's uploads of them are removed when the operation ends.
   Option& is_secret();
+  // Only a hospital's operator may give the option, whoever may call the operation.
+  Option& for_operator();
 
  private:
   OptionDescription* description_;

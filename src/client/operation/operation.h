@@ -93,6 +93,16 @@ template <class Output>
 // After one that writes, all pages ask again for what they show.
 enum class Effect : std::uint8_t { reads, writes };
 
+// Who may call a hospital's operation. Clerks and privacy officers do not have each other's rights; operators have both.
+// No web app offers an operation for the `command_line`.
+enum class LeastRole : std::uint8_t { any_staff, clerk, privacy_officer, node_operator, command_line };
+
+// Returns the role that one call needs, once fill_input() has read its options.
+[[nodiscard]] inline LeastRole role_needed(LeastRole declared, const CommandDescription& call) {
+  const bool is_raised = std::ranges::any_of(call.options, [](const OptionDescription& one) { return one.is_for_operator && one.is_sent; });
+  return is_raised ? std::max(declared, LeastRole::node_operator) : declared;
+}
+
 // REQUIRES: S is a Session.
 template <class S>
 struct Operation {
@@ -105,6 +115,12 @@ struct Operation {
   std::function<Run(const Command&)> begin;
   Effect effect = Effect::reads;
   const OutputType* output = nullptr;  // null in the browser wallet, which describes no API
+  LeastRole least_role = LeastRole::node_operator;
+
+  [[nodiscard]] Operation open_to(LeastRole role) && {
+    least_role = role;
+    return std::move(*this);
+  }
 };
 
 // One call of an operation, with its input. A subclass for each operation costs the compiler a tenth of the functions

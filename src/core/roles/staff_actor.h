@@ -28,8 +28,16 @@ struct StaffActor {
   StaffRole role = StaffRole::node_operator;
   StaffChannel channel = StaffChannel::command_line;
   Text<0, 128> full_name{};
+  std::uint64_t account_id = 0;  // tells apart accounts that had the same login
 
-  static auto fields(auto& self, auto visit) { return visit(self.account, self.role, self.channel, self.full_name); }
+  // Whether the actor has the operator's rights, and needs nobody's approval.
+  [[nodiscard]] bool acts_alone() const { return role == StaffRole::node_operator || role == StaffRole::unassigned; }
+  // Returns "Mei Lin (mei)", or "mei" without a full name. It is empty without an account.
+  [[nodiscard]] std::string person() const {
+    return full_name.value.empty() || account.value.empty() ? account.value : full_name.value + " (" + account.value + ")";
+  }
+
+  static auto fields(auto& self, auto visit) { return visit(self.account, self.role, self.channel, self.full_name, self.account_id); }
   friend bool operator==(const StaffActor&, const StaffActor&) = default;
 };
 
