@@ -99,6 +99,8 @@ class BasisBuilder {
   [[nodiscard]] std::optional<Supplier> supplier_of(const Row& row, const Cover& cover, const Right& right) const {
     if (right.kind == RightKind::emergency || right.successor || cover.was_missed || cover.standing > Standing::listed) return std::nullopt;
     if (row.has_ended() && !cover.position) return std::nullopt;
+    // It may be lost or taken back, and would have the listed records refused with it.
+    if (cover.standing != Standing::listed && right.listing.contact == Contact::unfinished) return std::nullopt;
     if (right.kind == RightKind::authorship)
       return right.listing.is_older ? std::nullopt : std::optional(Supplier{FetchCost::look, right.key});
     if (!cover.position) return Supplier{right.grant.is_team ? FetchCost::look : FetchCost::none, right.key, right.grant.id};

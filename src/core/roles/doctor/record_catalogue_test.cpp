@@ -394,6 +394,24 @@ TEST_F(ReaderRows, a_chosen_record_that_no_page_lists_is_a_gap) {
   EXPECT_EQ(std::ranges::count_if(listed.records, &ReadableRow::is_unconfirmed), 199);
 }
 
+TEST_F(ReaderRows, an_unfinished_listing_fetches_only_what_it_has_named) {
+  const RightKey key = give({1, 2, 3});
+  const auto fetchable = [&] {
+    Numbers all;
+    for (const ReadableRow& one : basis().records) {
+      if (one.supplier) all.push_back(one.row.key.place.batch);
+    }
+    return all;
+  };
+  EXPECT_EQ(fetchable(), up_to(3));
+  list_page(key, 2, clinical::Rank::allergy, 2);
+  EXPECT_EQ(fetchable(), Numbers{2});
+  list(key, {item(1), item(3)});
+  EXPECT_EQ(fetchable(), up_to(3));
+  EXPECT_TRUE(list(key, {item(1)}, true));
+  EXPECT_EQ(fetchable(), Numbers{1}) << "the restored hospital may have lost the others";
+}
+
 TEST_F(ReaderRows, a_stop_at_another_hospital_keeps_the_warning) {
   const RightKey here = give({}, 1), there = give({}, 1, elsewhere);
   list_page(here, 1, clinical::Rank::current, 500);
