@@ -1,5 +1,6 @@
 #include "core/roles/patient/author_reads.h"
 #include "core/roles/patient/grant_audit.h"
+#include "core/roles/patient/lost_records.h"
 #include "test/consenting_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -169,6 +170,17 @@ TEST_F(Consents, lose_every_version_of_a_record_until_it_is_chosen_again) {
   must(give(choice_of({second.name()})));
   EXPECT_EQ(state_of(given, first), SharedState::chosen);
   EXPECT_EQ(std::ranges::count(exclusions_to_tell(view(), hospital_id), false, &Exclusion::is_excluded), 4);
+}
+
+TEST_F(Consents, accuse_no_hospital_of_sending_a_record_that_it_has_lost) {
+  const GrantView given = must(give(choice_of(batch_of(2)))).at(0);
+  const std::vector<HeldRecord> records = records_of(view());
+  for (const HeldRecord& one : records) takes_back(one);
+  catch_up();
+  change([&](WriteSet& one) { one.put(record_losses, records[1].name(), RecordLoss{}); });
+  clock = clock + request_window;
+  EXPECT_EQ(reads(given, records[0].notice.place), AccessConcern::after_take_back);
+  EXPECT_EQ(reads(given, records[1].notice.place), AccessConcern::none);
 }
 
 TEST_F(Consents, never_crowd_out_an_exclusion_from_emergencies) {

@@ -106,7 +106,9 @@ AccessConcern GrantAudit::concern_of_records(const Audited& one, const RecordPla
     if (!record) continue;
     if (is_uncovered(one, *record)) return AccessConcern::other_records;
     const auto confirmed = has_choices_ ? take_back_confirmed(step_, one.grant.reader(), *record) : std::nullopt;
-    if (confirmed && answered > *confirmed + request_window) return AccessConcern::after_take_back;
+    // A hospital cannot tell that a lost record's number was taken back. It logs the request, and has nothing to send.
+    if (confirmed && answered > *confirmed + request_window && !step_.get(record_losses, record->name()))
+      return AccessConcern::after_take_back;
   }
   return AccessConcern::none;
 }
