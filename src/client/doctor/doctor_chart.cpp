@@ -242,12 +242,6 @@ void label_unsent(DoctorChart& made, Language language) {
   }
 }
 
-// The warning also stays for a record that no further page brings.
-bool is_urgently_missing(const ReadableRecord& one) {
-  return one.is_fhir && one.source.is_parsed() && one.source.feeds_chart() && one.file.empty() && !one.source.is_unconfirmed &&
-         clinical::is_urgent(one.order.rank);
-}
-
 // Each thread's allocator keeps what a page or a report has freed, which would add to a large chart's memory.
 void return_free_memory(std::size_t records) {
   if (records > roles::agent::largest_page) malloc_trim(0);
@@ -345,7 +339,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   return_free_memory(basis.records.size());
   if (emergency) view_as_emergency(basis, *emergency);
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
-  if (std::ranges::any_of(records, is_urgently_missing)) basis.waiting.is_urgent = true;
+  if (std::ranges::any_of(records, &ReadableRecord::is_urgently_missing)) basis.waiting.is_urgent = true;
   std::vector<clinical::Coverage> coverage = coverage_of(basis, language, name_in_language);
   if (basis.emergency) add_case_coverage(session, *basis.emergency, language, coverage);
   std::string key =

@@ -169,7 +169,8 @@ void load_urgent_records(DoctorSession& session, const Identity& patient, std::v
     const auto basis = roles::agent::chart_basis(session.step(), session.self().hospital(), patient, session.now());
     const bool is_late = std::ranges::any_of(
         basis.hospitals, [&](const auto& one) { return one.second.is_behind && session.late_since.contains(one.first); });
-    if (!basis.waiting.is_urgent && !is_late) return;
+    const auto is_coming = [](const ReadableRecord& one) { return one.fetch_by && one.is_urgently_missing(); };
+    if (!basis.waiting.is_urgent && !is_late && std::ranges::none_of(readable_records(session, patient), is_coming)) return;
   }
 }
 

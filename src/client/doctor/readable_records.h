@@ -61,6 +61,11 @@ struct ReadableRecord {
   [[nodiscard]] const std::string& name() const { return source.name; }
   // Says whether its bytes are missing, and can be fetched at no higher cost.
   [[nodiscard]] bool is_fetchable(roles::agent::FetchCost most) const { return file.empty() && fetch_by && fetch_by->cost <= most; }
+  // Unlike ChartBasis::waiting, it also holds for the doctor's own records, and for those that no further page brings.
+  [[nodiscard]] bool is_urgently_missing() const {
+    return is_fhir && source.is_parsed() && source.feeds_chart() && file.empty() && !source.is_unconfirmed &&
+           clinical::is_urgent(order.rank);
+  }
   // Until its signer is known, a record shows neither an author nor another origin.
   [[nodiscard]] roles::RecordOrigin origin() const { return writer ? roles::origin_of(*writer) : roles::RecordOrigin::doctor; }
   [[nodiscard]] CopyReader reader() const { return {file, key}; }
