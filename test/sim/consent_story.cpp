@@ -260,10 +260,6 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader, 1);
     log("one page" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
-    // The pages that the reader did not ask for were theirs, too. A later removal tells only a record's number.
-    for (Id r = 0; r < model_.records.size(); ++r) {
-      if (parties_.is_up(at(r).hospital) && model_.may_see(reader, r)) ever_named_.insert(r);
-    }
     had_.at(reader) = chart.shown;
     for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
       const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
@@ -275,9 +271,16 @@ class Story {
   }
   void check_pages(Id reader, const ReaderChart& chart) {
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
-    ever_named_.insert(chart.named.begin(), chart.named.end());
-    for (const Id r : chart.removed) expect(model_.may_see(reader, r) || ever_named_.contains(r), "only a listed record is removed", r);
-    ever_named_.insert(chart.removed.begin(), chart.removed.end());
+    note_listable(reader);
+    for (const Id r : chart.removed) expect(listable_.at(reader).contains(r), "only a record that the reader could list is removed", r);
+  }
+  // The reader chooses where to stop, so the unread pages count. A care team has one catalogue, which any member brings up to date.
+  void note_listable(Id reader) {
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      for (Id colleague = employer_of(reader); colleague < reader_count; colleague += hospital_count) {
+        if (parties_.is_up(at(r).hospital) && model_.may_see(reader, r) && model_.may_see(colleague, r)) listable_.at(colleague).insert(r);
+      }
+    }
   }
 
   void look() { check_reader(below(reader_count)); }
@@ -380,7 +383,7 @@ class Story {
   Parties parties_;
   StoryReport report_;
   bool has_refused_ = false;  // the patient has hidden or taken back a record
-  std::set<Id> ever_named_;  // by a catalogue
+  std::array<std::set<Id>, reader_count> listable_;  // at any refresh so far
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
   std::array<std::vector<Record>, hospital_count> backed_up_{};
