@@ -44,7 +44,8 @@ std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::E
         is_read || has_file(row.copies.items) || (one.is_own && !written_copy(view, written_folder(session), *row.htxm).empty());
     // A record that its hospital has lost or left out may be refused, and must not hold up the first page.
     const auto order = cover->standing > roles::agent::Standing::listed ? roles::agent::LoadOrder{} : cover->order;
-    all.push_back({*std::move(record), one.status(), order, is_here, is_read, cover->was_missed});
+    all.push_back({*std::move(record), one.status(), order, is_here && !one.is_hidden, is_read && !one.is_hidden,
+                   cover->was_missed || one.is_hidden});
   }
   std::ranges::stable_sort(all, {}, &CaseEntry::order);
   return all;

@@ -101,6 +101,24 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
   return all;
 }
 
+void warn_of_hidden(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
+  constexpr std::size_t most_named = 12;
+  std::vector<std::pair<roles::agent::LoadOrder, std::size_t>> hidden;
+  for (std::size_t i = 0; i < basis.records.size(); ++i) {
+    const roles::agent::ReadableRow& one = basis.records[i];
+    if (one.is_hidden && one.row.state == roles::ItemState::current) hidden.emplace_back(one.order, i);
+  }
+  if (hidden.empty()) return;
+  std::ranges::sort(hidden);
+  const clinical::Formatter format(chart.language);
+  clinical::Texts names;
+  for (const auto& [order, i] : std::span(hidden).first(std::min(hidden.size(), most_named)))
+    names.push_back(format.labelled(chart.sources.at(i).hospital_name, shown_text(chart.sources[i].title, 80)));
+  if (hidden.size() > most_named) names.emplace_back("…");
+  chart.coverage.push_back({say(chart.language, Phrase::chart_hidden, {std::to_string(hidden.size()), format.clauses(names)}), true});
+  chart.patient_warnings.push_back(chart.coverage.back().text);
+}
+
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
   if (basis.waiting.is_urgent) chart.patient_warnings.push_back(say(chart.language, Phrase::chart_urgent_waiting));
   std::set<std::string> names;

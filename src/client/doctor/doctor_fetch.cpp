@@ -175,10 +175,11 @@ std::vector<RecordPlace> covered_places(const DoctorSession& session, const Used
   }
   if (grant.listing(session).is_older) return places;
   std::erase_if(places, [&](const RecordPlace& place) {
-    const Standing standing = roles::agent::row_at(view, grant.right, place, {}).cover(grant.right.id).standing;
-    if (standing <= Standing::listed) return false;
-    reading.missing.push_back(
-        refused_record(session, grant, place, standing == Standing::gone ? Reject::grant_records : Reject::record_unknown));
+    const roles::agent::Cover cover = roles::agent::row_at(view, grant.right, place, {}).cover(grant.right.id);
+    const bool is_covered = cover.standing <= Standing::listed;
+    if (is_covered && !cover.is_hidden) return false;
+    const Reject uncovered = cover.standing == Standing::gone ? Reject::grant_records : Reject::record_unknown;
+    reading.missing.push_back(refused_record(session, grant, place, is_covered ? Reject::record_hidden : uncovered));
     return true;
   });
   return places;
@@ -380,7 +381,7 @@ Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::G
   std::uint64_t loaded = 0;
   for (roles::agent::GrantedRecord& one : records_so_far(session, grant, coming)) {
     const roles::agent::Cover& cover = one.cover;
-    const bool may_come = !cover.was_missed && (!cover.position || history.has_use(*cover.position, policy.uses));
+    const bool may_come = !cover.was_missed && !cover.is_hidden && (!cover.position || history.has_use(*cover.position, policy.uses));
     if (has_file(one.copies, &grant.right.id)) {
       ++loaded;
     } else if (cover.standing > Standing::listed) {

@@ -184,9 +184,10 @@ class CaseReader {
     return roles::agent::row_at(session_.step(), right_at(hospital), place, {}).state == roles::ItemState::withdrawn;
   }
   bool may_ask(const Identity& hospital, const RecordPlace& place) {
-    if (!roles::agent::case_record(session_.step(), right_at(hospital), place)) {
-      add_missing({hospital, {place}}, session_.refused(name_of(hospital, place), Reject::record_unknown).value().message,
-                  name(Reject::record_unknown));
+    const bool is_hidden = roles::agent::row_at(session_.step(), right_at(hospital), place, {}).cover(right_).is_hidden;
+    if (is_hidden || !roles::agent::case_record(session_.step(), right_at(hospital), place)) {
+      const Reject why = is_hidden ? Reject::record_hidden : Reject::record_unknown;
+      add_missing({hospital, {place}}, session_.refused(name_of(hospital, place), why).value().message, name(why));
       return false;
     }
     if (!is_withdrawn(hospital, place)) return true;

@@ -68,6 +68,7 @@ ReadableRecord record_without_file(const roles::agent::ReadableRow& readable) {
   if (readable.is_own && !row.earlier.items.empty()) record.replaces = to_hex(row.earlier.items.front());
   record.change = row.change;
   record.order = readable.order;
+  record.is_hidden = readable.is_hidden;
   return record;
 }
 
@@ -155,6 +156,9 @@ std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const 
     record.key = terms.key;
     if (one.is_own) record.file = unindexed ? (*unindexed)[record.id] : written_copy(view, terms.written, one.row.htxm.value());
     add_existing_files(record, one.row.copies.items);
+    if (!one.is_hidden) continue;
+    record.file.clear();
+    record.fetched.reset();
   }
   return all;
 }

@@ -191,7 +191,7 @@ Result<RecordContent> received_content(DoctorSession& session, const std::string
     const TokenTerms everybody;
     std::vector<ReadableRecord> readable = readable_records(session.step(), ReaderTerms::of(session, everybody));
     std::erase_if(readable, [&](const ReadableRecord& one) {
-      return std::ranges::none_of(one.files, [&](const std::string& other) { return other.ends_with(name); });
+      return one.is_hidden || std::ranges::none_of(one.files, [&](const std::string& other) { return other.ends_with(name); });
     });
     if (!files_of(readable).contains(*file)) return session.fail(Phrase::right_has_ended, {name});
   }

@@ -108,7 +108,8 @@ struct HospitalRecordRow {
   RecordOriginName origin;
   Omittable<Time> erased_at{};
   Omittable<std::string> erased_because{};
-  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, origin, erased_at, erased_because);
+  bool hidden = false;
+  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, origin, erased_at, erased_because, hidden);
 };
 struct HospitalRecords {
   std::vector<HospitalRecordRow> records;
@@ -133,13 +134,16 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
     const roles::RecordOrigin origin = roles::origin_of(one.doctor);
     report.output.records.push_back({place_name(one.place), to_hex(one.htxm), to_string(one.patient), to_string(one.doctor), one.written,
                                      one.title.value, one.size, one.is_erased, origin});
-    if (erasure) {
+    const bool is_hidden = erasure && !one.is_erased;
+    report.output.records.back().hidden = is_hidden;
+    if (erasure && one.is_erased) {
       report.output.records.back().erased_at = erasure->first;
       report.output.records.back().erased_because = erasure->second.value;
     }
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
                     author_in_words(desk.language(), origin, plain_name(one.doctor)),
                     desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
+    if (is_hidden) rows.back().at(2) = desk.say(Phrase::desk_hidden, {rows.back().at(2)});
   }
   report.say_in_columns(rows);
   if (rows.empty() && found.next.value.empty()) report.say(desk.say(Phrase::desk_no_records));

@@ -95,6 +95,7 @@
   X(desk_odd_list, "the node returned an empty page but reports more results: is it the same release as this program?")                                                                \
   /* Records and patients. */                                                                                                                                                          \
   X(desk_no_records, "no records: there are none yet, or none matches your search")                                                                                                    \
+  X(desk_hidden, "(hidden, erasure pending) {0}")                                                                                                                                      \
   X(desk_erased, "(erased)")                                                                                                                                                           \
   X(desk_of_patient, "of {0}")                                                                                                                                                         \
   X(desk_patients_records, "{0} records, the newest from {1}")                                                                                                                         \

@@ -170,6 +170,8 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"record_unknown", "there is no such record at this hospital: look for its number in the list of records"},
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
     {"records_loading", "your records have not all been loaded yet: try again when they have"},
+    {"record_hidden", "the record is hidden while its erasure is pending: the hospital's front desk can undo that"},
+    {"record_notice", "this is the hospital's own notice to the patient: only the operator can erase it"},
     {"record_erased", "the hospital has erased this record, or lost it in a restore: request the others without it"},
     {"record_hash", not_the_record},
     {"answer_records", not_the_record},

@@ -141,6 +141,8 @@
   X(backing_unknown, "no emergency request of this doctor waits for its signature")                               \
   X(backing_other, "the signed request is not the one that was begun")                                            \
   X(records_loading, "the wallet is still loading records")                                                       \
+  X(record_hidden, "the record is hidden")                                                                        \
+  X(record_notice, "the record is a notice")                                                                      \
   X(record_erased, "the record was erased")                                                                       \
   X(grant_unknown, "no such grant")                                                                               \
   X(agreement_unknown, "no agreement with this peer yet")                                                         \

@@ -99,10 +99,11 @@ struct CatalogueItem {
   clinical::Rank rank = clinical::Rank::other;
   List<std::uint32_t, most_outdated> outdated{};  // clinical::Entry::position
   List<Text<1, 64>, 64> keywords{};  // in an emergency
+  bool is_hidden = false;  // in any state: its erasure is pending
 
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.state, self.terms, self.earlier, self.corrected_by, self.title, self.media_type, self.size, self.rank,
-                 self.outdated, self.keywords);
+                 self.outdated, self.keywords, self.is_hidden);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
 #include "core/roles/hospital/handed_reads.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/formats/current_reading.h"
@@ -150,6 +151,7 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskRead
   TRY(const auto link, link_of_caller(call));
   roles::WriteSet step = context_.step();
   TRY(const auto record, roles::record_at(step, call.caller, ask.place));
+  if (roles::is_hidden(step, record.first)) return reject(Reject::record_hidden);
   if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
   if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
   roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -274,6 +275,8 @@ void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
     if (!held || held->is_erased) return context_.refuse(mine, held ? Reject::record_erased : Reject::record_unknown);
     roles::HandedPart empty{{held->patient, held->terms, held->title, held->media_type, held->proof, held->note.value}, {}, held->size, {}};
     if (!ask.offset) return context_.answer(mine, std::move(empty));
+    // The order does not go to the successor, so it has to be decided here.
+    if (roles::is_hidden(step, *ask.htxm)) return context_.refuse(mine, Reject::record_hidden);
     if (*ask.offset == 0) {
       roles::WriteSet logged = context_.step();
       roles::AccessLog(logged).add(held->patient, roles::HandedOver{*ask.htxm, held->place}, context_.now());

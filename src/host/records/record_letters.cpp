@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_endings.h"
@@ -320,6 +321,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   if (step.get(roles::ended_agreements, notice.patient) || roles::has_representation_ended(step, notice.patient, context_.now()))
     return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {
+    if (roles::is_hidden(step, record->htxm)) return Draft{number, *std::move(to), std::monostate{}};
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), *std::move(held)};
@@ -332,6 +334,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   }
   if (const auto* receipt = std::get_if<roles::ErasureReceipt>(&notice.what)) return Draft{number, *std::move(to), *receipt};
   if (const auto* noted = std::get_if<roles::NewNote>(&notice.what)) {
+    if (roles::is_hidden(step, noted->htxm)) return Draft{number, *std::move(to), std::monostate{}};
     const auto held = step.get(roles::held_records, noted->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), roles::NotedRecord{noted->htxm, held->note.value.value_or(roles::RecordNote{})}};

@@ -1,6 +1,7 @@
 #include "host/records/record_pages.h"
 
 #include "core/roles/hospital/file_ranking.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "host/runtime/stored_value.h"
 
@@ -19,6 +20,7 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
   const roles::PatientFile file(step, hospital, patient);
   for (const clinical::Ranked& one : roles::rank_file(file, [](std::size_t /*record*/) { return true; })) {
     const RecordPlace& place = file.records()[one.record].place;
+    if (file.records()[one.record].is_hidden) continue;
     if (ask.after >= place || order.records.items.size() == roles::OwnOrder::most) continue;
     order.records.items.push_back(place);
     if (is_urgent(one.rank)) order.urgent = static_cast<std::uint32_t>(order.records.items.size());
@@ -33,7 +35,7 @@ std::vector<PagedRecord> plan_own_page(roles::WriteSet& step, const Identity& pa
     if (bytes >= roles::OwnPage::full) break;
     PagedRecord& one = all.emplace_back();
     const auto htxm = step.get(roles::records_by_place, {patient, place});
-    if (!htxm) continue;
+    if (!htxm || roles::is_hidden(step, *htxm)) continue;
     const roles::HeldRecord& record = one.held.emplace(step.get(roles::held_records, *htxm).value());
     if (record.note.value) bytes += encode(*record.note.value).size();
     if (record.is_erased) {

@@ -1,6 +1,7 @@
 
 #include "host/records/record_streams.h"
 
+#include "core/roles/hospital/hidden_records.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 
@@ -87,6 +88,9 @@ void RecordStreams::on(RecordCall call, const roles::AskPart& ask) {
     forget_old();
     const auto stream = going_on(mine, ask.answer);
     if (!stream) return context_.refuse(mine, stream.error());
+    const auto& bodies = (*stream)->bodies;
+    if (ask.record < bodies.size() && bodies[ask.record] && roles::is_hidden(context_.step(), bodies[ask.record]->htxm))
+      return context_.refuse(mine, Reject::record_hidden);
     (*stream)->used = context_.now();
     context_.work([this, stream = *stream, ask](RecordContext::Worker& /*own*/) { return next_part(*stream, ask); },
                   [this, mine, ask](const Checked<roles::Part>& part) {
@@ -135,6 +139,7 @@ void RecordStreams::on(RecordCall call, const roles::AskOwn& ask) {
   if (!visit) return context_.refuse(call, visit.error());
   const auto record = roles::record_at(context_.step(), call.caller, ask.place);
   if (!record) return context_.refuse(call, record.error());
+  if (roles::is_hidden(context_.step(), record->first)) return context_.refuse(call, Reject::record_hidden);
   Place place = reserve(call.caller);
   if (!place) return context_.refuse(call, Reject::hospital_busy);
   std::vector<std::optional<StreamedBody>> bodies;

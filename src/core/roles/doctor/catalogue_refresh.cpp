@@ -53,6 +53,9 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   const TransactionHash htxm = hash_of(*item.terms);
   if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
+  // The operator may have rejected the erasure in a restore.
+  const bool was_erased = row.state == ItemState::erased;
+  if (was_erased) row.state.reset();
   row.take_state(item.state);
   if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
@@ -64,6 +67,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   row.was_granted = row.was_granted || right.kind == RightKind::grant;
   Cover& cover = row.cover(right.key.id);
   if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
+  if (std::exchange(cover.is_hidden, item.is_hidden) || (was_erased && !row.has_ended())) cover.was_missed = false;
   cover.order = {item.rank, right.listing.items++};
   cover.outdated.items = updated_marks(right.listing, cover.outdated.items, item.outdated.items);
   if (right.kind == RightKind::authorship) adopt_written(step, row);
@@ -104,6 +108,7 @@ void take_losses(WriteSet& step, Right& right, std::size_t asked, const Catalogu
     if (standing == Standing::listed || standing == Standing::gone) continue;
     if (lost.contains(htxm)) {
       standing = Standing::lost;
+      row.cover(right.key.id).is_hidden = false;  // The order was lost with it.
       missing.emplace_back(place, htxm);
     } else {
       standing = standing == Standing::indexed ? Standing::omitted : Standing::gone;

@@ -126,6 +126,7 @@ class BasisBuilder {
       shows_copy = shows_copy || (right.is_used && cover.standing != Standing::omitted);
       is_confirmed = is_confirmed || (cover.standing == Standing::listed && right.listing.contact == Contact::complete);
       is_emergency = is_emergency || right.kind == RightKind::emergency;
+      made.is_hidden = made.is_hidden || cover.is_hidden;
       made.is_own = made.is_own || right.kind == RightKind::authorship;
       made.is_unconfirmed = made.is_unconfirmed || cover.standing > Standing::listed;
       if (cover.standing == Standing::listed) made.as_of = std::max(made.as_of, right.listing.as_of);
@@ -134,6 +135,7 @@ class BasisBuilder {
         made.supplier = std::move(supplier);
     }
     made.is_unconfirmed = made.is_unconfirmed && !is_confirmed;
+    if (made.is_hidden) made.supplier.reset();
     if (!shows_copy) row.copies = {};
     if (!is_emergency) row.keywords = {};
     made.row = std::move(row);
@@ -236,7 +238,7 @@ class BasisBuilder {
   // The copies of the doctor's own records are not in their rows.
   [[nodiscard]] bool is_waiting(const ReadableRow& one) const {
     const Row& row = one.row;
-    if (one.is_own || !row.is_fhir || !row.copies.items.empty() || row.state > ItemState::current) return false;
+    if (one.is_own || one.is_hidden || !row.is_fhir || !row.copies.items.empty() || row.state > ItemState::current) return false;
     const Cover* const emergency = row.find(newest_emergency_);
     return one.supplier || (emergency != nullptr && emergency->standing == Standing::listed && !emergency->was_missed);
   }

@@ -29,6 +29,7 @@ struct ReadableRow {
   Time as_of{};
   std::optional<Supplier> supplier{};  // the cheapest; an emergency is none, since its reads need an endorsement
   LoadOrder order{};  // the best that a right gives it
+  bool is_hidden = false;  // its erasure is pending, so its copies are kept and not shown
 
   [[nodiscard]] clinical::RecordStatus status() const;
   // Returns its content as FHIR, unless it is a notice. The caller knows whether its bytes are here, and what they are.

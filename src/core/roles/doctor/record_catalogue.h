@@ -127,9 +127,10 @@ struct Cover {
   bool was_missed = false;  // a read named it, and did not bring it
   Many<std::uint32_t> outdated{};  // positions of entries, ascending
   LoadOrder order{};
+  bool is_hidden = false;  // its erasure is pending
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.right, self.standing, self.position, self.is_chosen, self.was_missed, self.outdated, self.order);
+    return visit(self.right, self.standing, self.position, self.is_chosen, self.was_missed, self.outdated, self.order, self.is_hidden);
   }
 };
 

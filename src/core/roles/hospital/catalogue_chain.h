@@ -15,10 +15,11 @@ struct ChainItem {
   decltype(CatalogueItem::earlier) earlier{};
   std::optional<TransactionHash> corrected_by{};
   decltype(CatalogueItem::outdated) outdated{};
+  bool is_hidden = false;
 
   [[nodiscard]] bool may_be_fetched() const { return state == ItemState::current || state == ItemState::withdrawal; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated);
+    return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated, self.is_hidden);
   }
   friend bool operator==(const ChainItem&, const ChainItem&) = default;
 };

@@ -54,6 +54,7 @@ const Policy* catalogue_policy_of(const KnownRight& right) {
 ChainItem item_of(const PatientFile& file, const FileRecord& record, const RecordCover& cover, clinical::Rank rank) {
   ChainItem item{record.htxm, record.place, record.is_erased ? ItemState::erased : item_state(record.state), rank};
   if (record.is_erased) return item;
+  item.is_hidden = record.is_hidden;
   if (item.state != ItemState::current) {
     item.corrected_by = file.revisions().status_of(record.terms).corrected_by;
     // The whole list in every version would grow with the square of the corrections.
@@ -153,6 +154,7 @@ bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem&
   const HeldRecord record = step.get(held_records, listed.htxm).value();
   CatalogueItem item{listed.place, listed.state, {}, listed.earlier, listed.corrected_by};
   if (listed.state != ItemState::gone) item.terms = record.terms;
+  item.is_hidden = listed.is_hidden;
   std::optional<SecretKey> token;
   if (listed.may_be_fetched()) {
     item.title = record.title;

@@ -248,7 +248,8 @@ class GrantJudge {
   }
 
   [[nodiscard]] static bool is_missed(const Case* one) {
-    return one != nullptr && !one->cover.is_in && !one->record->is_erased && one->record->state == RecordState::current;
+    return one != nullptr && (!one->cover.is_in || one->record->is_hidden) && !one->record->is_erased &&
+           one->record->state == RecordState::current;
   }
 
   void mark_outdated() {

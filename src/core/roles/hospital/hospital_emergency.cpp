@@ -1,6 +1,7 @@
 
 #include "core/roles/hospital/hospital_emergency.h"
 
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_lookup.h"
@@ -67,10 +68,10 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   read.records = records_at(step, patient, request.scope.records.items, request.time);
   const PatientFile file(step, self, patient, PatientFile::Facts::skipped);
   for (auto& [htxm, record] : read.records) {
-    if (record.is_erased) continue;
+    if (record.is_erased && !is_hidden(step, htxm)) continue;
     const FileRecord& filed = file.at(record.place);
     // Releases that know no status would show a withdrawn record as current.
-    record.is_erased = filed.excluded_since || filed.state == RecordState::withdrawn;
+    record.is_erased = filed.is_hidden || filed.excluded_since || filed.state == RecordState::withdrawn;
     if (filed.excluded_since) htxm = {};
   }
   TRY_VOID(check_any_is_here(read.records));

@@ -4,6 +4,7 @@
 
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/file_analysis.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
@@ -39,7 +40,7 @@ RecordsAsked records_at(const WriteSet& step, const Identity& patient, std::span
     const auto htxm = step.get(records_by_place, {patient, place});
     auto record = htxm ? step.get(held_records, *htxm) : HeldRecord{};
     CHECK(record.has_value());
-    if (!htxm) record->is_erased = true;
+    if (!htxm || is_hidden(step, *htxm)) record->is_erased = true;
     if (!is_older(record->proof, asked)) record->proof = {};
     found.emplace_back(htxm.value_or(TransactionHash{}), *std::move(record));
   }
@@ -86,6 +87,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   auto record = step.get(table, receipt.htxm);
   CHECK(record.has_value() && !record->is_erased);
   record->is_erased = true;
+  step.erase(hidden_records, receipt.htxm);
   record->title = {};
   record->factor = {};
   // Erasing a correction must not make the corrected record current again.

@@ -46,7 +46,7 @@ inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> record
 using RecordsAsked = std::vector<std::pair<TransactionHash, HeldRecord>>;
 // Returns the records at these places, in their order, as a request of this time is answered. The same request gets the same bytes whenever it
 // comes (§6), so a bundle's proof is there only if the bundle was closed before any hospital could answer the request. A place where there is no
-// record has one that is erased, under no htxM.
+// record has one that is erased, under no htxM. A hidden record counts as erased.
 [[nodiscard]] RecordsAsked records_at(const WriteSet& step, const Identity& patient, std::span<const RecordPlace> places, Time asked);
 // Checks that something can be given. Errors: record_erased, record_unknown when there is none of these records.
 [[nodiscard]] Checked<void> check_any_is_here(const RecordsAsked& records);

@@ -38,6 +38,9 @@
   X(39, names_of_patients, backed_up)          \
   X(40, feed_states, backed_up)                \
   X(41, feed_journals, backed_up)              \
+  X(80, hidden_records, backed_up)             \
+  X(81, journalled_erasures, backed_up)        \
+  X(82, erasure_cutoff, backed_up)             \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \

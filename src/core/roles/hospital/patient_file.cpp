@@ -1,6 +1,7 @@
 #include "core/roles/hospital/patient_file.h"
 
 #include "core/roles/grant_messages.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
@@ -92,6 +93,7 @@ FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
           medium_of(held.media_type.value),
           held.size,
           held.is_erased,
+          is_hidden(step, htxm),
           held.terms.doctor == desk(),
           step.get(imported_records, htxm).has_value(),
           step.get(record_digests, htxm),

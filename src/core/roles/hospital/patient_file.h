@@ -29,6 +29,7 @@ struct FileRecord {
   Medium medium = Medium::other;
   std::uint64_t size = 0;
   bool is_erased = false;
+  bool is_hidden = false;
   bool is_notice = false;  // the hospital's own
   bool is_imported = false;
   std::optional<RecordDigest> digest{};
@@ -42,8 +43,8 @@ struct FileRecord {
 
   [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_notice,
-                 self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords, self.derivation);
+    return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_hidden,
+                 self.is_notice, self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords, self.derivation);
   }
 };
 
@@ -95,7 +96,7 @@ constexpr std::size_t outline_row_records = 32;
 enum class OutlineState : std::uint8_t { complete, growing, awaits_analysis };
 // Adds a bounded number of full rows to the outline. A file that fills no row awaits no analysis.
 [[nodiscard]] OutlineState extend_outline(WriteSet& step, const Identity& patient);
-// Has to be called when a stored record is erased or moved. A new record always has the highest number.
+// Has to be called when a stored record is erased, hidden or moved. A new record always has the highest number.
 void drop_outline(WriteSet& step, const Identity& patient);
 // Does that if a release that keeps no outline has erased one of its records.
 void drop_stale_outline(WriteSet& step, const Identity& patient);

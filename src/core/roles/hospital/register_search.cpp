@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
@@ -77,6 +78,7 @@ void add_if_found(const WriteSet& step, const SearchRecords& search, const Trans
   if (const auto receipt = held.is_erased ? step.get(erasure_receipts, htxm) : std::nullopt) {
     found.erasure.emplace(receipt->time, Text<0, 256>{receipt->reason.value});
   }
+  if (is_hidden(step, htxm)) found.erasure.emplace();
   rows.push_back(std::move(found));
 }
 

@@ -14,7 +14,7 @@ using IdPrefix = Text<0, 128>;
 
 struct FoundRecord {
   RecordList::Record record;
-  std::optional<std::pair<Time, Text<0, 256>>> erasure{};  // when and why
+  std::optional<std::pair<Time, Text<0, 256>>> erasure{};  // when and why; both are empty while it is pending
 
   static auto fields(auto& self, auto visit) { return visit(self.record, self.erasure); }
 };
