@@ -154,6 +154,13 @@
   X(readmission, "re-admission of someone who is not a patient, or has no records here")                          \
   X(patient_unregistered, "a patient who is not in this hospital's register, or whose keys were replaced")        \
   X(code_other_person, "a front desk's code for another person than the caller")                                  \
+  X(order_pending, "a code whose order has not been approved")                                                    \
+  X(order_unknown, "an order that this hospital does not have")                                                   \
+  X(order_closed, "an order that has ended, or can no longer be changed")                                         \
+  X(order_own, "an approval by the account that made the order")                                                  \
+  X(order_objected, "an approval that has not seen the patient's objection")                                      \
+  X(order_limit, "too many open orders of one kind about one person")                                             \
+  X(invitation_cancelled, "an invitation that the hospital has cancelled")                                        \
   X(representation_none, "the end of a representation that was never recorded")                                   \
   X(representation_ended, "the keys of somebody who no longer acts for the patient")                              \
   X(patient_name, "a name for someone who is not a patient, or an invalid date of birth")                         \

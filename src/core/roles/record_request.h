@@ -320,6 +320,12 @@ struct EncodedAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// The hospital's own: an OrderRequest (order_request.h). Answered by ConsoleAnswer once what it changed is on disk.
+struct AskOrders {
+  Blob<1, 1U << 16U> request;
+  static auto fields(auto& self, auto visit) { return visit(self.request); }
+};
+
 struct RecordRequestKinds {
   using Variant =
       std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
@@ -329,7 +335,7 @@ struct RecordRequestKinds {
                    AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                    AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                    ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent>;
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

@@ -13,7 +13,7 @@ constexpr bool is_sent_by(Sender sender) {
   using namespace roles;
   if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
                          NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskNumbers, AskConsole, OfferLicence,
-                         UpdateDirectory, AskIntake>) {
+                         UpdateDirectory, AskIntake, AskOrders>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,

@@ -41,6 +41,12 @@
   X(80, hidden_records, backed_up)             \
   X(81, journalled_erasures, backed_up)        \
   X(82, erasure_cutoff, backed_up)             \
+  X(50, orders, backed_up)                     \
+  X(51, order_lists, backed_up)                \
+  X(52, orders_by_person, backed_up)           \
+  X(53, order_changes, backed_up)              \
+  X(54, cancelled_invitations, backed_up)      \
+  X(55, unbound_numbers, backed_up)            \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \

@@ -1,0 +1,42 @@
+// Asks the hospital's own node about orders (core/roles/order_request.h), and shows them.
+#pragma once
+
+#include "client/hospital/desk.h"
+#include "client/hospital/own_node.h"
+#include "core/roles/order_request.h"
+
+namespace caduceus {
+
+struct OrderRow {
+  std::string order;
+  OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure"> kind;
+  OneOf<"pending", "approved", "done", "cancelled", "expired", "outdated"> state;
+  std::string sentence;
+  std::string patient, known_as, born, doctor;
+  std::string record, title;  // of an erasure; only lists have the title
+  std::string by, account;
+  Time made, expires;
+  std::optional<Time> due, objected;
+  std::string decided_by;
+  bool may_approve = false;
+  CADUCEUS_KEYS(OrderRow, order, kind, state, sentence, patient, known_as, born, doctor, record, title, by, account, made, expires, due,
+                objected, decided_by, may_approve);
+};
+[[nodiscard]] OrderRow order_row(const Desk& desk, const roles::Order& order);
+void say_order(const Desk& desk, const OrderRow& row, Report& report);
+
+// Failure: the node does not answer, runs an earlier release, or refuses.
+[[nodiscard]] Result<Bytes> call_orders(Desk& desk, const roles::OrderRequest& request);
+template <class Request>
+[[nodiscard]] Result<typename Request::Answer> ask_orders(Desk& desk, Request request) {
+  return decoded_answer<typename Request::Answer>(call_orders(desk, std::move(request)));
+}
+
+// Returns the orders of a list, the oldest first, each with the title of the record that it would erase.
+[[nodiscard]] Result<std::vector<std::pair<roles::Order, Text<0, 256>>>> all_orders(Desk& desk, roles::ListOrders question);
+
+// Hands a clerk's change to the node. Returns nothing if it was made at once, and else the order, which it adds to the
+// report's lines. An actor who acts alone sends the change itself, which nodes of every release take.
+[[nodiscard]] Result<Omittable<OrderRow>> place_order(Desk& desk, roles::OrderedChange change, Report& report, SecretKey code = {});
+
+}  // namespace caduceus

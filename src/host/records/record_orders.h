@@ -1,0 +1,39 @@
+// Serves the table of orders (core/roles/hospital/orders.h) at a hospital's records port.
+#pragma once
+
+#include "core/roles/hospital/orders.h"
+#include "host/records/record_letters.h"
+#include "host/records/record_visits.h"
+
+namespace caduceus {
+
+// The result is for one step: it looks each account up once.
+[[nodiscard]] roles::OrderContext order_context(RecordContext& context);
+// Writes what roles::settle_orders_of() changes.
+void settle_orders(RecordContext& context, const Identity& who);
+
+class RecordOrders {
+ public:
+  RecordOrders(RecordContext& context, RecordEndings& endings, RecordVisits& visits, RecordLetters& letters)
+      : context_(context), endings_(endings), visits_(visits), letters_(letters) {}
+
+  // Brings a page of each list up to date, every few seconds.
+  void start();
+  void on(const RecordCall& call, roles::AskOrders ask);
+
+ private:
+  using Placing = std::shared_ptr<const roles::PlaceOrder>;
+
+  // An order that needs a notice takes the patient's turn, has the notice written, and is then placed anew.
+  void place(const RecordCall& call, const Placing& request, const std::optional<roles::UploadedRecord>& notice);
+  template <class Answer>
+  void finish(const RecordCall& call, const roles::WriteSet& step, const Checked<Answer>& answer);
+
+  RecordContext& context_;
+  RecordEndings& endings_;
+  RecordVisits& visits_;
+  RecordLetters& letters_;
+  std::map<roles::OrderList, roles::OrderId> swept_;
+};
+
+}  // namespace caduceus
