@@ -8,6 +8,7 @@
   X(audit_no_match, "no entry matches") \
   X(audit_erased, "(erased)") \
   X(audit_reason_number, "reason no. {0}") \
+  X(staff_log_unwritable, "the staff log cannot be written: {0}. Ask the operator to check the data directory and its disk") \
   X(audit_columns, "Entry|Time|Kind|Doctor|Doctor's hospital|Patient|Date of birth|Purpose or reason|Records|Doctor's account|Patient number") \
   X(review_none, "no emergency access found") \
   X(review_patient_unknown, "patient not known here") \

@@ -16,16 +16,25 @@ Bytes statement(const Identity& hospital, const LogEntry& entry) {
   return writer.take();
 }
 
+HashChain stored_chain(LogChain chain) { return {entries_in(chain).id, static_cast<Byte>(chain)}; }
+
+}  // namespace
+
+Bytes32 HashChain::hash_of(ByteView entry) { return hash({as_bytes("log entry"), entry}); }
+
+LogHead HashChain::head(const WriteSet& step) const { return step.get(log_head, head_key).value_or(LogHead{}); }
+
+void HashChain::append(WriteSet& step, std::uint64_t number, ByteView entry) const {
+  step.put_bytes(entries, encode(number), SecretBytes(entry));
+  step.put(log_head, head_key, {number, hash_of(entry)});
+}
+
 Checked<void> is_next(const LogHead& head, std::uint64_t number, const Bytes32& previous) {
   if (number != head.number + 1 || previous != head.hash) return reject(Reject::access_log);
   return {};
 }
 
-Bytes32 hash_encoded_entry(ByteView entry) { return hash({as_bytes("log entry"), entry}); }
-
-}  // namespace
-
-Bytes32 entry_hash(const LogEntry& entry) { return hash_encoded_entry(encode(entry)); }
+Bytes32 entry_hash(const LogEntry& entry) { return HashChain::hash_of(encode(entry)); }
 
 const Identity& doctor_of(const AccessRequest& request) {
   return std::visit([](const auto& one) -> const Identity& { return one.licence.licence.doctor; }, request);
@@ -84,13 +93,11 @@ void AccessLog::add(const Identity& patient, const SentToPatient& record, Time n
 }
 
 Bytes32 AccessLog::append(const LogEntry& entry, LogChain chain) {
-  const Bytes32 hash = entry_hash(entry);
-  step_.put(entries_in(chain), entry.number, entry);
-  step_.put(log_head, static_cast<Byte>(chain), {entry.number, hash});
-  return hash;
+  stored_chain(chain).append(step_, entry.number, encode(entry));
+  return head(chain).hash;
 }
 
-LogHead AccessLog::head(LogChain chain) const { return step_.get(log_head, static_cast<Byte>(chain)).value_or(LogHead{}); }
+LogHead AccessLog::head(LogChain chain) const { return stored_chain(chain).head(step_); }
 LogHead AccessLog::head_of(const Identity& patient) const { return step_.get(log_heads_of_patients, patient).value_or(LogHead{}); }
 std::optional<LogEntry> AccessLog::entry(std::uint64_t number, LogChain chain) const { return step_.get(entries_in(chain), number); }
 
@@ -111,7 +118,7 @@ std::vector<Bytes32> AccessLog::hashes(std::uint64_t after, std::size_t most) co
   for (const std::uint64_t end = head().number; after < end && found.size() < most;) {
     const auto stored = step_.get_bytes(log_entries.id, encode(++after));
     if (!stored) break;
-    found.push_back(hash_encoded_entry(stored->expose()));
+    found.push_back(HashChain::hash_of(stored->expose()));
   }
   return found;
 }

@@ -53,6 +53,17 @@ struct LogHead {
   friend bool operator==(const LogHead&, const LogHead&) = default;
 };
 
+// Stores one of the hospital's logs. Each entry has its number, and the hash of the one before it.
+struct HashChain {
+  TableId entries;
+  Byte head_key = 0;  // in log_head
+
+  [[nodiscard]] static Bytes32 hash_of(ByteView entry);
+  [[nodiscard]] LogHead head(const WriteSet& step) const;
+  // REQUIRES: the encoded entry follows the head.
+  void append(WriteSet& step, std::uint64_t number, ByteView entry) const;
+};
+
 // An entry as the patient gets it: the hospital stands for it and for its place.
 struct SignedLogEntry {
   Identity hospital;
@@ -65,6 +76,7 @@ struct SignedLogEntry {
 // Reject::access_log (another hospital's), signature_….
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& hospital, const SignedLogEntry& entry);
 // That it is the next one: of all the hospital's entries, as its auditors see them; of the patient's, as she does. Reject::access_log.
+[[nodiscard]] Checked<void> is_next(const LogHead& head, std::uint64_t number, const Bytes32& previous);
 [[nodiscard]] Checked<void> follows(const LogHead& head, const LogEntry& entry);
 [[nodiscard]] Checked<void> follows_of_patient(const LogHead& head, const LogEntry& entry);
 
@@ -72,7 +84,7 @@ struct SignedLogEntry {
 inline constexpr Table<std::uint64_t, LogEntry> log_entries{hospital_table::log_entries};
 // Of the patient's n-th entry, its number.
 inline constexpr Table<std::pair<Identity, std::uint64_t>, std::uint64_t> log_of_patients{hospital_table::log_of_patients};
-inline constexpr Table<Byte, LogHead> log_head{hospital_table::log_head};  // by LogChain
+inline constexpr Table<Byte, LogHead> log_head{hospital_table::log_head};  // by LogChain; 2 is the staff log's
 inline constexpr Table<Identity, LogHead> log_heads_of_patients{hospital_table::log_heads_of_patients};
 
 enum class LogChain : Byte { accesses, to_patients };

@@ -5,6 +5,7 @@
 #include "core/roles/emergency_right.h"
 #include "core/roles/letter.h"
 #include "core/roles/own_pages.h"
+#include "core/roles/staff_activity.h"
 
 namespace caduceus::roles {
 
@@ -178,6 +179,7 @@ struct AskReading {
 
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
 using ConsentQuestion =
-    std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading, AskOwnOrder, AskOwnPage>;
+    std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading, AskOwnOrder, AskOwnPage,
+                 AskStaffActivity, SetCaseNumber>;
 
 }  // namespace caduceus::roles

@@ -260,7 +260,7 @@ struct HolderAnswer {
 
 // The hospital's own: a ConsoleQuestion (hospital/console_service.h). Answered by ConsoleAnswer once what it changed is on disk.
 struct AskConsole {
-  Blob<1, 4096> question;
+  Blob<1, 32'768> question;  // before protocol 4, at most 4,096 bytes
   static auto fields(auto& self, auto visit) { return visit(self.question); }
 };
 struct ConsoleAnswer {

@@ -4,9 +4,11 @@
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/coverage.h"
+#include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/staff_log.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/formats/current_reading.h"
 #include "host/records/record_access.h"
@@ -59,6 +61,24 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskAuth
       reads.entries.items.push_back(roles::sign_entry(context_.ppub(), context_.keys().keys.signing, entry, random));
     return encode(reads);
   });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskStaffActivity& ask) {
+  TRY_VOID(link_of_caller(call));
+  const roles::WriteSet step = context_.step();
+  answer(call, step, [found = roles::staff_activity_of(step, call.caller, ask)](Rng& /*random*/) { return encode(found); });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::SetCaseNumber& ask) {
+  TRY_VOID(context_.check_own_doctor(call.caller));
+  const auto emergency = context_.chains().sup().emergency(ask.htxu);
+  if (!emergency || emergency->terms.doctor != call.caller) return reject(Reject::request_unknown);
+  if (!ask.number.value.empty()) TRY_VOID(take_room(call));
+  roles::WriteSet step = context_.step();
+  const roles::CaseNumber number = roles::set_case_number(step, call.caller, ask, context_.now());
+  answer(call, step, [number](Rng& /*random*/) { return encode(number); });
   return {};
 }
 

@@ -1,5 +1,5 @@
 // Serves the questions of an AskConsent (core/roles/grant_messages.h): what a grant holds back, what authors have read,
-// the grants of this hospital's care team, and a patient's own records.
+// the grants of this hospital's care team, a patient's own records and staff log entries, and case numbers.
 #pragma once
 
 #include "core/roles/grant_messages.h"
@@ -31,6 +31,8 @@ class RecordConsents {
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskReading& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOwnOrder& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOwnPage& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskStaffActivity& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::SetCaseNumber& ask);
 
   // Errors: caller_other unless the caller is a patient; visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> link_of_caller(const RecordCall& call);

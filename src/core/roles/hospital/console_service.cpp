@@ -56,7 +56,10 @@ class ConsoleService {
     }
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
     if (const auto* const search = std::get_if<SearchLog>(&question)) return index_log(search->chain);
-    if (std::holds_alternative<HashLog>(question)) return true;
+    if (std::holds_alternative<HashLog>(question) || std::holds_alternative<StaffEvent>(question) ||
+        std::holds_alternative<ReadStaffLog>(question) || std::holds_alternative<SearchStaffLog>(question)) {
+      return true;
+    }
     if (!index_log(LogChain::accesses) || !index_sup()) return false;
     sweep_disputes();
     return true;
@@ -155,6 +158,14 @@ class ConsoleService {
 
   [[nodiscard]] ConsolePage<ListErrorReports::Row> on(const ListErrorReports& list) const { return list_error_reports(step_, list); }
   std::optional<ErrorAnswer> on(const AnswerErrorReport& answer) { return answer_error_report(step_, answer, now_); }
+
+  Done on(const StaffEvent& event) {
+    log_staff_event(step_, event);
+    return {};
+  }
+  StaffLogList on(const ReadStaffLog& read) { return read_staff_log(step_, read); }
+  ConsolePage<StaffEntry> on(const SearchStaffLog& search) { return search_staff_log(step_, search); }
+  ConsolePage<AskCaseNumbers::Row> on(const AskCaseNumbers& ask) { return case_numbers_of(step_, ask); }
 
   ConsolePage<Bytes32> on(const HashLog& ask) { return {{AccessLog(step_).hashes(ask.after, console_page_rows)}, {}}; }
 

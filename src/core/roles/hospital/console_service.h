@@ -5,6 +5,7 @@
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/register_search.h"
+#include "core/roles/hospital/staff_log.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus::roles {
@@ -53,7 +54,8 @@ struct HashLog {
 // A question that has a Row is answered by a ConsolePage of those.
 using ConsoleQuestion =
     std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
-                 AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog>;
+                 AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog,
+                 StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

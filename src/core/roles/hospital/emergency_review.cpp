@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "core/base/shown_text.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/staff_log.h"
 
 namespace caduceus::roles {
 namespace {
@@ -14,6 +16,7 @@ using EpisodeKey = std::pair<EpisodeList, std::pair<std::uint64_t, Bytes32>>;  /
 
 constexpr Table<Bytes32, EmergencyEpisode> emergency_episodes{hospital_table::emergency_episodes};
 constexpr Table<EpisodeKey, Byte> episode_lists{hospital_table::episode_lists};
+constexpr Table<Bytes32, CaseNumber> case_numbers{hospital_table::case_numbers};  // by htxU
 // By htxU and number.
 constexpr Table<std::pair<Bytes32, std::uint64_t>, EmergencyReview> emergency_reviews{hospital_table::emergency_reviews};
 
@@ -183,6 +186,24 @@ ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListE
     EmergencyEpisode episode = episode_at(step, key);
     if (!doctor.matches(episode.doctor) || std::ranges::none_of(episode.acts.items, names_patient)) continue;
     rows += describe_episode(step, page.rows.items.emplace_back(std::move(episode)));
+  }
+  return page;
+}
+
+CaseNumber set_case_number(WriteSet& step, const Identity& doctor, const SetCaseNumber& order, Time now) {
+  CaseNumber number{shown_text(order.number.value, longest_case_number)};
+  CaseNumber earlier = step.get(case_numbers, order.htxu).value_or(CaseNumber());
+  if (number.value.empty() || number == earlier) return earlier;
+  step.put(case_numbers, order.htxu, number);
+  log_node_action(step, "case-number", doctor, now, "htxu=" + to_hex(order.htxu) + " number=" + number.value,
+                  {.account = {doctor.name.value}, .role = StaffRole::doctor, .channel = StaffChannel::node});
+  return number;
+}
+
+ConsolePage<AskCaseNumbers::Row> case_numbers_of(const WriteSet& step, const AskCaseNumbers& ask) {
+  ConsolePage<AskCaseNumbers::Row> page;
+  for (const Bytes32& htxu : ask.htxus.items) {
+    if (auto number = step.get(case_numbers, htxu)) page.rows.items.emplace_back(htxu, *std::move(number));
   }
   return page;
 }

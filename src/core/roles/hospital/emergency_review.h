@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/audit_index.h"
 #include "core/roles/lookup.h"
+#include "core/roles/staff_activity.h"
 
 namespace caduceus::roles {
 
@@ -73,6 +74,20 @@ struct ListEmergencies {
 };
 // Returns the newest first. Reads only the period, and with only_open no justified emergency.
 [[nodiscard]] ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListEmergencies& list);
+
+// Keeps a doctor's local case number, and returns the one in force. The staff log has each change.
+// REQUIRES: the request is this doctor's.
+[[nodiscard]] CaseNumber set_case_number(WriteSet& step, const Identity& doctor, const SetCaseNumber& order, Time now);
+
+struct AskCaseNumbers {
+  using Row = std::pair<Bytes32, CaseNumber>;
+  static constexpr std::size_t most = 512;
+
+  List<Bytes32, most> htxus{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.htxus); }
+};
+[[nodiscard]] ConsolePage<AskCaseNumbers::Row> case_numbers_of(const WriteSet& step, const AskCaseNumbers& ask);
 
 struct ReviewEmergency {
   Blob<4, 32> id;  // or its beginning

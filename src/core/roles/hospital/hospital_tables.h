@@ -47,6 +47,9 @@
   X(53, order_changes, backed_up)              \
   X(54, cancelled_invitations, backed_up)      \
   X(55, unbound_numbers, backed_up)            \
+  X(70, staff_entries, backed_up)              \
+  X(71, staff_lists, backed_up)                \
+  X(72, case_numbers, backed_up)               \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \

@@ -1,0 +1,26 @@
+// Holds the staff log's events while the node cannot be asked: it is stopped, or the command has no passphrase. Each is a file in
+// DIR/staff-log-queue, encrypted to the hospital's public key. Any number of threads and processes may use the queue at once.
+#pragma once
+
+#include "client/consortium/member.h"
+#include "client/network/node_client.h"
+#include "core/roles/hospital/staff_log.h"
+
+namespace caduceus {
+
+// Returns a new event of this moment. Long details are cut.
+[[nodiscard]] roles::StaffEvent staff_event(const roles::StaffActor& actor, roles::StaffKind kind, const std::string& action,
+                                            roles::StaffOutcome outcome, const std::string& details = {});
+
+// Failure: the node is down, or runs a release without a staff log.
+[[nodiscard]] Result<void> check_staff_log(RecordsClient& node, const Identity& hospital);
+
+// Both return once the event is on disk.
+[[nodiscard]] Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event);
+[[nodiscard]] Result<void> send_staff_event(RecordsClient& node, const Identity& hospital, const roles::StaffEvent& event);
+
+// Moves the queue into the node's log. A damaged file is logged as such and set aside.
+// Failure: the node does not answer, or a file cannot be read.
+[[nodiscard]] Result<void> forward_staff_events(const std::filesystem::path& hospital, const SealingKey& key, RecordsClient& node);
+
+}  // namespace caduceus

@@ -1,0 +1,41 @@
+// Puts what staff do into the staff log. It works from an operation's options and output, so no operation has to remember it.
+#pragma once
+
+#include <set>
+
+#include "client/hospital/desk.h"
+#include "client/hospital/staff_log_queue.h"
+
+namespace caduceus {
+
+// Describes the options of one call. Only values that are known to be neither secret nor clinical are written out.
+class LoggedOptions {
+ public:
+  // REQUIRES: the options' variables still have their defaults, and outlive this.
+  explicit LoggedOptions(const Command& command);
+
+  // Returns the options that were given: `role="doctor" days="30" invitation`.
+  [[nodiscard]] std::string details() const;
+  // Returns the patients whose whole ids were given.
+  [[nodiscard]] std::set<Identity> patients() const;
+  // Returns an option's first value, or an empty text if it was not given.
+  [[nodiscard]] std::string value_of(std::string_view key) const;
+
+ private:
+  struct Known {
+    OptionDescription option;
+    std::vector<std::string> defaults;
+
+    [[nodiscard]] std::vector<std::string> given() const;
+  };
+  std::vector<Known> options_;
+};
+
+// Returns the same operation, which logs a change before it is made and a view before it is returned, and fails if it cannot.
+[[nodiscard]] Operation<Desk> with_staff_log(Operation<Desk> operation);
+
+// Brings the node's staff log up to date for a reader, and returns what could not be forwarded.
+// Failure: the node is down, or runs an earlier release.
+[[nodiscard]] Result<std::vector<std::string>> catch_up_staff_log(Desk& desk);
+
+}  // namespace caduceus
