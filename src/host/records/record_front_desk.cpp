@@ -96,9 +96,9 @@ void RecordFrontDesk::spend_in_turn(const RecordCall& call, const Bytes32& locat
   const auto order = roles::check_desk_code(step, *code, call.caller, hello, context_.now());
   if (!order) return context_.refuse(call, order.error());
   if (*order && !notice) {
-    return visits_.write_notice(call, **order, [this, call, locator, hello, then](const roles::UploadedRecord& written) {
-      spend_in_turn(call, locator, hello, written, then);
-    });
+    return visits_.write_notice(
+        call, roles::readmission_notice(context_.self(), **order),
+        [this, call, locator, hello, then](const roles::UploadedRecord& written) { spend_in_turn(call, locator, hello, written, then); });
   }
   if (*order) roles::order_readmission(step, context_.self(), **order, *notice, context_.now());
   roles::spend_desk_code(step, context_.self(), *std::move(code), call.caller, context_.now());

@@ -145,7 +145,7 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
     if (is_done) return endings_.acknowledge(mine, step, roles::Done{});
     if (roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
     if (is_own && step.get(roles::wanted_records, order.patient) != order.before) return context_.refuse(mine, Reject::readmission);
-    write_notice(mine, order, [this, mine, order](const roles::UploadedRecord& notice) {
+    write_notice(mine, roles::readmission_notice(context_.self(), order), [this, mine, order](const roles::UploadedRecord& notice) {
       roles::WriteSet ordered = context_.step();
       roles::order_readmission(ordered, context_.self(), order, notice, context_.now());
       context_.write(ordered, [this, mine] { context_.answer(mine, roles::Done{}); });
@@ -175,21 +175,19 @@ void RecordVisits::end_unknown_name(const RecordCall& call, const roles::Readmit
       });
 }
 
-void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& order,
+void RecordVisits::write_notice(const RecordCall& call, const std::string& text,
                                 const std::function<void(const roles::UploadedRecord&)>& then) {
   // A worker writes the notice's bytes. They stay in doubt until the order names them, so that no crash leaves them to nobody.
   using Written = std::shared_ptr<RecordWriter>;
   context_.work(
-      [this, order](RecordContext::Worker& own) -> Checked<Written> {
-        const std::string text = roles::readmission_notice(context_.self(), order);
+      [this, text](RecordContext::Worker& own) -> Checked<Written> {
         const auto size = static_cast<std::uint32_t>(text.size());
         TRY(RecordWriter writer, or_busy(context_.records().create(Secret<Bytes32>(own.random.bytes<32>()), size, {{"text/plain"}})));
         TRY_VOID(or_busy(writer.append(as_bytes(text))));
         return std::make_shared<RecordWriter>(std::move(writer));
       },
-      [this, call, order, then](const Checked<Written>& written) {
+      [this, call, size = text.size(), then](const Checked<Written>& written) {
         if (!written) return context_.refuse(call, written.error());
-        const std::size_t size = roles::readmission_notice(context_.self(), order).size();
         const roles::UploadedRecord notice{(*written)->id(), (*written)->hash(), size};
         roles::WriteSet step = context_.step();
         roles::expect_bodies(step, {&notice, 1});

@@ -16,8 +16,8 @@ class RecordVisits {
   void on(RecordCall call, const roles::StoreKeyslot& store);
   void on(RecordCall call, const roles::RevokeGrant& revocation);
   void on(RecordCall call, roles::Readmit order);
-  // Stores the bytes of a re-admission's notice, for order_readmission(), or refuses the call.
-  void write_notice(const RecordCall& call, const roles::Readmit& order, const std::function<void(const roles::UploadedRecord&)>& then);
+  // Stores the bytes of a notice, for give_desk_notice(), or refuses the call.
+  void write_notice(const RecordCall& call, const std::string& text, const std::function<void(const roles::UploadedRecord&)>& then);
 
  private:
   // Refuses a visit. A patient whom R7 locks out is told where to go.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/desk_notice.h"
 #include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
@@ -223,28 +224,32 @@ std::string readmission_notice(const Identity& hospital, const Readmit& order) {
 void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& order, const UploadedRecord& notice, Time now) {
   forget_expired_readmissions(step, order.before, now);
   put_readmission(step, order.before, Readmission{order.patient, order.reason, now + readmission_life, {}});
+  const std::string_view title = order.reason.value == own_order ? "Other devices were signed out / 其他设备已停用" : readmission_title;
+  give_desk_notice(step, hospital, order.before, title, notice, NotificationKind::record, now);
+}
 
-  const auto visit = active_visit_of(step, order.before);
+void give_desk_notice(WriteSet& step, const Identity& hospital, const Identity& patient, std::string_view title,
+                      const UploadedRecord& notice, NotificationKind kind, Time now) {
+  const auto visit = active_visit_of(step, patient);
   CHECK(visit.has_value());
   HeldRecord held;
-  held.patient = order.before;
-  held.place = {next_batch(step, order.before), 1};
+  held.patient = patient;
+  held.place = {next_batch(step, patient), 1};
   held.terms = {desk(), hospital, notice.hash, now};
   held.body = notice.body;
-  held.title = {order.reason.value == own_order ? "Other devices were signed out / 其他设备已停用"
-                                                : "Re-admission at the desk / 服务台重新接诊"};
+  held.title = {std::string(title)};
   held.media_type = {"text/plain"};
   held.size = notice.size;
   held.factor = std::move(new_factors(visit->agreement.factors(), held.place.batch, 1).front());
   const TransactionHash htxm = hash_of(held.terms);
   hold_record(step, htxm, held);
-  step.put(batches_of_patients, order.before, held.place.batch);
+  step.put(batches_of_patients, patient, held.place.batch);
   step.erase(bodies_in_doubt, notice.body);
   count(step, [&](HospitalCounts& counts) {
     ++counts.records;
     counts.bytes += notice.size;
   });
-  announce(step, {order.before, NewRecord{htxm}}, NotificationKind::record);
+  announce(step, {patient, NewRecord{htxm}}, kind);
 }
 
 bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now) {

@@ -55,6 +55,9 @@ inline constexpr Table<Identity, Identity> wanted_records{hospital_table::wanted
 // Keeps the order in place of an earlier one for the same patient, and gives her as she was before the notice, whose bytes are `notice`:
 // somebody whose records are given to another learns of it. REQUIRES: check_readmission().
 void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& order, const UploadedRecord& notice, Time now);
+// Stores a notice as a record of the front desk's, and tells the patient. REQUIRES: the patient is linked.
+void give_desk_notice(WriteSet& step, const Identity& hospital, const Identity& patient, std::string_view title,
+                      const UploadedRecord& notice, NotificationKind kind, Time now);
 
 // Says whether her wallet is to begin its visit anew, as at a hospital that does not know her.
 [[nodiscard]] bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now);
