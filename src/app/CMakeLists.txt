@@ -21,11 +21,13 @@ caduceus_library(commands
           hospital/blob_watch.h hospital/listener_check.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
+          hospital/restored_erasures.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/backup_blobs.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
+          hospital/restored_erasures.cpp
           hospital/hospital_import.cpp hospital/blob_watch.cpp hospital/listener_check.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           node/service_notifier.cpp

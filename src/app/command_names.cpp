@@ -39,7 +39,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Records and audit",
      "records import erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
     {"hospital", "Connecting other systems", "token feeds watch-feed"},
-    {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
+    {"hospital", "Backup and recovery", "backup backup-key restore reject-erasures restore-shares resume"},
     {"hospital", "Consortium membership", "members join apply admit expel rotate rules shares take-over close"},
     {"sup", "Running the node", "init serve"},
     {"sup", "Queries and transactions", "status block proof submit"},

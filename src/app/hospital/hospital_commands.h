@@ -11,6 +11,7 @@ void add_hospital_serve(const Command& hospital);
 void add_hospital_import(const Command& hospital);
 void add_hospital_backup(const Command& hospital);
 void add_hospital_restore(const Command& hospital);
+void add_hospital_reject_erasures(const Command& hospital);
 void add_hospital_resume(const Command& hospital);
 void add_hospital_accept_clock(const Command& hospital);
 void add_hospital_share_backup(const Command& hospital);  // backup-key, restore-shares

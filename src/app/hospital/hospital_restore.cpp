@@ -6,6 +6,7 @@
 #include "app/hospital/backup_blobs.h"
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/restored_erasures.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
@@ -115,12 +116,12 @@ struct Waits {
 };
 
 // Writes all that must be on disk before the node may run.
-Result<Waits> begin_restored_waits(const fs::path& directory, const sup::Genesis& genesis, MemberSecrets& member, Time now) {
+Result<Waits> begin_restored_waits(const fs::path& directory, const sup::Genesis& genesis, const MemberSecrets& member, Time now) {
   const HospitalFolder folder(directory);
   const std::uint64_t epoch = genesis.med.epoch_length;
   SystemRandom random;
   TRY(const auto records, store::open_rocks_store(folder.records(), RecordContext::columns));
-  SealedTables tables(*records, RecordContext::tables_column, hospital_keys(member).tables.copy(), random);
+  SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
   roles::WriteSet step(tables);
   SlotRules rules;
   rules.net = genesis.network();
@@ -183,7 +184,7 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   const fs::path directory = (fs::absolute(options.directory) / "").lexically_normal().parent_path();
   if (fs::exists(directory) && !fs::is_empty(directory)) return options.fail(Phrase::folder_not_empty, {directory.string()});
   TRY(const fs::path state, state_folder(options.from, options.spoken()));
-  TRY(MemberSecrets member, open_backed_up_keys(options, state));
+  TRY(const MemberSecrets member, open_backed_up_keys(options, state));
   TRY(const BackupManifest manifest, load_manifest(options.from, member, options.spoken()));
   const Time now = wall_clock();
   if (now < manifest.time) return options.fail(Phrase::clock_before_backup);
@@ -203,14 +204,15 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   std::error_code ignored;
   fs::remove(directory, ignored);  // The folder is empty.
   TRY_VOID(made.finish(directory));
-  show(options.json, {{"restored", options.say(Phrase::hospital_restored), directory.string()},
-                      {"identity", options.say(Phrase::hospital), name},
-                      {"time", options.say(Phrase::backup_made_at), manifest.time},
-                      {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count},
-                      {"lost", lost.empty() ? "" : options.say(Phrase::lost_bodies), lost},
-                      {"publishes_again", options.say(Phrase::publishes_again), waits.publishes},
-                      {"votes_again", options.say(Phrase::votes_again), waits.votes}});
-  return {};
+  Report report{{"restored", options.say(Phrase::hospital_restored), directory.string()},
+                {"identity", options.say(Phrase::hospital), name},
+                {"time", options.say(Phrase::backup_made_at), manifest.time},
+                {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count},
+                {"lost", lost.empty() ? "" : options.say(Phrase::lost_bodies), lost},
+                {"publishes_again", options.say(Phrase::publishes_again), waits.publishes},
+                {"votes_again", options.say(Phrase::votes_again), waits.votes}};
+  add_restored_erasures(options, member, report);
+  return show_report(options.json, report);
 }
 
 }  // namespace

@@ -342,8 +342,10 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
   if (!input.page.is_set) TRY_VOID(read_rest_of_index(session, opened.htxu()));
   const bool is_loading =
       std::ranges::any_of(roles::agent::rights_of_case(session.step(), opened), [](const auto& one) { return one.listing.waiting > 0; });
+  const auto may_have_returned = [&] { return std::ranges::any_of(case_entries(session, opened), &CaseEntry::was_missed); };
   // A hospital gives marks only under a hand-over that it remembers, and a restore may have lost that.
-  if (opened.origin.value || (is_loading && !input.page.is_set)) TRY_VOID(list_case(session, opened, {.extent = input.page.extent()}));
+  if (opened.origin.value || (!input.page.is_set && (is_loading || may_have_returned())))
+    TRY_VOID(list_case(session, opened, {.extent = input.page.extent()}));
   TRY(const PlacesByHospital wanted, input.page.is_set ? Result<PlacesByHospital>() : choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
   PageProgress progress;

@@ -120,6 +120,15 @@
   X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital")                                                                                                       \
   X(desk_sent_to_patient, "{1} was sent to its patient, {0}")                                                                                                                          \
   X(log_has_gaps, "every logged access was authorised, but the entries for these periods were lost in a restore: {0}")                                                                 \
+  X(erasures_no_member, "the network has no other hospital")                                                                                                                           \
+  X(erasure_rejected, "kept")                                                                                                                                                          \
+  X(erasure_repeated, "will be erased again")                                                                                                                                          \
+  X(erasures_since_backup, "Records erased after this backup, as of {0}: {1}")                                                                                                         \
+  X(erasures_advice, "To choose which erasures are not repeated, run caduceus hospital reject-erasures before you start the node.")                                                    \
+  X(erasures_unknown, "The node will repeat the erasures made after this backup. They could not be listed: {0}")                                                                       \
+  X(erasures_too_late, "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                       \
+  X(erasures_bad_time, "give --after as a date or a time, such as 2026-11-30T12:00:00Z")                                                                                               \
+  X(erasures_rejected_from, "erasures rejected from")                                                                                                                                  \
   X(erasure_unconfirmed,                                                                                                                                                               \
     "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                             \
   X(given_to_successor, "read for a hand-over")                                                                                                                                        \

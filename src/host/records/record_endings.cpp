@@ -25,10 +25,11 @@ bool RecordEndings::are_applied() {
   const ChainAccess::Heights heights = context_.chains().heights();
   if (applied_at_ == heights.sup) return true;
   roles::WriteSet step = context_.step();
-  const auto replayed = journal_.replay(step, TrieDraft(context_.chains().sup().state()), most_replayed, context_.now(), context_.random());
   // The lost machine acknowledged an ending only after its commit, so a block that is newer than this process has them all.
   const bool is_restored = roles::position_in_journal(step).is_restored;
-  const bool is_done = replayed.is_all && (!is_restored || heights.sup_time >= started_);
+  const auto replayed = journal_.replay(step, TrieDraft(context_.chains().sup().state()), most_replayed, context_.now(), context_.random(),
+                                        !is_restored || heights.sup_time >= started_);
+  const bool is_done = replayed.is_all;
   if (is_done && is_restored) roles::set_restored(step, false);
   if (is_done) applied_at_ = heights.sup;
   if (step.writes().empty()) return is_done;

@@ -41,6 +41,15 @@ std::vector<RecordPlace> chosen_for(const WriteSet& view, const Right& right) {
   return view.get(catalogue_grants, right.grant.id).value().terms.chosen.items;
 }
 
+// An erasure was undone, or rejected in a restore. That holds under every right.
+void take_return(Row& row) {
+  const bool was_erased = row.state == ItemState::erased;
+  if (was_erased) row.state.reset();
+  for (Cover& cover : row.covers.items) {
+    if (std::exchange(cover.is_hidden, false) || was_erased) cover.was_missed = false;
+  }
+}
+
 void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen, const CatalogueItem& item, Time now) {
   Row row = row_at(step, right.key, item.place, now);
   cover_if_chosen(row, right, chosen);
@@ -53,9 +62,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   const TransactionHash htxm = hash_of(*item.terms);
   if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
-  // The operator may have rejected the erasure in a restore.
-  const bool was_erased = row.state == ItemState::erased;
-  if (was_erased) row.state.reset();
+  if (!item.is_hidden && item.state != ItemState::erased) take_return(row);
   row.take_state(item.state);
   if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
@@ -67,7 +74,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   row.was_granted = row.was_granted || right.kind == RightKind::grant;
   Cover& cover = row.cover(right.key.id);
   if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
-  if (std::exchange(cover.is_hidden, item.is_hidden) || (was_erased && !row.has_ended())) cover.was_missed = false;
+  if (item.is_hidden) cover.is_hidden = true;
   cover.order = {item.rank, right.listing.items++};
   cover.outdated.items = updated_marks(right.listing, cover.outdated.items, item.outdated.items);
   if (right.kind == RightKind::authorship) adopt_written(step, row);

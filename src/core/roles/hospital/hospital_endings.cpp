@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/repeated_erasures.h"
 
 namespace caduceus::roles {
 namespace {
@@ -35,11 +36,9 @@ Checked<NumberedEnding> decrypt_ending(const SecretKey& key, const sup::Encrypte
 // Repeats an ending in tables that may or may not have it.
 struct EndingRepeater {
   WriteSet& step;
-  const G1& ppub;
   const SigningKey& hospital;
   Time now;
-  Rng& rng;
-  std::vector<Bytes32>& bodies;
+  std::uint64_t position;  // in the journal
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
@@ -58,17 +57,8 @@ struct EndingRepeater {
     if (visit && agreement_hash(*visit) == ending.agreement) end_agreement(step, ending.patient);
   }
 
-  void operator()(const RecordErased& ending) const {
-    constexpr std::string_view reason = "Erased again after a restore from a backup. / 从备份恢复后再次删除。";
-    const auto found = body_to_erase(step, ending.htxm);
-    // A record that is newer than the backup has no known patient. Its author must not take it for lost.
-    if (!found) step.put(erased_records, {hospital.identity, ending.htxm}, Byte{1});
-    const auto body = found.value_or(std::nullopt);
-    if (!body) return;
-    record_erasure(step, sign_erasure(ppub, hospital, ending.htxm, ending.time, reason, rng));
-    step.put(bodies_in_doubt, *body, Doubt::erasure);
-    bodies.push_back(*body);
-  }
+  void operator()(const RecordErased& ending) const { step.put(journalled_erasures, position, JournalledErasure{ending}); }
+  void operator()(const ErasuresRejected& ending) const { reject_erasures(step, ending); }
 };
 
 }  // namespace
@@ -77,6 +67,7 @@ JournalPosition position_in_journal(const WriteSet& step) { return step.get(jour
 
 void set_restored(WriteSet& step, bool is_restored) {
   JournalPosition position = position_in_journal(step);
+  step.erase(erasure_cutoff, Byte{0});  // It holds for one restore.
   position.is_restored = is_restored;
   step.put(journal_position, Byte{0}, position);
 }
@@ -101,25 +92,29 @@ std::optional<sup::AppendEndings> EndingsJournal::next_entries(const WriteSet& s
   return word.entries.items.empty() ? std::nullopt : std::optional(word);
 }
 
-EndingsJournal::Replayed EndingsJournal::replay(WriteSet& step, const TrieDraft& sup, std::size_t most, Time now, Rng& rng) const {
-  Replayed replayed;
-  for (std::size_t i = 0; i < most; ++i) {
-    JournalPosition position = position_in_journal(step);
-    const auto entry = sup.record<sup::EncryptedEnding>(sup::StateKey::ending(hospital_.identity, position.read++));
-    replayed.is_all = !entry;
-    if (!entry) break;
-    step.put(journal_position, Byte{0}, position);
-    const auto numbered = decrypt_ending(key_, *entry);
-    if (!numbered) continue;
-    const auto& [number, ending] = *numbered;
-    // A restored hospital gives numbers out again, so the number alone does not tell an ending.
-    if (const auto queued = step.get(queued_endings, number); queued && encode(*queued) == encode(ending)) {
-      step.erase(queued_endings, number);
-    } else {
-      std::visit(EndingRepeater{step, ppub_, hospital_, now, rng, replayed.bodies}, ending);
-    }
+void EndingsJournal::take(WriteSet& step, const sup::EncryptedEnding& entry, Time now) const {
+  JournalPosition position = position_in_journal(step);
+  const std::uint64_t taken = position.read++;
+  step.put(journal_position, Byte{0}, position);
+  const auto numbered = decrypt_ending(key_, entry);
+  if (!numbered) return;
+  const auto& [number, ending] = *numbered;
+  // A restored hospital gives numbers out again, so the number alone does not tell an ending.
+  if (const auto queued = step.get(queued_endings, number); queued && encode(*queued) == encode(ending)) {
+    step.erase(queued_endings, number);
+  } else {
+    std::visit(EndingRepeater{step, hospital_, now, taken}, ending);
   }
-  return replayed;
+}
+
+EndingsJournal::Replayed EndingsJournal::replay(WriteSet& step, const TrieDraft& sup, std::size_t most, Time now, Rng& rng,
+                                                bool is_current) const {
+  for (std::size_t i = 0; i < most; ++i) {
+    const auto entry = sup.record<sup::EncryptedEnding>(sup::StateKey::ending(hospital_.identity, position_in_journal(step).read));
+    if (!entry) return is_current ? repeat_erasures(step, ppub_, hospital_, most, now, rng) : Replayed{};
+    take(step, *entry, now);
+  }
+  return {};
 }
 
 }  // namespace caduceus::roles

@@ -52,8 +52,15 @@ struct ChoiceMade {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.choice); }
 };
+// The operator has rejected the erasures at these positions of the journal. Their times would not do, since a thief chooses them.
+struct ErasuresRejected {
+  std::uint64_t first = 0;
+  std::uint64_t end = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.first, self.end); }
+};
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade>;
+                            ChoiceMade, ErasuresRejected>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1
@@ -87,9 +94,11 @@ class EndingsJournal {
     bool is_all = false;
     std::vector<Bytes32> bodies;  // of erased records: they are in bodies_in_doubt until the caller has destroyed them
   };
-  // Takes up to `most` entries that the tables have not read. An entry that does not decrypt was made by somebody with a
-  // stolen consensus key, and is passed over.
-  [[nodiscard]] Replayed replay(WriteSet& step, const TrieDraft& sup, std::size_t most, Time now, Rng& rng) const;
+  // Takes the next entry. One that does not decrypt was made by somebody with a stolen consensus key, and is passed over.
+  void take(WriteSet& step, const sup::EncryptedEnding& entry, Time now) const;
+  // Takes up to `most` entries that the tables have not read. A later entry may reject an erasure, so up to `most` of these are
+  // repeated only at the journal's end, and only if `is_current` says that SUP has no more.
+  [[nodiscard]] Replayed replay(WriteSet& step, const TrieDraft& sup, std::size_t most, Time now, Rng& rng, bool is_current = true) const;
 
  private:
   const G1& ppub_;

@@ -43,13 +43,20 @@ AskHistory overlapping_ask(const WriteSet& step, const Identity& hospital) {
 }
 
 bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page) {
-  std::set<TransactionHash> listed;
-  for (const History::Record& one : page.records.items) listed.insert(one.htxm);
+  std::set<TransactionHash> listed, intact;
+  for (const History::Record& one : page.records.items) {
+    listed.insert(one.htxm);
+    if (!one.is_erased) intact.insert(one.htxm);
+  }
   HospitalCursor cursor = cursor_at(step, hospital);
   bool starts_over = false;
   if (!page.is_all && listed.empty()) return false;
   const auto last = page.is_all ? std::nullopt : std::optional(page.records.items.back().place);
-  for (const HeldRecord& record : records_kept_at(step, hospital, asked.after, last)) {
+  for (HeldRecord& record : records_kept_at(step, hospital, asked.after, last)) {
+    if (record.erased && intact.contains(record.htxm())) {
+      record.erased.reset();
+      step.put(held_records, record.name(), record);
+    }
     const RecordPlace& place = record.notice.place;
     const bool was_lost = step.get(record_losses, record.name()).has_value();
     if (listed.contains(record.htxm())) {

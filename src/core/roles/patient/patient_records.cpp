@@ -6,6 +6,7 @@
 #include "core/base/sort_by.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles::patient {
@@ -42,6 +43,14 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   const TransactionHash htxm = hash_of(notice.terms);
   const RecordName name{from, notice.place};
   const auto there = step.get(held_records, name);
+  const auto erased = step.get(early_receipts, std::pair(from, htxm));
+  // The message is late, or a restore has rejected the erasure. The whole history says which.
+  if (erased || (there && there->erased)) {
+    HospitalCursor cursor = cursor_at(step, from);
+    cursor.after.reset();
+    cursor.asked = {};
+    step.put(hospital_cursors, from, cursor);
+  }
   if (there && there->htxm() == htxm) return false;
   // A hospital that let her in again gives her records new places, in later batches. So does a successor.
   std::optional<HeldRecord> moved;
@@ -56,7 +65,6 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   if (notice.emr) step.put(record_bytes, htxm, *std::exchange(notice.emr, std::nullopt));
   step.put(batch_sizes, batch, notice.batch_size);
   step.put(records_by_hash, htxm, name);
-  const auto erased = step.get(early_receipts, std::pair(from, htxm));
   if (erased) step.erase(early_receipts, std::pair(from, htxm));
   HeldRecord record{std::move(notice), {}, erased};
   if (record.notice.terms.hospital != from) record.keeper.value = from;

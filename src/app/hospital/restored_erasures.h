@@ -1,0 +1,12 @@
+// Shows the operator which erasures a restored node would repeat, and lets them reject the later ones before it starts.
+#pragma once
+
+#include "app/node/member_options.h"
+#include "client/operation/report.h"
+
+namespace caduceus {
+
+// Reads the hospital's journal from the other members, and adds `erasures`, which is null if that fails. Changes no table.
+void add_restored_erasures(const MemberOptions& options, const MemberSecrets& member, Report& report);
+
+}  // namespace caduceus
