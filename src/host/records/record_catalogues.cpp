@@ -240,14 +240,14 @@ void RecordCatalogues::start() {
   });
 }
 
-// Earlier releases keep no outlines and count no changes, so each start goes through all patients once.
+// Earlier releases keep no outlines and prompt no readers, so each start goes through all patients once.
 void RecordCatalogues::find_long_files(roles::WriteSet& step) {
   constexpr std::size_t patients_at_once = 32;
   roles::ConsoleCursor next;
   for (const auto& [patient, batch] : roles::read_page(step, roles::batches_of_patients, {}, *next_patient_, next, patients_at_once)) {
-    if (step.has_under(roles::known_rights, encode(patient))) roles::note_file_change(step, patient);
     roles::drop_stale_outline(step, patient);
-    if (roles::outgrows_outline(step, patient)) step.put(roles::changed_files, patient, Byte{1});
+    if (step.has_under(roles::known_rights, encode(patient)) || roles::outgrows_outline(step, patient))
+      step.put(roles::changed_files, patient, Byte{1});
   }
   next_patient_ = next.value.empty() ? std::nullopt : std::optional(next);
 }

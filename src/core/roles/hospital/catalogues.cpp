@@ -42,8 +42,10 @@ std::map<Identity, RightReader> readers_of_right(const WriteSet& step, const Rig
 
 FileVersion file_version_of(const WriteSet& step, const KnownRight& right) {
   const Identity name = std::holds_alternative<KnownAuthor>(right.basis) ? file_name_of(step, right.patient) : right.patient;
-  // After a downgrade, only the batches were counted.
-  return {name, step.get(file_versions, name).value_or(0) + step.get(batches_of_patients, name).value_or(0)};
+  // An earlier release counts no changes. What it can store during a downgrade only ever raises these terms.
+  std::uint64_t version = step.get(file_versions, name).value_or(0) + step.get(batches_of_patients, name).value_or(0);
+  for (const Exclusion& one : exclusions_of(step, name)) version += (2 * one.time.value()) + (one.is_excluded ? 1U : 0U);
+  return {name, version + erasures_of(step, name).size()};
 }
 
 const Policy* catalogue_policy_of(const KnownRight& right) {

@@ -100,11 +100,19 @@ TEST_F(LongFileTest, LettersBuryNoMedicine) {
   EXPECT_EQ(ask()->items.items.at(0).place, (RecordPlace{1, 1}));
 }
 
-TEST_F(LongFileTest, AnErasureByAnEarlierReleaseDropsTheOutline) {
-  const auto record = write("A letter");
+TEST_F(LongFileTest, WhatAnEarlierReleaseErasedOrExcludedReachesTheNextQuery) {
+  const auto record = write("A letter"), hidden = write("Another");
   feed(40);
   ASSERT_TRUE(analyse() && has_outline(step, patient));
+  unlock();
+  EXPECT_EQ(states().substr(0, 3), "xxx");
+  HeldRecord held = step.get(held_records, record).value();
+  held.is_erased = true;
+  step.put(held_records, record, held);
   step.put(erased_records, {patient, record}, Byte{1});
+  EXPECT_EQ(states().substr(0, 3), "exx");
+  step.put(excluded_subjects, {patient, hidden}, {hidden, true, now});
+  EXPECT_EQ(states().substr(0, 3), "egx");
   drop_stale_outline(step, patient);
   EXPECT_FALSE(has_outline(step, patient));
 }

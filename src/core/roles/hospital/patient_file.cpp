@@ -124,6 +124,7 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
                  wanted == Facts::whole ? &read_whole_facts : &read_each<FoundFacts>);
     for (std::size_t i = outlined; i < records_.size(); ++i) facts_[i] = found_facts(step, patient, records_[i]);
   }
+  if (outlined > 0) apply_erasures(step, patient);
   find_states();
   for (const Exclusion& one : exclusions_of(step, patient)) {
     if (one.is_excluded) choices_.emplace(one.subject, one.time);
@@ -131,6 +132,14 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
   if (!has_choices()) return;
   exclude_copies();
   find_exclusions();
+}
+
+// A release that keeps no outline may have erased one of its records.
+void PatientFile::apply_erasures(const WriteSet& step, const Identity& patient) {
+  const std::set<TransactionHash> erased = erasures_of(step, patient);
+  for (FileRecord& record : records_) {
+    if (!record.is_erased && erased.contains(record.htxm)) record = file_record_of(step, record.htxm);
+  }
 }
 
 void PatientFile::find_states() {
@@ -178,6 +187,12 @@ std::optional<std::size_t> PatientFile::replaced_by(const FileRecord& record) co
   return record.replaces ? replaced_.at(*record.replaces) : std::nullopt;
 }
 
+std::set<TransactionHash> erasures_of(const WriteSet& step, const Identity& patient) {
+  std::set<TransactionHash> erased;
+  step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) { return erased.insert(key.second).second; });
+  return erased;
+}
+
 bool has_outline(const WriteSet& step, const Identity& patient) {
   return step.get_bytes(outlined_records.id, encode(OutlineKey(patient, ~0U))).has_value();
 }
@@ -218,8 +233,7 @@ void drop_outline(WriteSet& step, const Identity& patient) {
 }
 
 void drop_stale_outline(WriteSet& step, const Identity& patient) {
-  std::set<TransactionHash> erased;
-  step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) { return erased.insert(key.second).second; });
+  const std::set<TransactionHash> erased = erasures_of(step, patient);
   if (erased.empty()) return;
   bool is_stale = false;
   step.for_each_under(outlined_records, encode(patient), [&](const OutlineKey& /*key*/, const OutlineRow<FileRecord>& row) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "core/clinical/record_facts.h"
 #include "core/crypto/catalogue_grant.h"
@@ -75,6 +76,7 @@ class PatientFile {
   [[nodiscard]] bool is_set(const Bytes32& subject) const { return choices_.contains(subject); }
 
  private:
+  void apply_erasures(const WriteSet& step, const Identity& patient);
   void find_states();
   void exclude_copies();
   void find_exclusions();
@@ -86,6 +88,8 @@ class PatientFile {
   std::map<TransactionHash, std::optional<std::size_t>> replaced_;
   std::map<Bytes32, Time> choices_;
 };
+
+[[nodiscard]] std::set<TransactionHash> erasures_of(const WriteSet& step, const Identity& patient);
 
 constexpr std::size_t outline_row_records = 32;
 
