@@ -20,10 +20,6 @@ using EntryId = ByteArray<16>;
 // Of her n-th entry, from 0: the first 16 bytes of Hsk(VK, n), label "entry-id".
 [[nodiscard]] EntryId entry_id(const VaultKey& vault, std::uint32_t n);
 
-// A hospital's entry has this keyword while every hospital with indexed records has an entry. Their lists then make the rest
-// of the index needless.
-constexpr std::string_view all_hospitals_keyword = "all hospitals";
-
 // EncodedSlot is a threshold::MatchingSlot or LockSlot as it is stored and hashed. Four templates take 788,000 bytes.
 constexpr std::size_t most_slot_bytes = 800'000;
 using EncodedSlot = Blob<1, most_slot_bytes>;

@@ -182,33 +182,24 @@ std::optional<SecretKey> wanted_token(const WriteSet& step, const Vault& vault, 
   return list_token(visit->factors(), vault.slot.hash());
 }
 
-// Says whether every hospital with records is to have an entry, or is excluded.
-bool can_all_list(const WriteSet& step, const Vault& vault) {
-  return std::ranges::all_of(hospitals_with_records(step), [&](const Identity& hospital) {
-    return is_excluded(step, hospital, subject_of(hospital)) || wanted_token(step, vault, hospital);
-  });
-}
-
-Bytes32 name_of_entry(const std::optional<SecretKey>& token, bool has_keyword) {
-  return token ? mac(*token, {as_bytes(has_keyword ? all_hospitals_keyword : "entry")}) : hash({as_bytes("no entry")});
+Bytes32 name_of_entry(const std::optional<SecretKey>& token) {
+  return token ? mac(*token, {as_bytes("entry")}) : hash({as_bytes("no entry")});
 }
 
 void add_hospital_entry(CallMaker& maker, const Vault& vault, const Identity& hospital, const std::optional<SealedEntry>& stored) {
   WriteSet& step = maker.step;
   auto token = wanted_token(step, vault, hospital);
-  const bool has_keyword = can_all_list(step, vault);
-  const Bytes32 wanted = name_of_entry(token, has_keyword);
+  const Bytes32 wanted = name_of_entry(token);
   if (token) remember_token_slot(step, vault.slot.hash());
   auto there = stored ? open_entry(vault.key, maker.account.index_key(), *stored) : reject(Reject::record_unknown);
-  if (stored ? there && name_of_entry(std::move(there->token), !there->keywords.items.empty()) == wanted : !token) {
+  if (stored ? there && name_of_entry(std::move(there->token)) == wanted : !token) {
     step.put(hospital_entries, hospital, wanted);
     return;
   }
   const EntryId id = hospital_entry_id(vault.key, hospital);
   med::IndexOperation operation = med::DeleteEntry{id};
   if (token) {
-    IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
-    if (has_keyword) entry.keywords.items.push_back({std::string(all_hospitals_keyword)});
+    const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
     operation = med::PutEntry{seal_entry(vault.key, maker.account.index_key(), id, stored ? stored->version + 1 : 1, entry, maker.rng)};
   }
   maker.append(operation);
@@ -387,10 +378,9 @@ std::vector<Identity> hospital_entries_due(const WriteSet& step) {
   for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
   // MED would refuse a second call of the same version, and every call after it. A backup has the calls.
   const std::vector<EntryId> changing = entries_in_calls(step);
-  const bool has_keyword = can_all_list(step, *vault);
   std::vector<Identity> due;
   for (const Identity& hospital : all) {
-    const bool is_right = step.get(hospital_entries, hospital) == name_of_entry(wanted_token(step, *vault, hospital), has_keyword);
+    const bool is_right = step.get(hospital_entries, hospital) == name_of_entry(wanted_token(step, *vault, hospital));
     if (!is_right && std::ranges::count(changing, hospital_entry_id(vault->key, hospital)) == 0) due.push_back(hospital);
   }
   return due;

@@ -542,20 +542,6 @@ TEST_F(CardChangeTest, a_new_card_waits_for_its_hand_over_and_an_overtaken_chang
   EXPECT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
 }
 
-TEST_F(CardChangeTest, a_hospitals_entry_says_whether_all_others_have_one) {
-  const EntryId id = hospital_entry_id(vault_keys.at(named()), hospital_id);
-  const auto keywords = [&] {
-    EXPECT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
-    change([&](WriteSet& one) { settle_hospital_entry(one, account, chain.next, hospital_id, stored(id), world.rng); });
-    mine();
-    return must(open_entry(vault_keys.at(named()), account.index_key(), stored(id).value())).keywords.items;
-  };
-  EXPECT_EQ(keywords().at(0).value, all_hospitals_keyword);
-  const RecordName unlinked{world.employer.signing.identity, {1, 1}};
-  change([&](WriteSet& one) { one.put(held_records, unlinked, records_of(one).front()); });
-  EXPECT_TRUE(keywords().empty());
-}
-
 TEST_F(CardChangeTest, a_full_index_gives_up_its_worst_entry_and_has_room_for_a_new_card) {
   const IndexSize full{room_in_index(view(), {0, true}), true};
   EXPECT_EQ(room_in_index(view(), full), 0U);
