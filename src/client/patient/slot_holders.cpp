@@ -94,7 +94,7 @@ Result<void> hand_over_calls(Wallet& wallet) {
   wallet.hospitals().exchange_each(asked);
   wallet.calls_offered = wall_clock();
   const auto agreed = std::ranges::count_if(asked, [](const RecordsClient::Call& one) { return one.answer<roles::Done>() != nullptr; });
-  if (std::cmp_less(agreed, std::min<std::size_t>(2, asked.size()))) return {};
+  if (!pat::is_change_assured(step, calls.size(), static_cast<std::size_t>(agreed), wallet.chains().hospitals().size())) return {};
   pat::note_handed_over(step);
   return wallet.commit(step);
 }

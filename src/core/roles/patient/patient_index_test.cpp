@@ -1,4 +1,5 @@
 #include "core/roles/patient/index_conflicts.h"
+#include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_records.h"
@@ -540,6 +541,16 @@ TEST_F(CardChangeTest, a_new_card_waits_for_its_hand_over_and_an_overtaken_chang
   EXPECT_FALSE(is_handed_over(view()));
   EXPECT_FALSE(vault_of(view())->call);
   EXPECT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
+}
+
+TEST_F(CardChangeTest, with_a_second_device_every_pool_has_to_have_the_calls) {
+  change([](WriteSet& one) { one.put(devices, DeviceId{1}, Device{}); });
+  EXPECT_FALSE(is_change_assured(view(), 3, 1, 4));
+  EXPECT_TRUE(is_change_assured(view(), 17, 2, 4));
+  change([](WriteSet& one) { one.put(devices, DeviceId{2}, Device{}); });
+  EXPECT_FALSE(is_change_assured(view(), 3, 3, 4));
+  EXPECT_FALSE(is_change_assured(view(), 17, 4, 4)) << "no pool takes the last call yet";
+  EXPECT_TRUE(is_change_assured(view(), 16, 4, 4));
 }
 
 TEST_F(CardChangeTest, a_full_index_gives_up_its_worst_entry_and_has_room_for_a_new_card) {
