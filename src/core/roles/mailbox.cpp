@@ -43,6 +43,11 @@ bool Mailbox::has_room(std::uint64_t bytes, std::uint64_t count, std::uint64_t s
   return count < limits_.count && size <= limits_.bytes - bytes;
 }
 
+bool Mailbox::has_room_for_records(const Identity& owner) const {
+  const MailAccount account = step_.get(mail_accounts, owner).value_or(MailAccount{});
+  return account.count < limits_.count - (limits_.count / 8) && account.bytes < limits_.bytes - (limits_.bytes / 8);
+}
+
 Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<Identity>& from, Time now,
                                         const std::optional<Identity>& sponsor) {
   const Identity owner = envelope.to;

@@ -102,6 +102,8 @@ class Mailbox {
   // Its number. From nobody: the relay's own. Reject::mailbox_full: no room for the owner, the depositor or its sponsor.
   [[nodiscard]] Checked<std::uint64_t> deposit(Envelope envelope, const std::optional<Identity>& from, Time now,
                                                const std::optional<Identity>& sponsor = {});
+  // New records leave the last eighth of a mailbox to other messages, however many hospitals send them.
+  [[nodiscard]] bool has_room_for_records(const Identity& owner) const;
   // The owner's envelopes above this number, in their order, together at most so many bytes and most_collected, but one at least if there
   // is one.
   [[nodiscard]] std::vector<NumberedMail> collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const;

@@ -142,6 +142,8 @@ bool RecordLetters::may_notify(const Identity& depositor) {
 void RecordLetters::on(RecordCall call, roles::Deposit deposit) {
   if (!keeps_mail_of(deposit.envelope.to)) return context_.refuse(call, Reject::account_hospital);
   roles::WriteSet step = context_.step();
+  if (deposit.notification.value == roles::NotificationKind::record && !mailbox(step).has_room_for_records(deposit.envelope.to))
+    return context_.refuse(call, Reject::mailbox_full);
   if (deposit.notification.value && may_notify(call.caller)) {
     roles::raise_notification(step, call.caller, deposit.envelope.to, *deposit.notification.value, context_.now());
   }
@@ -440,7 +442,9 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   std::vector<std::uint64_t> done;
   for (auto& [notice, letter] : letters) {
     const auto kind = letter ? step.get(roles::announced_notices, notice) : std::nullopt;
-    if (letter && !mailbox(step).deposit(*std::move(letter), std::nullopt, context_.now())) {
+    const bool has_room = kind != roles::NotificationKind::record || mailbox(step).has_room_for_records(patient);
+    const bool is_done = !letter || (has_room && mailbox(step).deposit(*std::move(letter), std::nullopt, context_.now()));
+    if (!is_done && !roles::is_left_to_pages(step, notice)) {
       break;  // Her mailbox is full until she collects it.
     }
     if (kind) roles::raise_notification(step, context_.self(), patient, *kind, context_.now());
@@ -466,6 +470,8 @@ void RecordLetters::on_response(PeerId from, const roles::NumberedResponse& resp
   sent_.erase(found);
   if (std::holds_alternative<roles::Done>(response.response)) return arrived(patient, {&notice, 1}, {});
   if (const auto* refusal = std::get_if<Refusal>(&response.response)) {
+    if (refusal->reason.value == name(Reject::mailbox_full) && roles::is_left_to_pages(context_.step(), notice))
+      return arrived(patient, {&notice, 1}, {});
     std::clog << "a message to " << logged_name(patient) << " waits: " << refusal->explanation.value << '\n';
   }
 }

@@ -68,6 +68,22 @@ TEST_F(OwnPagesTest, AWalletThatLoadsPagesStillGetsItsMail) {
   EXPECT_TRUE(until([&] { return letters_of<roles::RecordNotice>().size() == 40; }));
 }
 
+TEST_F(OwnPagesTest, SeveralFeedsLeaveRoomForOtherMessages) {
+  visit();
+  order_after({});
+  roles::WriteSet step = hospital().context().step();
+  step.put(roles::mail_accounts, patient(), {1, roles::MailLimits{}.bytes / 8 * 7, 0});
+  hospital().context().write(step, [] {});
+  const auto kept = keep({text(1), text(2)});
+  erase(kept[1]);
+  EXPECT_TRUE(until([&] { return letters_of<roles::ErasureReceipt>().size() == 1; }));
+  EXPECT_TRUE(letters_of<roles::RecordNotice>().empty());
+  roles::Deposit deposit{{patient(), {{}, {Bytes(100)}}}, {roles::NotificationKind::record}};
+  EXPECT_EQ(refusal(doctor().identity(), deposit), name_of(Reject::mailbox_full));
+  deposit.notification = {};
+  get<roles::Done>(doctor().identity(), deposit);
+}
+
 TEST_F(OwnPagesTest, RecordsTakeOnlyAShareOfTheMailbox) {
   const roles::MemoryTables tables;
   roles::WriteSet step(tables);
@@ -86,6 +102,9 @@ TEST_F(OwnPagesTest, RecordsTakeOnlyAShareOfTheMailbox) {
   EXPECT_EQ(mailed(400, large), 128U);
   record.terms.written = record.terms.written + 3'600'000;
   EXPECT_EQ(mailed(2, large), 1U);
+  record.note.value = roles::RecordNote{{{{"Allergy: Penicillin"}}}, {}, false};
+  EXPECT_EQ(mailed(1, large), 2U) << "the record and its note";
+  record.note = {};
   record.terms.written = record.terms.written + roles::MailLimits{}.life;
   EXPECT_EQ(mailed(20'000, 4000), 20'000U);
 }

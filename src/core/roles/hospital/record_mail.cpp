@@ -17,7 +17,8 @@ struct MailedRecords {
 };
 constexpr Table<Identity, MailedRecords> mailed_records{hospital_table::mailed_records};
 
-// A copy in the mailbox outlives a restore of the hospital, so the share is large. Two such shares leave a quarter free.
+// A copy in the mailbox outlives a restore of the hospital, so the share is large. A record with a note passes it:
+// it names an allergy, a medicine or a problem, or replaces another record.
 bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
   constexpr MailLimits limits{};
   constexpr std::uint64_t around_record = 1024;  // bytes
@@ -28,7 +29,7 @@ bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
   const Time now = record.terms.written;
   if (mailed->count == 0 || distance(mailed->first, now) > limits.life) mailed = MailedRecords{0, 0, now, now};
   const bool has_room = mailed->count < limits.count / 8 * 3 && mailed->bytes < limits.bytes / 8 * 3;
-  if (!has_room && distance(mailed->last, now) < pause) return false;
+  if (!has_room && !record.note.value && distance(mailed->last, now) < pause) return false;
   mailed->count += record.note.value ? 2U : 1U;
   mailed->bytes += around_record + (record.size <= RecordNotice::most_inline ? record.size : 0);
   mailed->last = now;
@@ -44,6 +45,11 @@ void set_loads_pages(WriteSet& step, const Identity& patient, bool does) {
   const auto before = step.get(mailed_records, patient);
   if (!does && before) step.erase(mailed_records, patient);
   if (does && (!before || before->count > 0)) step.put(mailed_records, patient, MailedRecords{});
+}
+
+bool is_left_to_pages(const WriteSet& step, std::uint64_t notice) {
+  const auto waiting = step.get(notices, notice);
+  return waiting && std::holds_alternative<NewRecord>(waiting->what) && loads_pages(step, waiting->patient);
 }
 
 void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record) {

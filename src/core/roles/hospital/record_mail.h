@@ -10,6 +10,8 @@ namespace caduceus::roles {
 // Also begins the count anew.
 void set_loads_pages(WriteSet& step, const Identity& patient, bool does);
 
+// Says whether a notice for which the mailbox has no room is dropped, so that it holds up no news of an emergency.
+[[nodiscard]] bool is_left_to_pages(const WriteSet& step, std::uint64_t notice);
 // Queues the messages about a new record, unless the wallet is to load it in a page.
 void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record);
 
