@@ -5,6 +5,7 @@
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_pages.h"
+#include "client/patient/wallet_names.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
@@ -151,6 +152,20 @@ std::string content_note(Language language, bool is_partly_read, bool has_text) 
   return has_text ? say(language, Phrase::proposal_has_text) : "";
 }
 
+// A sensitive record that has not come marks no other record that names its diagnosis.
+std::string unloaded_warning(const roles::WriteSet& step, Language language) {
+  clinical::Texts hospitals;
+  for (const Identity& one : pat::visited(step)) {
+    if (is_unloaded(step, one) || pat::is_partly_loaded(step, one)) hospitals.push_back(held_names(step).display_name(one, language));
+  }
+  if (hospitals.empty()) return "";
+  return in_words(
+      language,
+      Failure(
+          "Your records at {0} are not all on this device. Another record may name a condition that you hid there: check each one before you share it.",
+          {clinical::Formatter(language).list(hospitals)}));
+}
+
 // A wallet without records has seen "none".
 constexpr std::string_view no_records = "none";
 
@@ -207,7 +222,6 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
   if (input.question.empty() && !input.is_all) return wallet.fail(Phrase::which_request);
   Reported<RecordProposal> report;
   report.troubles = look_first(wallet, input.is_offline).troubles;
-  // A sensitive record that has not come yet would mark no other record that names its diagnosis.
   if (pat::is_loading(wallet.step())) return failure(loading_notice(wallet.step(), wallet.language()));
   TRY(const ProposalScope scope, scope_asked_for(wallet, input));
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
@@ -221,6 +235,7 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
     }
   }
   for (const std::string& warning : report.output.following.warnings) report.say(warning);
+  if (const std::string caution = unloaded_warning(wallet.step(), wallet.language()); !caution.empty()) report.say(caution);
   if (!input.is_all) report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
   return report;
 }
@@ -237,6 +252,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
   sensitive.insert(withheld.begin(), withheld.end());
   auto proposals = propose(summary.chart, scope.wanted, sensitive);
   const auto entries = entries_by_source(summary.chart);
+  const std::string caution = unloaded_warning(step, language);
   std::vector<ProposedRecord> all;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const clinical::Source& source = summary.chart.sources[i];
@@ -258,6 +274,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
     row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
                                  content_note(language, partly_read.contains(i), one.has_text)},
                                 " ");
+    if (row.proposed && !caution.empty()) row.caution = caution;
     row.topics = clinical::topic_keys_of(one.topics);
     row.problems = std::move(one.problems);
     row.dangers = std::move(one.dangers);
@@ -344,6 +361,9 @@ Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, co
                             const RecordChoice& input, const std::set<std::string>& shared, pat::ConsentChoice& choice,
                             std::vector<std::string>& troubles) {
   const bool takes_proposal = input.records.empty();
+  const auto doubtful = std::ranges::find_if(offered, [](const ProposedRecord& one) { return one.caution.has_value(); });
+  if (takes_proposal && input.seen.empty() && doubtful != offered.end())
+    return failure("{0} Name the records with --records.", {*doubtful->caution});
   TRY(const pat::RecordNames unwanted, records_named(wallet, scope.hospital, input.without));
   TRY(const pat::RecordNames named, records_named(wallet, scope.hospital, input.records));
   TRY(choice.chosen,

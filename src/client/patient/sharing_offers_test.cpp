@@ -2,6 +2,7 @@
 
 #include "client/patient/record_readings.h"
 #include "core/clinical/original.h"
+#include "core/roles/patient/record_queue.h"
 #include "test/consenting_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -27,6 +28,16 @@ struct OffersToShare : ConsentingWallet {
     change([&](WriteSet& one) { decline_offer(one, sharing_offers(one, Sharing::now).at(0)); });
   }
 };
+
+TEST_F(OffersToShare, a_proposal_warns_while_a_hospital_is_not_loaded) {
+  arrives(allergy("Latex"));
+  EXPECT_FALSE(proposal_in(view()).at(0).caution.has_value());
+  change([&](WriteSet& one) {
+    queue_records(one, hospital_id, {{std::vector{RecordPlace{9, 1}}}});
+    stall_queue(one, hospital_id);
+  });
+  EXPECT_NE(proposal_in(view()).at(0).caution.value().find("a condition that you hid there"), std::string::npos);
+}
 
 TEST_F(OffersToShare, have_a_later_allergy_or_stop_until_the_patient_decides) {
   arrives(allergy("Pollen"));
