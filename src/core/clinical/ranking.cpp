@@ -28,6 +28,7 @@ Rank best_rank_of(const Entry& entry) {
   if (is_lasting(entry) && entry.status <= Status::planned) return Rank::current;
   if (entry.kind == Kind::medicine && entry.status == Status::past && entry.lineage.ends.empty()) return Rank::finished;
   if (is_lasting(entry) || entry.kind == Kind::procedure || entry.issuer) return Rank::history;
+  if (is_critical(entry.flag) || std::ranges::any_of(entry.parts, is_critical, &Entry::flag)) return Rank::history;
   return is_result(entry) ? Rank::latest_result : Rank::other;
 }
 

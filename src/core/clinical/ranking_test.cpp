@@ -60,6 +60,11 @@ TEST_F(RankingTest, OnlyTheNewestOfAThingRanksHigh) {
               ElementsAre(Rank::latest_result, Rank::latest_result, Rank::other, Rank::other));
 }
 
+TEST_F(RankingTest, ACriticalResultIsUrgentWhateverFollowsIt) {
+  EXPECT_THAT(ranks({measured(2010, "HH"), measured(2015, "HH"), measured(2016, "H"), measured(2020)}),
+              ElementsAre(Rank::finished, Rank::history, Rank::latest_result, Rank::latest_result));
+}
+
 TEST_F(RankingTest, AnEntryThatWasTakenBackBuriesNoOlderOne) {
   const std::string mistake = "'id':'b'," + status("verificationStatus", "entered-in-error") + ",";
   EXPECT_EQ(ranks({allergic("Latex", "'id':'a',"), allergic("Latex", "'id':'b',"), allergic("Latex", mistake)}).front(), Rank::allergy);
