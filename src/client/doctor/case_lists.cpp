@@ -81,8 +81,13 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   }
   const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
   for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", {}, Phrase::list_not_asked);
-  if (std::ranges::any_of(rights, &roles::agent::Right::awaits_index))
+  if (std::ranges::count(rights, roles::agent::IndexState::awaited, &roles::agent::Right::index) > 0)
     all.push_back({"", "not_asked", {}, {say(language, Phrase::list_part_of_index), true}});
+  if (std::ranges::count(rights, roles::agent::IndexState::searched, &roles::agent::Right::index) > 0) {
+    const Failure gap(
+        "Some entries of the emergency index cannot be read, as is usual after a change of card. Hospitals that are not named here may have further records.");
+    all.push_back({"", "not_asked", {}, {in_words(language, gap), true}});
+  }
   if (hospitals.empty()) all.push_back({"", "not_asked", {}, {say(language, Phrase::list_none), true}});
   return all;
 }

@@ -172,7 +172,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 }
 
 Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent) {
-  TRY_VOID(read_overdue_indexes(session));
+  TRY_VOID(read_overdue_indexes(session, extent));
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());

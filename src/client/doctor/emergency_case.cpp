@@ -301,6 +301,13 @@ std::map<Identity, CaseShare> next_shares(const DoctorSession& session, const ro
   return shares;
 }
 
+// The rest of the index can then add only what a hospital has lost, and hospitals without an entry of their own.
+bool has_all_catalogues(std::span<const roles::agent::Right> rights) {
+  return std::ranges::all_of(rights, [](const roles::agent::Right& one) {
+    return one.listing.is_shown && !one.listing.is_older && one.listing.contact != roles::agent::Contact::failed;
+  });
+}
+
 }  // namespace
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
@@ -350,7 +357,12 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
   const bool is_first = std::ranges::none_of(rights, &roles::agent::Right::is_used);
   std::erase_if(rights, [](const roles::agent::Right& one) { return !one.is_used || !one.listing.is_loading(); });
   TRY_VOID(list_rights(session, std::move(rights), one_page));
-  if (!is_first) TRY_VOID(read_rest_of_index(session, opened.htxu()));
+  // A hospital of an earlier release counts every read toward its doctor's daily quota, so the doctor has to ask for the rest.
+  const Identity& home = session.self().hospital();
+  const auto are_reads_free = [&] { return session.hospitals().has_protocol_4(home).value_or(false); };
+  const bool awaits_index = !is_first && session.unread_indexes.contains(opened.htxu());
+  if (awaits_index && (!has_all_catalogues(roles::agent::rights_of_case(session.step(), opened)) || !are_reads_free()))
+    TRY_VOID(read_rest_of_index(session, opened.htxu()));
   const std::map<Identity, CaseShare> shares = next_shares(session, opened);
   PlacesByHospital wanted;
   std::vector<roles::agent::Right> idle;  // They have listed only documents so far.
@@ -364,12 +376,10 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
     const auto arrived = std::ranges::count(reading.records, hospital, &FetchedRecord::hospital);
     progress.add(share.loaded, share.wanted, share.page.size(), static_cast<std::uint64_t>(arrived));
   }
-  // A hospital of an earlier release counts every read toward its doctor's daily quota, so the doctor has to ask for the rest.
-  const Identity& home = session.self().hospital();
-  if (progress.has_more && !session.hospitals().has_protocol_4(home).value_or(false))
+  if (progress.has_more && !are_reads_free())
     progress.has_more = roles::agent::chart_basis(session.step(), home, opened.patient, session.now()).waiting.is_urgent;
   if (session.unread_indexes.contains(opened.htxu())) progress.has_more = true;
-  if (reading.records.empty()) TRY_VOID(read_rest_of_index(session, opened.htxu()));
+  if (reading.records.empty()) TRY_VOID(read_rest_of_index(session, opened.htxu(), one_page.extent));
   return reading;
 }
 

@@ -17,9 +17,10 @@ std::vector<Identity> members_ever(const CommitteeChain& committees) {
   return {members.begin(), members.end()};
 }
 
-void set_awaits_index(roles::WriteSet& step, const roles::EmergencyCase& opened, bool awaits) {
+void note_index_state(roles::WriteSet& step, const roles::EmergencyCase& opened, const IndexReader& index) {
+  using enum roles::agent::IndexState;
   for (roles::agent::Right& right : roles::agent::rights_of_case(step, opened)) {
-    right.awaits_index = awaits;
+    right.index = index.has_found_all() ? whole : index.is_at_end() ? searched : awaited;
     roles::agent::put_right(step, right);
   }
   roles::agent::count_change(step);
@@ -52,7 +53,8 @@ Result<std::vector<IndexEntry>> IndexReader::read_next() {
   return read({}, none, next_ + std::min(at_once, next_));
 }
 
-bool IndexReader::is_at_end() const { return found_ >= count_ || next_ >= std::max(med::IndexLimits::entries, 4 * count_); }
+// Entries under an earlier vault key are never found, so a long run of absent ids counts as the end.
+bool IndexReader::is_at_end() const { return has_found_all() || next_ >= last_found_ + med::IndexLimits::entries; }
 
 bool IndexReader::seems_whole() const { return is_at_end() || last_found_ < next_ / 4; }
 
@@ -62,7 +64,12 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
   std::vector<Bytes> keys;
   for (const Identity& hospital : hospitals) keys.push_back(key_of(roles::hospital_entry_id(vault_, hospital)));
   while (next_ < end) keys.push_back(key_of(roles::entry_id(vault_, next_++)));
-  TRY(const auto values, session_.med().states(keys));
+  keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_record_key(account_)));
+  TRY(auto values, session_.med().states(keys));
+  // The wallet may be changing the index meanwhile.
+  if (const auto record = decode<med::IndexRecord>(values.back().value_or(Bytes())))
+    count_ = first == 0 ? record->entries : std::min(count_, record->entries);
+  values.pop_back();
   std::vector<IndexEntry> records;
   for (std::size_t i = 0; i < values.size(); ++i) {
     const auto& value = values[i];
@@ -92,29 +99,31 @@ Bytes IndexReader::key_of(const roles::EntryId& id) const {
 Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index) {
   roles::WriteSet step = session.step();
   if (index.is_at_end()) return {};
+  note_index_state(step, opened, index);
   session.unread_indexes[opened.htxu()] = std::make_shared<IndexReader>(std::move(index));
-  set_awaits_index(step, opened, true);
   return session.write(step);
 }
 
-Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu) {
-  const auto kept = session.unread_indexes.extract(htxu);
+Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu, roles::agent::Extent extent) {
+  auto kept = session.unread_indexes.extract(htxu);
   roles::WriteSet step = session.step();
   const auto opened = step.get(roles::doctor_cases, htxu);
   if (!kept || !opened) return {};
-  // Entries under an earlier vault key are never found, so a long run of absent ids counts as the end.
-  constexpr int most_empty = 7;  // reads in a row, with over 4,096 ids
-  int empty = 0;
-  for (IndexReader& index = *kept.mapped(); !index.is_at_end() && empty < most_empty;) {
+  constexpr int reads_in_piece = 4;
+  IndexReader& index = *kept.mapped();
+  for (int reads = 0; !index.is_at_end(); ++reads) {
+    if (extent == roles::agent::Extent::page && reads == reads_in_piece) {
+      session.unread_indexes.insert(std::move(kept));
+      return session.write(step);
+    }
     auto entries = index.read_next();
     if (!entries) {
       session.tell(session.say(entries.error()));
       return session.write(step);
     }
-    empty = entries->empty() ? empty + 1 : 0;
     roles::agent::add_indexed(step, *opened, *entries);
   }
-  set_awaits_index(step, *opened, false);
+  note_index_state(step, *opened, index);
   TRY_VOID(session.write(step));
   // A further query finds out which of these records a complete catalogue lacks. An unfinished one does so at its end.
   std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), *opened);
@@ -125,11 +134,11 @@ Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& h
   return {};
 }
 
-Result<void> read_overdue_indexes(DoctorSession& session) {
+Result<void> read_overdue_indexes(DoctorSession& session, roles::agent::Extent extent) {
   constexpr std::uint64_t longest = 30'000;  // ms
   for (const auto& [htxu, index] : std::map(session.unread_indexes)) {
     const auto opened = session.step().get(roles::doctor_cases, htxu);
-    if (!opened || distance(opened->terms.ts3, session.now()) > longest) TRY_VOID(read_rest_of_index(session, htxu));
+    if (!opened || distance(opened->terms.ts3, session.now()) > longest) TRY_VOID(read_rest_of_index(session, htxu, extent));
   }
   return {};
 }

@@ -3,6 +3,7 @@
 
 #include "client/doctor/doctor_session.h"
 #include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/paging.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus {
@@ -18,6 +19,7 @@ class IndexReader {
   // Returns the records of the next ids. Gaps are entries that the patient deleted.
   [[nodiscard]] Result<std::vector<IndexEntry>> read_next();
 
+  [[nodiscard]] bool has_found_all() const { return found_ >= count_; }
   [[nodiscard]] bool is_at_end() const;
   // Says whether it is unlikely that further ids have records.
   [[nodiscard]] bool seems_whole() const;
@@ -40,9 +42,10 @@ class IndexReader {
 // The rest of the index names what a hospital does not list, or has lost. If there is a rest, the session keeps the reader, and the
 // case has a gap until read_rest_of_index(). Errors of both: the disk fails.
 [[nodiscard]] Result<void> keep_rest_of_index(DoctorSession& session, const roles::EmergencyCase& opened, IndexReader index);
-// Wipes the vault key whatever happens. Does nothing if the session has no reader for the case.
-[[nodiscard]] Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu);
+// Reads all of it, or one piece. Wipes the vault key at the end, or if MED fails. Does nothing if the session has no reader for the case.
+[[nodiscard]] Result<void> read_rest_of_index(DoctorSession& session, const TransactionHash& htxu,
+                                              roles::agent::Extent extent = roles::agent::Extent::everything);
 // Does that for the cases whose doctor has not gone on loading.
-[[nodiscard]] Result<void> read_overdue_indexes(DoctorSession& session);
+[[nodiscard]] Result<void> read_overdue_indexes(DoctorSession& session, roles::agent::Extent extent);
 
 }  // namespace caduceus

@@ -23,6 +23,10 @@ constexpr bool is_known(RightKind kind) { return kind >= RightKind::grant && kin
 enum class Contact : std::uint8_t { none = 1, unfinished, complete, failed };
 constexpr bool is_known(Contact contact) { return contact >= Contact::none && contact <= Contact::failed; }
 
+// Says how much of an emergency's index has been read. `searched`: MED has entries that the search has not found.
+enum class IndexState : std::uint8_t { whole, awaited, searched };
+constexpr bool is_known(IndexState state) { return state <= IndexState::searched; }
+
 struct RightKey {
   Identity patient{};
   Identity hospital{};
@@ -89,7 +93,7 @@ struct Right {
   bool has_unverified = false;  // a copy was not final on MED
   bool is_giver_known = false;  // the hospital has said whether a representative gave the grant
   std::optional<std::uint64_t> newer{};  // the listed records that an emergency's index lacks, if all of it was read
-  bool awaits_index = false;  // its emergency needs the rest of the index
+  IndexState index = IndexState::whole;
 
   // Says whether its records are fetched only when the doctor asks for them.
   [[nodiscard]] bool has_cost() const {
@@ -104,7 +108,7 @@ struct Right {
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.kind, self.subject, self.from, self.until, self.grant, self.has_ended, self.is_pruned, self.is_used,
-                 self.has_news, self.successor, self.listing, self.has_unverified, self.is_giver_known, self.newer, self.awaits_index);
+                 self.has_news, self.successor, self.listing, self.has_unverified, self.is_giver_known, self.newer, self.index);
   }
 };
 
