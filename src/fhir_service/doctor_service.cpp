@@ -72,6 +72,7 @@ struct DoctorFhirService::Asked {
   FhirRequest request;
   std::string bearer, origin, codings;
   bool is_gzip = false;
+  PendingBatch batch;
   std::shared_ptr<void> place;  // and the posted body
   std::function<void(HttpResponse)> answer;
 };
@@ -187,18 +188,18 @@ void DoctorFhirService::run(const std::shared_ptr<Asked>& asked, SessionWork::Ne
   if (!settings_.add_job(needs, std::move(job))) asked->send(fhir_response(too_many_requests(asked->request.language)));
 }
 
-FhirResult<HttpResponse> DoctorFhirService::do_request(const Asked& asked, SessionWork::Needs needs) {
+FhirResult<HttpResponse> DoctorFhirService::do_request(Asked& asked, SessionWork::Needs needs) {
   const FhirRequest& request = asked.request;
   TRY_VOID(authorise(asked.bearer, request.language));
   session_.speak(request.language);
   try {
     const auto asks = needs == SessionWork::Needs::network ? FhirChart::Asks::by_pages : FhirChart::Asks::nobody;
     if (request.body.empty()) return read_fhir(session_, request, asks);
-    if (asked.is_gzip) {
+    if (std::exchange(asked.is_gzip, false)) {
       if (const auto done = inflate_body_file(request.body, most_posted(request.is_file)); !done)
         return coding_refused(done.error(), request.language);
     }
-    return write_fhir(session_, request);
+    return write_fhir(session_, request, asked.batch);
   } catch (const std::exception& error) {  // of libraries
     return tl::unexpected(FhirRefusal{500, "exception", error.what(), {}, {}});
   }

@@ -38,7 +38,7 @@ class DoctorFhirService final : public HttpService, public std::enable_shared_fr
   [[nodiscard]] FhirResult<std::uint64_t> admitted(HttpRequest& request);
   [[nodiscard]] FhirResult<std::uint64_t> admit_body(HttpRequest& request, Posted posted, const AccessToken& token, Language language);
   void run(const std::shared_ptr<Asked>& asked, SessionWork::Needs needs);
-  [[nodiscard]] FhirResult<HttpResponse> do_request(const Asked& asked, SessionWork::Needs needs);
+  [[nodiscard]] FhirResult<HttpResponse> do_request(Asked& asked, SessionWork::Needs needs);
 
   DoctorSession& session_;
   const FhirSettings settings_;

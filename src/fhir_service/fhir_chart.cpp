@@ -200,8 +200,7 @@ FhirResult<void> FhirChart::bring(const std::string& id) {
     return true;
   });
   if (!wanted.empty()) {
-    if (asks_ == Asks::nobody || (asks_ == Asks::by_pages && bring_one_page(session_, wanted)))
-      return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
+    if (asks_ == Asks::nobody || bring_one_page(session_, wanted)) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
     fetched.missing.merge(fetch_copies(session_, wanted).missing);
     look_anew();
   }

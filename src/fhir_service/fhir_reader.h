@@ -15,7 +15,7 @@ class FhirChart {
   // Says that a request can be answered only by who may ask hospitals. It is no answer for anybody.
   static constexpr unsigned needs_hospitals = 0;
   // A request `by_pages` is repeated after each page of a long history, so that an emergency can come in between.
-  enum class Asks : std::uint8_t { nobody, hospitals, by_pages };
+  enum class Asks : std::uint8_t { nobody, by_pages };
 
   // REQUIRES: session and request outlive the chart; the session's folder is taken.
   FhirChart(DoctorSession& session, const FhirRequest& request, Asks asks);

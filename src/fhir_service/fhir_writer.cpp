@@ -30,9 +30,11 @@ std::string address_of(const ServedResource& one) { return one.type + "/" + one.
 
 class FhirWriter {
  public:
-  FhirWriter(DoctorSession& session, const FhirRequest& request) : session_(session), request_(request) {}
+  FhirWriter(DoctorSession& session, const FhirRequest& request, PendingBatch& batch)
+      : session_(session), request_(request), batch_(batch) {}
 
   FhirResult<HttpResponse> answer() {
+    if (!batch_.reads.empty()) return continue_batch();
     TRY_VOID(check_preconditions(request_, !request_.path.empty() && !clinical::is_among(request_.path.front(), {"Binary", "Bundle"})));
     if (request_.is_file) return post_file(request_.body, request_.security_context);
     const auto body = read_whole(request_.body, fhir::most_bundle_size);
@@ -147,18 +149,28 @@ class FhirWriter {
     }
     const unsigned status = std::ranges::count(written, 412U, &PostedResource::status) > 0 ? 412 : 422;
     if (is_transaction && !refused.empty()) return fhir_response(status, outcome_of(std::move(refused)));
-    std::string answers;
+    batch_.is_transaction = is_transaction;
     for (std::size_t i = 0; i < entries.size(); ++i) {
-      answers += (answers.empty() ? "" : ",") + answer_of_entry(entries[i], written[i]);
+      if (entries[i].reads()) batch_.reads.emplace_back(i, entries[i].url);
+      batch_.answers.push_back(entries[i].reads() ? "" : answer_of_entry(entries[i], written[i]));
     }
-    return fhir_response(200, std::string(R"({"resourceType":"Bundle","type":")") + (is_transaction ? "transaction" : "batch") +
+    return continue_batch();
+  }
+
+  FhirResult<HttpResponse> continue_batch() {
+    if (!batch_.reads.empty()) {
+      TRY(batch_.answers.at(batch_.reads.front().first), answer_of_read(batch_.reads.front().second));
+      batch_.reads.pop_front();
+    }
+    if (!batch_.reads.empty()) return tl::unexpected(FhirRefusal{FhirChart::needs_hospitals, {}, {}, {}, {}});
+    const std::string answers = clinical::joined(std::exchange(batch_.answers, {}), ",");
+    return fhir_response(200, std::string(R"({"resourceType":"Bundle","type":")") + (batch_.is_transaction ? "transaction" : "batch") +
                                   "-response\"" + (answers.empty() ? "" : ",\"entry\":[" + answers + "]") + "}");
   }
 
   [[nodiscard]] FhirRefusal done() const { return {200, "informational", say(request_.language, Phrase::fhir_written), {}, {}}; }
 
   [[nodiscard]] std::string answer_of_entry(const BundleEntry& entry, const PostedResource& written) const {
-    if (entry.reads()) return answer_of_read(entry.url);
     if (!entry.writes()) return answer_of({405, {}, {refuse(405, "not-supported", Phrase::fhir_never_changes, {entry.method}).value()}});
     if (entry.resource.empty() && written.status < 400)
       return answer_of({400, {}, {refuse(400, "required", Phrase::fhir_no_resource, {}).value()}});
@@ -181,7 +193,7 @@ class FhirWriter {
   }
 
   // Answers what a batch asks for beside what it writes.
-  [[nodiscard]] std::string answer_of_read(const std::string& url) const {
+  [[nodiscard]] FhirResult<std::string> answer_of_read(const std::string& url) const {
     const std::size_t question = std::min(url.size(), url.find('?'));
     HttpRequest asked;
     asked.method = "GET";
@@ -191,7 +203,8 @@ class FhirWriter {
     request.token = request_.token;
     const auto allowed = may(TokenRight::read);
     const auto answered =
-        allowed ? read_fhir(session_, request, FhirChart::Asks::hospitals) : FhirResult<HttpResponse>(tl::unexpected(allowed.error()));
+        allowed ? read_fhir(session_, request, FhirChart::Asks::by_pages) : FhirResult<HttpResponse>(tl::unexpected(allowed.error()));
+    if (!answered && answered.error().status == FhirChart::needs_hospitals) return tl::unexpected(answered.error());
     const HttpResponse response = answered ? *answered : fhir_response(answered.error());
     const std::string_view member = response.status < 400 ? "\"resource\":" : "";
     const std::string status = text_of(status_line(response.status));
@@ -201,6 +214,7 @@ class FhirWriter {
 
   DoctorSession& session_;
   const FhirRequest& request_;
+  PendingBatch& batch_;
 };
 
 using nlohmann::json;
@@ -302,7 +316,9 @@ Result<std::string> ask(DoctorSession& session, const Proposal& proposal) {
 
 }  // namespace
 
-FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& request) { return FhirWriter(session, request).answer(); }
+FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& request, PendingBatch& batch) {
+  return FhirWriter(session, request, batch).answer();
+}
 
 // A Consent that is proposed becomes a question to the patient, by the same operation as `caduceus doctor ask`.
 FhirResult<HttpResponse> ask_by_fhir(DoctorSession& session, const FhirRequest& request, std::string_view consent) {

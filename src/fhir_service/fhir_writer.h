@@ -1,6 +1,8 @@
 // Writes what other programs post, as `doctor write` does (client/doctor/doctor_writing.h), and asks patients.
 #pragma once
 
+#include <deque>
+
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
@@ -15,9 +17,16 @@ namespace caduceus {
 // Finds the patient by "Patient/4f…", as a file's X-Security-Context has it.
 [[nodiscard]] FhirResult<Identity> whose_file(const FhirChart& chart, const std::string& reference);
 
+// A batch or transaction that has done its writing. Each call answers one more read, so an emergency can come in between.
+struct PendingBatch {
+  bool is_transaction = false;
+  std::vector<std::string> answers;  // one for each entry
+  std::deque<std::pair<std::size_t, std::string>> reads;  // the open ones: the entry's index, and its URL
+};
+
 // Answers a POST: a bundle, a resource, or a file. What was posted before is not written again. Errors: nothing was
-// written, and why.
-[[nodiscard]] FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& request);
+// written, and why; FhirChart::needs_hospitals: it is to be called again with the same `batch`.
+[[nodiscard]] FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& request, PendingBatch& batch);
 
 // Asks a patient for consent: the posted Consent is proposed. The answer says where hers will be. A question that waits
 // for her already is not asked again. Errors: it does not say whom, or which hospital's records.

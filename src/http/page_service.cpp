@@ -267,7 +267,8 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
     // What failed half way may have changed something, too.
     if (taken && is_change) server_.tell(events_.news(), channel_);
   };
-  const auto needs = asks_nobody(command) ? SessionWork::Needs::folder : SessionWork::Needs::network;
+  auto needs = request.path.starts_with("/api/v1/doctor/emergency-") ? SessionWork::Needs::emergency : SessionWork::Needs::network;
+  if (asks_nobody(command)) needs = SessionWork::Needs::folder;
   if (!work_.add(needs, std::move(job))) answer(problem(429, say(language, Phrase::page_too_much)));
 }
 

@@ -19,9 +19,11 @@ void SessionWork::start() {
 
 bool SessionWork::add(Needs needs, Job job) {
   const std::scoped_lock lock(queues_);
-  Queue& queue = needs == Needs::network ? network_ : folder_;
-  if (is_stopped_ || queue.jobs.size() >= most_waiting) return false;
-  queue.jobs.push_back(std::move(job));
+  Queue& queue = needs == Needs::folder ? folder_ : network_;
+  const std::size_t ahead = needs == Needs::emergency ? queue.emergencies : queue.jobs.size();
+  if (is_stopped_ || ahead >= most_waiting) return false;
+  queue.jobs.insert(queue.jobs.begin() + static_cast<std::ptrdiff_t>(ahead), std::move(job));
+  if (needs == Needs::emergency) ++queue.emergencies;
   wake_.notify_all();
   return true;
 }
@@ -30,6 +32,7 @@ void SessionWork::drop_waiting() {
   std::deque<Job> of_network, of_folder;  // end without the lock
   const std::scoped_lock lock(queues_);
   of_network.swap(network_.jobs);
+  network_.emergencies = 0;
   of_folder.swap(folder_.jobs);
 }
 
@@ -51,6 +54,7 @@ void SessionWork::work(Queue& queue) {
     if (!queue.jobs.empty() || is_round) {
       const Job job = is_round ? round_ : std::move(queue.jobs.front());
       if (!is_round) queue.jobs.pop_front();
+      if (queue.emergencies > 0) --queue.emergencies;
       lock.unlock();
       do_one(job);
       lock.lock();

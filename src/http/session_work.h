@@ -18,7 +18,8 @@ class SessionWork {
  public:
   // A job gets the folder, or the reason why another program still has it.
   using Job = std::function<void(const Result<void>& taken)>;
-  enum class Needs : std::uint8_t { network, folder };
+  // An emergency needs the network, and passes all other jobs that wait for it.
+  enum class Needs : std::uint8_t { network, folder, emergency };
 
   static constexpr std::size_t most_waiting = 64;  // jobs of each thread
 
@@ -41,6 +42,7 @@ class SessionWork {
   using Clock = std::chrono::steady_clock;
   struct Queue {
     std::deque<Job> jobs;
+    std::size_t emergencies = 0;  // the first jobs
     Clock::time_point next_round = Clock::time_point::max();
   };
 

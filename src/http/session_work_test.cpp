@@ -67,6 +67,18 @@ TEST(session_work, answers_from_the_folder_while_the_network_is_slow) {
   EXPECT_EQ(order, "12");
 }
 
+TEST(session_work, emergencies_pass_a_full_queue_in_their_own_order) {
+  Counted session;
+  std::string order;
+  std::promise<std::string> before_others;
+  SessionWork work(session, milliseconds(10), {});
+  EXPECT_TRUE(work.add(Needs::network, [&](const Result<void>&) { before_others.set_value(order); }));
+  for (std::size_t i = 1; i < SessionWork::most_waiting; ++i) EXPECT_TRUE(work.add(Needs::network, [](const Result<void>&) {}));
+  for (const char one : {'1', '2'}) EXPECT_TRUE(work.add(Needs::emergency, [&, one](const Result<void>&) { order += one; }));
+  work.start();
+  EXPECT_EQ(before_others.get_future().get(), "12");
+}
+
 TEST(session_work, does_rounds_and_refuses_too_much) {
   Counted session;
   std::atomic<int> rounds = 0;

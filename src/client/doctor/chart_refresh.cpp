@@ -230,12 +230,21 @@ class ChartRefresh {
     return {};
   }
 
+  // An emergency may have to wait for a page, and documents can be large.
+  static void keep_short_page(Share& share) {
+    constexpr std::uint64_t full = 32U << 20U;  // bytes; a page ends with the record that reaches this
+    roles::agent::keep_next_page(share.wanted, share.loaded);
+    auto end = share.wanted.begin();
+    for (std::uint64_t bytes = 0; end != share.wanted.end() && bytes < full; ++end) bytes += end->size;
+    share.wanted.erase(end, share.wanted.end());
+  }
+
   // Fetches the wanted records of one hospital, or their next page. Returns the rights that have more to bring.
   std::set<RightKey> fetch_share(Share share) {
     const std::uint64_t wanted = share.wanted.size();
     std::set<RightKey> suppliers;
     for (const ReadableRecord& one : share.wanted) suppliers.insert(one.fetch_by->right);
-    if (options_.extent == Extent::page) roles::agent::keep_next_page(share.wanted, share.loaded);
+    if (options_.extent == Extent::page) keep_short_page(share);
     const FetchedCopies fetched = fetch_copies(session_, share.wanted);
     std::set<std::string> reasons;
     for (const auto& [id, missing] : fetched.missing) {

@@ -139,10 +139,10 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
   return troubles;
 }
 
-Result<Reported<DoctorRound>> sync(DoctorSession& session, const NoInput& /*input*/) {
+Result<Reported<DoctorRound>> sync(DoctorSession& session, const PageInput& input) {
   session.rights_asked = {};
   session.silent_since.clear();
-  return sync_round(session, roles::agent::Extent::everything);
+  return sync_round(session, input.extent());
 }
 
 }  // namespace
