@@ -54,8 +54,9 @@ std::size_t count(const roles::WriteSet& view, const roles::Table<K, V>& table, 
 }
 
 // A page asks again when a round has another report than the one before.
-std::size_t count_ended(const roles::WriteSet& view, const roles::agent::RightsOverview& overview) {
-  return roles::agent::progress_of(view).erased + (view.has_under(roles::known_dismissal, {}) ? 1U : 0U) + overview.revoked;
+std::size_t count_ended(const roles::WriteSet& view) {
+  const roles::agent::Progress progress = roles::agent::progress_of(view);
+  return progress.erased + (view.has_under(roles::known_dismissal, {}) ? 1U : 0U) + progress.revoked;
 }
 
 void add_counts(const DoctorSession& session, const roles::WriteSet& view, const DoctorStanding& standing, Reported<DoctorStatus>& report) {
@@ -186,7 +187,7 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::E
   const roles::agent::RightsOverview overview = roles::agent::overview_of(view, session.now());
   if (!view.writes().empty()) TRY_VOID(session.write(view));
   Reported report(DoctorRound{letters, overview.grants, roles::pending_deliveries(view).size(), roles::doctor_letters(view).size(),
-                              count_ended(view, overview), session.self().licence.licence.expires, session.directory().names()->version(),
+                              count_ended(view), session.self().licence.licence.expires, session.directory().names()->version(),
                               notifications, roles::agent::progress_of(view).version});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;

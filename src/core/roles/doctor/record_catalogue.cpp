@@ -37,6 +37,12 @@ void note_stale_copies(WriteSet& step, std::uint64_t erased) {
   step.put(reader_progress, Byte{0}, progress);
 }
 
+void count_revocation(WriteSet& step) {
+  Progress progress = progress_of(step);
+  ++progress.revoked;
+  step.put(reader_progress, Byte{0}, progress);
+}
+
 void prune_row(WriteSet& step, Row row, const std::set<RightId>& over, const std::set<RightId>& emergencies) {
   std::vector<Cover>& covers = row.covers.items;
   if (std::erase_if(covers, [&](const Cover& one) { return over.contains(one.right); }) == 0) return;
@@ -154,6 +160,7 @@ void add_grant(WriteSet& step, const ReceivedGrant& grant) {
   if (held)
     right.grant = {policy.id, policy.uses, held->terms.topics, held->terms.team.has_value(), held->consent, {held->hospitals.items}};
   right.has_ended = step.get(doctor_grant_histories, policy.id).value_or(GrantHistory{}).end == GrantEnd::revoked;
+  if (right.has_ended) count_revocation(step);
   right.listing.expects_records = true;
   const std::vector<RecordPlace>& chosen = held ? held->terms.chosen.items : policy.records.items;
   // The rows of many records would delay the first page, so they come with the catalogue.
@@ -257,6 +264,7 @@ void end_right(WriteSet& step, const RightKey& key) {
     GrantHistory history = step.get(doctor_grant_histories, right->grant.id).value_or(GrantHistory{});
     history.end = GrantEnd::revoked;
     step.put(doctor_grant_histories, right->grant.id, history);
+    count_revocation(step);
   }
   note_stale_copies(step, 0);
   count_change(step, key.patient);

@@ -190,8 +190,9 @@ struct Progress {
   std::uint64_t erased = 0;  // records
   bool has_stale_copies = false;
   Time pruned{};
+  std::uint64_t revoked = 0;  // grants
 
-  static auto fields(auto& self, auto visit) { return visit(self.version, self.erased, self.has_stale_copies, self.pruned); }
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.erased, self.has_stale_copies, self.pruned, self.revoked); }
 };
 
 inline constexpr Table<RightKey, Right> reader_rights{doctor_table::reader_rights};

@@ -461,6 +461,23 @@ TEST_F(ReaderRows, an_idle_round_reads_one_row_however_many_grants_there_are) {
   EXPECT_TRUE(later.has_expired && later.grants == 0);
 }
 
+TEST_F(ReaderRows, a_round_reads_nothing_of_expired_grants) {
+  end_right(writes, give_and_read({1}, 1));
+  prune(writes, points.policy.expires);
+  EXPECT_EQ(progress_of(writes).revoked, 1U);
+  const auto rows_read = [&](Byte grants) {
+    for (Byte i = 0; i < grants; ++i) writes.put(doctor_grant_histories, GrantId{i}, GrantHistory{});
+    MemoryTables stored;
+    stored.apply(writes);
+    const CountingTables counted(stored);
+    WriteSet round(counted);
+    EXPECT_EQ(overview_of(round, points.policy.expires).grants, 0U);
+    return counted.reads();
+  };
+  const std::size_t few = rows_read(20);
+  EXPECT_EQ(rows_read(200), few);
+}
+
 TEST_F(ReaderRows, stamps_date_only_a_right_whose_last_listing_succeeded) {
   const RightKey key = give_and_read({1}, 1);
   writes.put(confirmed_stamps, storing, now + 5);

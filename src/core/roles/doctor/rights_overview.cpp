@@ -37,10 +37,6 @@ RightsOverview overview_of(WriteSet& step, Time now) {
   if (auto kept = step.get(rights_overview, Byte{0}); kept && kept->made <= now && now < kept->until) return *std::move(kept);
   const std::vector<Right> rights = rights_of(step, std::nullopt);
   RightsOverview overview{.made = now, .grants = count_grants(step, rights, now)};
-  step.for_each_under(doctor_grant_histories, {}, [&](const GrantId& /*id*/, const GrantHistory& one) {
-    if (one.end == GrantEnd::revoked) ++overview.revoked;
-    return true;
-  });
   std::map<Identity, Many<CatalogueStamp>> stamps;
   for (const Right& right : rights) {
     overview.has_expired = overview.has_expired || right.until <= now;

@@ -10,14 +10,13 @@ struct RightsOverview {
   Time made{};
   Time until{UINT64_MAX};  // when the next right begins or expires
   std::uint64_t grants = 0;  // that are in force, and not used up
-  std::uint64_t revoked = 0;
   bool has_expired = false;  // prune() has a right to forget
   Many<RightKey> due{};  // Every round has work for these.
   Many<RightKey> due_seldom{};
   Many<std::pair<Identity, Many<CatalogueStamp>>> stamps{};  // of each hospital's settled rights, ascending
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.made, self.until, self.grants, self.revoked, self.has_expired, self.due, self.due_seldom, self.stamps);
+    return visit(self.made, self.until, self.grants, self.has_expired, self.due, self.due_seldom, self.stamps);
   }
 };
 inline constexpr Table<Byte, RightsOverview> rights_overview{doctor_table::rights_overview};  // one, under 0
