@@ -40,7 +40,7 @@ void note(const Wallet& wallet, std::vector<std::string>& troubles, const Result
 // Adds one letter to a page's step. A refused one is dropped, with its reason. `from` is the sender of the one before.
 // Errors: the letter is to be read again.
 Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, WriteSet& page, std::optional<Party>& from, const Envelope& envelope) {
-  const auto letter = open_letter(wallet.self().sealing, envelope);
+  const auto letter = open_letter(wallet.self().sealing, envelope, [&](const Letter& one) { return pat::is_duplicate(page, one); });
   if (!letter) return reject(letter.error());
   if (letter->from.role != Role::doctor && letter->from.role != Role::hospital) return reject(Reject::letter_kind);
   if (!from || from->key.identity != letter->from) from = page.get(pat::correspondents, letter->from);

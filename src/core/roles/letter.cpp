@@ -67,9 +67,17 @@ Envelope write_letter(const G1& ppub, const SigningKey& from, const Party& to, L
   return {letter.to, seal_to(letter.to, to.sealing, letter_use, encode(letter), rng)};
 }
 
-Checked<Letter> open_letter(const SealingKey& self, const Envelope& envelope) {
+Checked<Letter> open_letter(const SealingKey& self, const Envelope& envelope, const std::function<bool(const Letter&)>& is_needless) {
   TRY(const SecretBytes opened, open_sealed(self, letter_use, envelope.sealed));
-  TRY(Letter letter, decode<Letter>(opened.expose()));
+  Reader reader(opened.expose());
+  Letter letter;
+  TRY_VOID(caduceus::read(reader, letter.from));
+  TRY_VOID(caduceus::read(reader, letter.to));
+  TRY_VOID(caduceus::read(reader, letter.sent));
+  TRY_VOID(caduceus::read(reader, letter.content));
+  if (!is_needless || !is_needless(letter)) {
+    TRY(letter.signature, decode<Signature>(reader.take(reader.left()).value()));
+  }
   if (letter.to != self.identity || envelope.to != self.identity) return reject(Reject::letter_parties);
   return letter;
 }

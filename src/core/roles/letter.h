@@ -236,7 +236,9 @@ struct Letter {
 // At most SealedTo::limit bytes in all (CHECK): every content's limits keep it below.
 [[nodiscard]] Envelope write_letter(const G1& ppub, const SigningKey& from, const Party& to, LetterContent content, Time now, Rng& rng);
 // Who it is from it claims, until verify(). Reject::sealed_invalid, point_is_identity, letter_parties (to somebody else), and as decode().
-[[nodiscard]] Checked<Letter> open_letter(const SealingKey& self, const Envelope& envelope);
+// A message that `is_needless` gets no signature, since decoding its point takes long.
+[[nodiscard]] Checked<Letter> open_letter(const SealingKey& self, const Envelope& envelope,
+                                          const std::function<bool(const Letter&)>& is_needless = {});
 // `from` is the registered key of whom it names. Reject::letter_parties, signature_….
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& from, const Letter& letter);
 

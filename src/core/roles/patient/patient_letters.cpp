@@ -197,12 +197,16 @@ void note_catalogue_support(WriteSet& step, const Identity& party, bool has_it) 
   if (has_catalogue(step, party) != has_it) step.put(catalogue_support, party, has_it);
 }
 
+bool is_duplicate(const WriteSet& step, const Letter& letter) {
+  if (const auto* const noted = std::get_if<NotedRecord>(&letter.content))
+    return step.get(record_notes, noted->htxm) == noted->note && is_record_at(step, letter.from, noted->htxm);
+  const auto* const notice = std::get_if<RecordNotice>(&letter.content);
+  return notice != nullptr && step.get(records_by_hash, hash_of(notice->terms)) == RecordName{letter.from, notice->place};
+}
+
 Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now, Rng& rng) {
   if (letter.to != self.identity()) return reject(Reject::letter_parties);
-  // A page may have brought the record already. Dropping a message needs no proof of its sender.
-  const auto* const notice = std::get_if<RecordNotice>(&letter.content);
-  if (notice != nullptr && step.get(records_by_hash, hash_of(notice->terms)) == RecordName{letter.from, notice->place})
-    return LetterOutcome::nothing_new;
+  if (is_duplicate(step, letter)) return LetterOutcome::nothing_new;
   TRY_VOID(verify(self.ppub, from.key, letter));
   step.put(correspondents, letter.from, from);
   const auto outcome = std::visit(Receiver{step, self, from, letter, now, rng}, letter.content);

@@ -72,4 +72,7 @@ enum class LetterOutcome : std::uint8_t {
 // Lists the questions that she can answer: she has not yet, and keys are agreed with the doctor. A first question may come before that.
 [[nodiscard]] std::vector<HeldQuestion> open_questions(const WriteSet& step);
 
+// Says whether a page has already brought what a message says. Dropping it needs no proof of its sender.
+[[nodiscard]] bool is_duplicate(const WriteSet& step, const Letter& letter);
+
 }  // namespace caduceus::roles::patient
