@@ -50,7 +50,7 @@ Result<void> IndexReader::read_first(roles::EmergencyCase& opened) {
 Result<std::vector<IndexEntry>> IndexReader::read_next() {
   constexpr std::uint32_t at_once = 1024;
   std::vector<roles::CaseHospital> none;
-  return read({}, none, next_ + std::min(at_once, next_));
+  return read({}, none, std::min(next_ + std::min(at_once, next_), static_cast<std::uint32_t>(last_found_) + med::IndexLimits::entries));
 }
 
 // Entries under an earlier vault key are never found, so a long run of absent ids counts as the end.
@@ -66,9 +66,8 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
   while (next_ < end) keys.push_back(key_of(roles::entry_id(vault_, next_++)));
   keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_record_key(account_)));
   TRY(auto values, session_.med().states(keys));
-  // The wallet may be changing the index meanwhile.
-  if (const auto record = decode<med::IndexRecord>(values.back().value_or(Bytes())))
-    count_ = first == 0 ? record->entries : std::min(count_, record->entries);
+  // The wallet may have changed the index during the unlock.
+  if (const auto record = decode<med::IndexRecord>(values.back().value_or(Bytes())); record && first == 0) count_ = record->entries;
   values.pop_back();
   std::vector<IndexEntry> records;
   for (std::size_t i = 0; i < values.size(); ++i) {

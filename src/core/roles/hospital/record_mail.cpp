@@ -1,5 +1,6 @@
 #include "core/roles/hospital/record_mail.h"
 
+#include "core/roles/desk_notice.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_tables.h"
@@ -49,7 +50,10 @@ void set_loads_pages(WriteSet& step, const Identity& patient, bool does) {
 
 bool is_left_to_pages(const WriteSet& step, std::uint64_t notice) {
   const auto waiting = step.get(notices, notice);
-  return waiting && std::holds_alternative<NewRecord>(waiting->what) && loads_pages(step, waiting->patient);
+  const auto* const record = waiting ? std::get_if<NewRecord>(&waiting->what) : nullptr;
+  // The front desk's notice may be for a wallet whose link has ended.
+  return record != nullptr && loads_pages(step, waiting->patient) &&
+         !is_desk_notice(step.get(held_records, record->htxm).value().terms.doctor);
 }
 
 void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record) {
