@@ -18,7 +18,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
-          hospital/blob_watch.h hospital/listener_check.h
+          hospital/blob_watch.h hospital/command_logging.h hospital/listener_check.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
           hospital/restored_erasures.h
@@ -28,7 +28,7 @@ caduceus_library(commands
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/restored_erasures.cpp
-          hospital/hospital_import.cpp hospital/blob_watch.cpp hospital/listener_check.cpp
+          hospital/hospital_import.cpp hospital/blob_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           node/service_notifier.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp

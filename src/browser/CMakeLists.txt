@@ -96,7 +96,7 @@ wallet_unit(linked client
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
-    author_logs consent_upkeep following granting record_readings shared_list sharing_offers
+    author_logs consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
     error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

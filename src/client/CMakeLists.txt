@@ -57,6 +57,7 @@ caduceus_library(patient_client
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
+          patient/staff_activity.cpp
           patient/author_logs.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
           patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
@@ -80,6 +81,7 @@ caduceus_library(doctor_client
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
+          doctor/case_numbers.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/index_reader.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
@@ -93,7 +95,7 @@ caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
-          hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/staff_accounts.h
+          hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
@@ -102,7 +104,7 @@ caduceus_library(hospital_client
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
           hospital/error_work_list.cpp hospital/feed_counts.cpp hospital/intake_port.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
-          hospital/staff_log_queue.cpp hospital/staff_logging.cpp
+          hospital/staff_log_queue.cpp hospital/staff_logging.cpp hospital/staff_log_search.cpp
           hospital/hospital_rules.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp

@@ -12,6 +12,7 @@
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/lost_periods.h"
+#include "client/hospital/staff_log_queue.h"
 #include "client/network/node_client.h"
 #include "core/base/shown_text.h"
 #include "host/runtime/system.h"
@@ -142,6 +143,7 @@ class Backup {
   Result<bool> copy() {
     const Checkpoint checkpoint(folder_);
     manifest_.files.clear();
+    std::ignore = forward_staff_events(directory_, member_.sealing.value(), node_);  // what stays is in the next backup
     TRY(const auto made, node_.ask<roles::Checkpoint>(member_.known.identity, roles::MakeCheckpoint{}));
     if (!made.problem.value.empty()) return options_.fail(Phrase::no_checkpoint, {one_line(made.problem.value)});
     manifest_.time = wall_clock();

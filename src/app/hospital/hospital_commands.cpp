@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "app/commands.h"
+#include "app/hospital/command_logging.h"
 #include "app/node/member_options.h"
 #include "app/party_commands.h"
 #include "app/terminal.h"
@@ -108,6 +109,8 @@ void add_hospital(const Command& app) {
   add_hospital_accept_clock(hospital);
   add_hospital_share_backup(hospital);
   add_hospital_people(hospital);
+  log_commands_of(hospital);  // those below log themselves
+  add_hospital_follow(hospital);
   static_cast<void>(hospital.add_group("finger", "Take a patient's fingerprint"));
   add_operations(hospital, desk_operations());
   static_cast<void>(hospital.add_group("token", "Manage FHIR API tokens for other programs, such as an EHR"));

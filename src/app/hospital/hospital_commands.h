@@ -8,6 +8,7 @@ namespace caduceus {
 void add_hospital_init(const Command& hospital);
 void add_hospital_join(const Command& hospital);
 void add_hospital_serve(const Command& hospital);
+void add_hospital_follow(const Command& hospital);
 void add_hospital_import(const Command& hospital);
 void add_hospital_backup(const Command& hospital);
 void add_hospital_restore(const Command& hospital);

@@ -8,6 +8,7 @@
 #include "app/config_file.h"
 #include "app/fhir_options.h"
 #include "app/hospital/blob_watch.h"
+#include "app/hospital/command_logging.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_monitor.h"
 #include "app/hospital/hospital_pages.h"
@@ -370,6 +371,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.backups = options.capacity.backups();
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
+  const std::jthread staff_log = forward_staff_log(options.directory, network, secrets);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,
                                              *blobs.store, chains, record_options));

@@ -383,6 +383,7 @@ void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "emergency read", "Fetch records from an unlocked index, and show a summary and the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
   add_handovers(table);
+  add_case_numbers(table);
   table.push_back(operation(Effect::writes, "emergency accept", "Accept an emergency access that a colleague has handed to you",
                             "doctor emergency accept --dir dr-kim --handover 7c…", accept_case));
   table.push_back(touch_operation<DoctorSession>("doctor finger touch --dir dr-lee --picture touch.png"));

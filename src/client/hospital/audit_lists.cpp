@@ -3,7 +3,6 @@
 #include <charconv>
 #include <ctime>
 
-#include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
 #include "core/roles/emergency_reasons.h"
 
@@ -35,9 +34,13 @@ Result<std::string> filtered_name(const Session& session, Role role, const std::
 
 }  // namespace
 
-void AuditFilterInput::declare(const Command& command) {
+void AuditFilterInput::declare_period(const Command& command) {
   command.add_option("--from", from, "The first day, in local time: 2026-12-01; or milliseconds since 1970");
   command.add_option("--to", to, "The last day, in local time; or milliseconds since 1970");
+}
+
+void AuditFilterInput::declare(const Command& command) {
+  declare_period(command);
   command.add_option("--doctor", doctor, "Only this doctor: an account name or its prefix");
   command.add_option("--patient", patient, "Only this patient: a patient id or its prefix");
 }
@@ -64,6 +67,27 @@ std::string audited_reason(const Session& session, std::optional<std::uint16_t> 
   const roles::EmergencyReason* const reason = roles::reason_of(*code);
   if (reason == nullptr) return session.say(Phrase::audit_reason_number, {std::to_string(*code)});
   return std::string(reason->name.in(session.language()));
+}
+
+std::string local_time_text(Time time) {
+  const auto seconds = static_cast<std::time_t>(time.value() / 1000);
+  std::tm local{};
+  if (localtime_r(&seconds, &local) == nullptr) return to_text(time);
+  std::array<char, 64> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%F %T %z", &local)};
+}
+
+std::vector<std::string> csv_heading(const std::string& columns) {
+  std::vector<std::string> cells;
+  for (const auto cell : std::views::split(columns, '|')) cells.emplace_back(cell.begin(), cell.end());
+  return cells;
+}
+
+Result<NamesOfPatients> registered_names(Desk& desk, const std::set<Identity>& patients) {
+  TRY(const auto described, described_patients(desk, patients));
+  NamesOfPatients names;
+  for (const roles::FoundPatient& one : described) names[one.patient] = one.name.value_or(roles::PatientName());
+  return names;
 }
 
 }  // namespace caduceus

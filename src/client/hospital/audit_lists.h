@@ -1,6 +1,7 @@
-// What `hospital log` and `hospital emergencies` have in common: their filter, and how they name records and reasons.
+// What `hospital log`, `staff-log` and `emergencies` have in common: their filter, and how they name records and reasons.
 #pragma once
 
+#include "client/hospital/record_search.h"
 #include "client/operation/operation.h"
 #include "core/roles/hospital/audit_index.h"
 
@@ -10,6 +11,7 @@ struct AuditFilterInput {
   std::string from, to, doctor, patient;
 
   void declare(const Command& command);
+  void declare_period(const Command& command);
   [[nodiscard]] bool is_empty() const { return (from + to + doctor + patient).empty(); }
   // Days are those of this machine's time zone; a page gives instants, for the days of its own. Errors: a day or a name
   // is none; the period ends before it begins.
@@ -27,5 +29,11 @@ struct AuditedRecordRow {
 
 // Returns an empty text if the reason is not known.
 [[nodiscard]] std::string audited_reason(const Session& session, std::optional<std::uint16_t> code);
+
+// Returns "2026-12-01 20:15:00 +0800".
+[[nodiscard]] std::string local_time_text(Time time);
+// Splits "Entry|Time" into cells.
+[[nodiscard]] std::vector<std::string> csv_heading(const std::string& columns);
+[[nodiscard]] Result<NamesOfPatients> registered_names(Desk& desk, const std::set<Identity>& patients);
 
 }  // namespace caduceus

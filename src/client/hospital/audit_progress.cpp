@@ -13,7 +13,8 @@ namespace {
   X(219, audited_hashes, cache)    \
   X(220, audited_heads, cache)     \
   X(221, audited_requests, cache)  \
-  X(222, audited_uses, cache)
+  X(222, audited_uses, cache)      \
+  X(223, audited_staff_hashes, cache)
 
 namespace auditor_table {
 using enum roles::Retention;
@@ -28,9 +29,19 @@ using PassTable = roles::Table<K, std::pair<std::uint64_t, V>>;
 
 constexpr roles::Table<Byte, AuditProgress> audit_progress{auditor_table::audit_progress};
 constexpr roles::Table<std::uint64_t, Bytes32> audited_hashes{auditor_table::audited_hashes};
+constexpr roles::Table<std::uint64_t, Bytes32> audited_staff_hashes{auditor_table::audited_staff_hashes};
 constexpr PassTable<Identity, roles::LogHead> audited_heads{auditor_table::audited_heads};
 constexpr PassTable<Bytes32, std::uint64_t> audited_requests{auditor_table::audited_requests};
 constexpr PassTable<Bytes32, std::uint32_t> audited_uses{auditor_table::audited_uses};
+
+// What differs between the audit log and the staff log.
+struct AuditedChain {
+  Byte progress_key;
+  roles::Table<std::uint64_t, Bytes32> hashes;
+  Phrase was_changed, is_invalid;
+};
+constexpr AuditedChain audited_accesses{0, audited_hashes, Phrase::entry_was_changed, Phrase::entry_does_not_hold};
+constexpr AuditedChain audited_staff{1, audited_staff_hashes, Phrase::staff_entry_changed, Phrase::staff_entry_invalid};
 
 class ChainAudit {
  public:
@@ -38,7 +49,8 @@ class ChainAudit {
       : kept_(kept),
         log_(log),
         language_(language),
-        progress_(roles::WriteSet(kept).get(audit_progress, Byte{0}).value_or(AuditProgress())) {}
+        chain_(log.staff_entries ? audited_staff : audited_accesses),
+        progress_(roles::WriteSet(kept).get(audit_progress, chain_.progress_key).value_or(AuditProgress())) {}
 
   Result<AuditResult> run(bool from_start) {
     constexpr std::uint64_t compared_for_each_new = 30;
@@ -48,7 +60,7 @@ class ChainAudit {
     }
     const std::uint64_t earlier = progress_.head.number;
     if (earlier > 0) TRY_VOID(compare(earlier - 1, 1));
-    TRY_VOID(verify_new());
+    TRY_VOID(log_.staff_entries ? verify_new(log_.staff_entries) : verify_new(log_.entries));
     const std::uint64_t due = std::min(earlier, std::max(log_.least_compared, compared_for_each_new * (progress_.head.number - earlier)));
     for (std::uint64_t left = due; left > 0;) {
       if (progress_.compared >= earlier) progress_.compared = 0;
@@ -62,11 +74,11 @@ class ChainAudit {
 
  private:
   [[nodiscard]] tl::unexpected<Failure> changed(std::uint64_t number) const {
-    return failure(say(language_, Phrase::entry_was_changed, {std::to_string(number)}));
+    return failure(say(language_, chain_.was_changed, {std::to_string(number)}));
   }
 
   [[nodiscard]] Result<void> save(roles::WriteSet step) const {
-    step.put(audit_progress, Byte{0}, progress_);
+    step.put(audit_progress, chain_.progress_key, progress_);
     return log_.save(step);
   }
 
@@ -77,24 +89,24 @@ class ChainAudit {
     const roles::WriteSet step(kept_);
     const std::uint64_t count = std::min<std::uint64_t>(most, hashes.size());
     for (std::uint64_t i = 0; i < count; ++i) {
-      if (step.get(audited_hashes, after + i + 1) != hashes[i]) return changed(after + i + 1);
+      if (step.get(chain_.hashes, after + i + 1) != hashes[i]) return changed(after + i + 1);
     }
     return count;
   }
 
-  Result<void> verify_new() {
+  Result<void> verify_new(const auto& entries_after) {
     for (bool is_all = false; !is_all;) {
-      TRY(const roles::LogList list, log_.entries(progress_.head.number));
+      TRY(const auto list, entries_after(progress_.head.number));
       is_all = list.is_all;
       if (list.entries.items.empty() && !is_all) return failure(say(language_, Phrase::desk_odd_list));
       roles::WriteSet step(kept_);
-      for (const roles::LogEntry& entry : list.entries.items) {
+      for (const auto& entry : list.entries.items) {
         if (const auto held = verify_entry(step, entry); !held) {
-          return failure(say(language_, Phrase::entry_does_not_hold, {std::to_string(entry.number), in_words(language_, held.error())}));
+          return failure(say(language_, chain_.is_invalid, {std::to_string(entry.number), in_words(language_, held.error())}));
         }
-        if (entry.number <= progress_.remembered && step.get(audited_hashes, entry.number) != progress_.head.hash)
+        if (entry.number <= progress_.remembered && step.get(chain_.hashes, entry.number) != progress_.head.hash)
           return changed(entry.number);
-        step.put(audited_hashes, entry.number, progress_.head.hash);
+        step.put(chain_.hashes, entry.number, progress_.head.hash);
       }
       progress_.remembered = std::max(progress_.remembered, progress_.head.number);
       TRY_VOID(save(std::move(step)));
@@ -107,6 +119,12 @@ class ChainAudit {
   [[nodiscard]] V in_pass(const roles::WriteSet& step, const PassTable<K, V>& table, const K& key) const {
     const auto row = step.get(table, key);
     return row && row->first == progress_.pass ? row->second : V{};
+  }
+
+  Result<void> verify_entry(roles::WriteSet& /*step*/, const roles::StaffEntry& entry) {
+    if (!roles::is_next(progress_.head, entry.number, entry.previous)) return failure(say(language_, Phrase::entry_is_missing));
+    progress_.head = {entry.number, roles::entry_hash(entry)};
+    return {};
   }
 
   Result<void> verify_entry(roles::WriteSet& step, const roles::LogEntry& entry) {
@@ -138,6 +156,7 @@ class ChainAudit {
   const roles::Tables& kept_;
   const AuditedLog& log_;
   Language language_;
+  AuditedChain chain_;
   AuditProgress progress_;
 };
 

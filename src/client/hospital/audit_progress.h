@@ -5,6 +5,7 @@
 #include <span>
 
 #include "client/words/phrases.h"
+#include "core/roles/hospital/staff_log.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus {
@@ -28,6 +29,7 @@ struct AuditedLog {
 
   // These return some of the entries after a number, or their hashes; none only at the log's end.
   std::function<Result<roles::LogList>(std::uint64_t after)> entries;
+  std::function<Result<roles::StaffLogList>(std::uint64_t after)> staff_entries;  // in place of `entries`, for the staff log
   std::function<Result<std::vector<Bytes32>>(std::uint64_t after)> hashes;
   std::function<Result<void>(const roles::LogEntry&, const CountUse&)> check_right;
   // Writes to the auditor's tables.

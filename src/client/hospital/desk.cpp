@@ -112,6 +112,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_hospital_status(of_node);
   add_access_log(of_node);
   add_log_search(of_node);
+  add_staff_log(of_node);
   add_emergency_review(of_node);
   add_invitation_lists(of_node);
   add_pins(of_node);

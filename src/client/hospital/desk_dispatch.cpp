@@ -1,16 +1,23 @@
 // The one path of every hospital operation, from the staff portal, the admin console and the command line.
 #include "client/hospital/desk.h"
 #include "client/hospital/staff_accounts.h"
+#include "client/hospital/staff_logging.h"
 
 namespace caduceus {
 namespace {
 
-Operation<Desk> with_role_check(Operation<Desk> operation) {
-  operation.begin = [begin = std::move(operation.begin), least = operation.least_role](const Command& command) -> Operation<Desk>::Run {
+Operation<Desk> checked_and_logged(Operation<Desk> operation) {
+  // A fingerprint unlocks records, so each one that is taken is logged.
+  const bool is_change = operation.effect == Effect::writes || operation.name.starts_with("finger ");
+  operation.begin = [begin = std::move(operation.begin), least = operation.least_role, name = operation.name,
+                     kind = is_change ? roles::StaffKind::change : roles::StaffKind::view](const Command& command) -> Operation<Desk>::Run {
+    const Operation<Desk>::Run run = begin(command);
+    const LoggedCall logged{name, kind, LoggedOptions(command)};
     // The command owns what runs, or outlives it.
-    return [run = begin(command), least, &call = command.description()](Desk& desk) -> Result<Report> {
-      if (!desk.allows(role_needed(least, call))) return desk.fail(Phrase::staff_role_forbids);
-      return run(desk);
+    return [run, logged, least, &call = command.description()](Desk& desk) -> Result<Report> {
+      if (desk.allows(role_needed(least, call))) return logged.run(desk, run);
+      logged.refuse(desk);
+      return desk.fail(Phrase::staff_role_forbids);
     };
   };
   return operation;
@@ -34,7 +41,7 @@ bool Desk::allows(LeastRole least) const {
 }
 
 std::vector<Operation<Desk>> dispatched(std::vector<Operation<Desk>> table) {
-  for (Operation<Desk>& one : table) one = with_role_check(std::move(one));
+  for (Operation<Desk>& one : table) one = checked_and_logged(std::move(one));
   return table;
 }
 

@@ -7,6 +7,7 @@
 #include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/lost_periods.h"
+#include "client/hospital/staff_logging.h"
 #include "client/words/refusals.h"
 #include "core/roles/lookup.h"
 #include "host/runtime/sealed_tables.h"
@@ -105,8 +106,8 @@ struct LogCheck {
   bool ok = false;
   std::uint64_t entries = 0, consented = 0, emergencies = 0, handed_over = 0, authored = 0;
   std::vector<LostPeriodRow> lost;
-  std::uint64_t verified_earlier = 0, compared = 0;
-  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, authored, lost, verified_earlier, compared);
+  std::uint64_t verified_earlier = 0, compared = 0, staff_entries = 0;
+  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, authored, lost, verified_earlier, compared, staff_entries);
 };
 
 struct AuditInput {
@@ -115,6 +116,13 @@ struct AuditInput {
   void declare(const Command& command) { command.add_flag("--all", is_all, "Verify every entry again, not only the new ones"); }
 };
 
+template <class Entries>
+std::vector<Bytes32> hashes_in(const Entries& list) {
+  std::vector<Bytes32> hashes;
+  std::ranges::transform(list.entries.items, std::back_inserter(hashes), [](const auto& one) { return roles::entry_hash(one); });
+  return hashes;
+}
+
 Result<std::vector<Bytes32>> logged_hashes(Desk& desk, std::uint64_t after) {
   TRY(const bool can_hash, desk.records().has_protocol_3(desk.self()));
   if (can_hash) {
@@ -122,32 +130,44 @@ Result<std::vector<Bytes32>> logged_hashes(Desk& desk, std::uint64_t after) {
     return std::move(page.rows.items);
   }
   TRY(const auto list, desk.ask<roles::LogList>(roles::AskLog{after, {}}));
-  std::vector<Bytes32> hashes;
-  std::ranges::transform(list.entries.items, std::back_inserter(hashes), [](const roles::LogEntry& one) { return roles::entry_hash(one); });
-  return hashes;
+  return hashes_in(list);
 }
 
-Result<AuditResult> audit_log(Desk& desk, bool from_start) {
+Result<AuditResult> audit_log(Desk& desk, TableFolder& kept, bool from_start) {
   constexpr std::uint64_t told_every = 500;
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
-  SystemRandom random;
-  TRY(const auto kept, TableFolder::open(desk.folder().path() / "audit", desk.member().table_key(), random, std::chrono::minutes(1)));
   Audit rights(desk.genesis(), desk.self(), desk.sup(), desk.language());
   AuditedLog log;
   log.entries = [&](std::uint64_t after) { return desk.ask<roles::LogList>(roles::AskLog{after, {}}); };
   log.hashes = [&](std::uint64_t after) { return logged_hashes(desk, after); };
-  log.save = [&](const roles::WriteSet& step) { return kept->write(step); };
+  log.save = [&](const roles::WriteSet& step) { return kept.write(step); };
   log.check_right = [&](const roles::LogEntry& entry, const AuditedLog::CountUse& count_use) {
     if (entry.number % told_every == 0 && entry.number < node.log.number) {
       desk.tell(desk.say(Phrase::audited_so_far, {std::to_string(entry.number), std::to_string(node.log.number)}));
     }
     return rights.look(entry, count_use);
   };
-  return continue_audit(*kept, log, from_start, desk.language());
+  return continue_audit(kept, log, from_start, desk.language());
+}
+
+Result<void> audit_staff_log(Desk& desk, TableFolder& kept, bool from_start, Reported<LogCheck>& report) {
+  TRY(const bool has_log, desk.records().has_protocol_4(desk.self()));
+  if (!has_log) return {};
+  TRY(report.troubles, catch_up_staff_log(desk));
+  AuditedLog log;
+  log.staff_entries = [&](std::uint64_t after) { return ConsoleClient(desk).ask<roles::StaffLogList>(roles::ReadStaffLog{after}); };
+  log.hashes = [&](std::uint64_t after) { return log.staff_entries(after).map(hashes_in<roles::StaffLogList>); };
+  log.save = [&](const roles::WriteSet& step) { return kept.write(step); };
+  TRY(const AuditResult result, continue_audit(kept, log, from_start, desk.language()));
+  report.output.staff_entries = result.progress.head.number;
+  report.say(desk.say(Phrase::staff_log_entries), report.output.staff_entries);
+  return {};
 }
 
 Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
-  TRY(const AuditResult result, audit_log(desk, input.is_all));
+  SystemRandom random;
+  TRY(const auto kept, TableFolder::open(desk.folder().path() / "audit", desk.member().table_key(), random, std::chrono::minutes(1)));
+  TRY(const AuditResult result, audit_log(desk, *kept, input.is_all));
   const AuditProgress& audited = result.progress;
   TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));
   Reported report(LogCheck{true,
@@ -171,6 +191,7 @@ Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
   if (audited.handed_over > 0) report.say(desk.say(Phrase::given_to_successor), audited.handed_over);
   if (audited.authored() > 0) report.say(desk.say(Phrase::given_to_authors), audited.authored());
   if (result.earlier > 0) report.say(desk.say(Phrase::audited_earlier, {std::to_string(result.earlier), std::to_string(result.compared)}));
+  TRY_VOID(audit_staff_log(desk, *kept, input.is_all, report));
   return report;
 }
 

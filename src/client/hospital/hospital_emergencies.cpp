@@ -63,8 +63,9 @@ struct HospitalEmergencyRow {
   std::vector<ReviewedRequestRow> requests{};
   std::vector<EmergencyReviewRow> reviews{};  // the oldest first
   bool disputed = false;
+  std::vector<std::string> case_numbers{};
   CADUCEUS_KEYS(HospitalEmergencyRow, emergency, time, doctor, doctor_hospital, state, patients, reasons, records_here, records_elsewhere,
-                requests, reviews, disputed);
+                requests, reviews, disputed, case_numbers);
 };
 struct EmergenciesOfDoctor {
   std::string doctor;
@@ -88,7 +89,25 @@ std::vector<std::string> identity_texts(const std::vector<Identity>& all) {
   return texts;
 }
 
-HospitalEmergencyRow emergency_row(const Desk& desk, const roles::EmergencyEpisode& episode) {
+using CaseNumbers = std::map<Bytes32, roles::CaseNumber>;
+
+Result<CaseNumbers> case_numbers_in(Desk& desk, const std::vector<roles::EmergencyEpisode>& episodes) {
+  CaseNumbers numbers;
+  TRY(const bool has_numbers, desk.records().has_protocol_4(desk.self()));
+  if (!has_numbers) return numbers;
+  std::vector<roles::AskCaseNumbers> asks;
+  for (const roles::EmergencyEpisode& episode : episodes) {
+    if (asks.empty() || asks.back().htxus.items.size() + episode.acts.items.size() > roles::AskCaseNumbers::most) asks.emplace_back();
+    for (const roles::EmergencyAct& act : episode.acts.items) asks.back().htxus.items.push_back(act.htxu);
+  }
+  for (const roles::AskCaseNumbers& ask : asks) {
+    TRY(const auto page, ConsoleClient(desk).ask<roles::ConsolePage<roles::AskCaseNumbers::Row>>(ask));
+    numbers.insert(page.rows.items.begin(), page.rows.items.end());
+  }
+  return numbers;
+}
+
+HospitalEmergencyRow emergency_row(const Desk& desk, const roles::EmergencyEpisode& episode, const CaseNumbers& numbers) {
   HospitalEmergencyRow row{to_hex(episode.id()), episode.began(), to_string(episode.doctor), to_string(episode.hospital), episode.state()};
   row.patients = identity_texts(episode.patients());
   std::set<RecordPlace> places;
@@ -96,6 +115,9 @@ HospitalEmergencyRow emergency_row(const Desk& desk, const roles::EmergencyEpiso
     const std::string reason = audited_reason(desk, act.reason);
     if (!reason.empty() && std::ranges::count(row.reasons, reason) == 0) row.reasons.push_back(reason);
     for (const roles::AuditedRecord& one : act.records.items) places.insert(one.place);
+    const auto number = numbers.find(act.htxu);
+    if (number != numbers.end() && std::ranges::count(row.case_numbers, number->second.value) == 0)
+      row.case_numbers.push_back(number->second.value);
     row.disputed = row.disputed || act.is_disputed;
     row.records_elsewhere += act.records_elsewhere;
     row.requests.push_back({to_hex(act.htxu), act.time, act.kind, act.is_logged, identity_texts(act.patients.items),
@@ -113,7 +135,7 @@ std::vector<std::string> emergency_line(const Desk& desk, const roles::Emergency
       to_text(row.time),
       desk.display_name(episode.doctor),
       row.patients.empty() ? desk.say(Phrase::review_patient_unknown) : ShownValue(row.patients).text(),
-      ShownValue(row.reasons).text(),
+      ShownValue(row.reasons).text() + (row.case_numbers.empty() ? "" : " (" + ShownValue(row.case_numbers).text() + ")"),
       desk.say(Phrase::review_records, {std::to_string(row.records_here), std::to_string(row.records_elsewhere)}),
       desk.say(states.at(static_cast<std::size_t>(episode.state())), {row.reviews.empty() ? "" : one_line(row.reviews.back().reviewer)})};
 }
@@ -121,11 +143,12 @@ std::vector<std::string> emergency_line(const Desk& desk, const roles::Emergency
 Result<Reported<HospitalEmergencies>> show_emergencies(Desk& desk, const EmergenciesInput& input) {
   TRY(const roles::AuditFilter filter, input.filter.read(desk));
   TRY(const auto page, search_in_node(desk, roles::ListEmergencies{filter, input.only_open}, input.paging));
+  TRY(const CaseNumbers numbers, case_numbers_in(desk, page.rows.items));
   Reported<HospitalEmergencies> report;
   std::vector<std::vector<std::string>> lines;
   std::map<Identity, EmergenciesOfDoctor> counts;
   for (const roles::EmergencyEpisode& episode : page.rows.items) {
-    lines.push_back(emergency_line(desk, episode, report.output.emergencies.emplace_back(emergency_row(desk, episode))));
+    lines.push_back(emergency_line(desk, episode, report.output.emergencies.emplace_back(emergency_row(desk, episode, numbers))));
     EmergenciesOfDoctor& count = counts[{Role::doctor, episode.doctor.name, 1}];
     ++count.emergencies;
     if (episode.state() != roles::ReviewState::justified) ++count.open;

@@ -1,10 +1,9 @@
 // caduceus hospital log, logged-doctors: who was given what of whom, when, and by what right.
-#include <ctime>
-
 #include "client/hospital/audit_lists.h"
 #include "client/hospital/audit_progress.h"
 #include "client/hospital/console_client.h"
 #include "client/hospital/csv.h"
+#include "client/hospital/log_lines.h"
 #include "client/hospital/paged_search.h"
 #include "client/hospital/record_search.h"
 #include "client/scan/lock_words.h"
@@ -127,15 +126,6 @@ AuditLogRow log_row(const Desk& desk, const AuditEntry& entry) {
   return row;
 }
 
-// Returns "2026-12-01 20:15:00 +0800".
-std::string local_time_text(Time time) {
-  const auto seconds = static_cast<std::time_t>(time.value() / 1000);
-  std::tm local{};
-  if (localtime_r(&seconds, &local) == nullptr) return to_text(time);
-  std::array<char, 64> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%F %T %z", &local)};
-}
-
 std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, const roles::PatientName& patient) {
   std::string records;
   for (const roles::AuditedRecord& one : entry.records.items) {
@@ -159,17 +149,8 @@ std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, co
 Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>& entries) {
   std::set<Identity> patients;
   for (const AuditEntry& entry : entries) patients.insert(entry.patient);
-  TRY(const auto described, described_patients(desk, patients));
-  NamesOfPatients names;
-  for (const roles::FoundPatient& one : described) names[one.patient] = one.name.value_or(roles::PatientName());
-  std::vector<std::vector<std::string>> rows{{""}};
-  for (const char letter : desk.say(Phrase::audit_columns)) {
-    if (letter == '|') {
-      rows[0].emplace_back();
-    } else {
-      rows[0].back().push_back(letter);
-    }
-  }
+  TRY(NamesOfPatients names, registered_names(desk, patients));
+  std::vector<std::vector<std::string>> rows{csv_heading(desk.say(Phrase::audit_columns))};
   for (const AuditEntry& entry : entries) rows.push_back(csv_cells(desk, entry, names[entry.patient]));
   const std::string csv = to_csv(rows);
   Reported report(AuditLog{{}, csv});
@@ -214,6 +195,8 @@ Result<Reported<LoggedDoctors>> logged_doctors(Desk& desk, const NoInput& /*inpu
 }
 
 }  // namespace
+
+nlohmann::json log_line(const Desk& desk, const roles::LogEntry& entry) { return output_json(log_row(desk, roles::audit_entry(entry))); }
 
 void add_log_search(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "log", "Show the audit log: who accessed which records, and on what basis",

@@ -7,7 +7,7 @@ namespace caduceus {
 namespace {
 
 // These say nothing about what was done, or differ between the pages of one view.
-constexpr std::string_view unlogged_options = " dir json language lang passphrase-file offline cursor quick newest most id ";
+constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline cursor quick newest most id ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
     " account action before born dispute doctor emergency from full-name hospital known-as merge name number of order out patient"
@@ -51,11 +51,11 @@ void add_named_patient(std::string_view text, std::set<Identity>& patients) {
   if (const auto patient = text.starts_with("patient:") ? patient_in(text) : std::nullopt) patients.insert(*patient);
 }
 
-std::set<Identity> patients_shown_in(const Report& report) {
+std::set<Identity> patients_shown_in(const Report& report, std::string_view skipped_key = {}) {
   std::set<Identity> patients;
   std::vector<const nlohmann::json*> left;
   for (const Shown& one : report.shown) {
-    if (!one.key.empty()) left.push_back(&one.value.json());
+    if (!one.key.empty() && one.key != skipped_key) left.push_back(&one.value.json());
     if (one.key != "csv" || !one.value.json().is_string()) continue;
     for (const auto cell : std::views::split(one.value.json().get_ref<const std::string&>(), '"'))
       add_named_patient({cell.begin(), cell.end()}, patients);
@@ -68,20 +68,6 @@ std::set<Identity> patients_shown_in(const Report& report) {
     for (const nlohmann::json& part : value) left.push_back(&part);
   }
   return patients;
-}
-
-// More patients than an event holds get further events.
-Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients) {
-  bool has_node = desk.check_node().has_value();
-  for (auto next = patients.begin();; ++event.id) {
-    event.patients.items.clear();
-    while (next != patients.end() && event.patients.items.size() < roles::StaffEvent::most_patients)
-      event.patients.items.push_back(*next++);
-    has_node = has_node && send_staff_event(desk.records(), desk.self(), event).has_value();
-    const Result<void> kept = has_node ? Result<void>() : queue_staff_event(desk.folder().path(), event);
-    if (!kept) return desk.fail(Phrase::staff_log_unwritable, {desk.say(kept.error())});
-    if (next == patients.end()) return {};
-  }
 }
 
 Result<Report> run_logged_view(Desk& desk, const std::string& action, const LoggedOptions& options, const Operation<Desk>::Run& run) {
@@ -113,7 +99,7 @@ Result<Report> run_logged_change(Desk& desk, const std::string& action, const Lo
   event.outcome = roles::StaffOutcome::failed;
   if (report) {
     note_staff_outcome(*report, options, event);
-    patients.merge(patients_shown_in(*report));
+    patients.merge(patients_shown_in(*report, "namesakes"));  // an invitation only warns of those
   }
   if (const auto logged = write_staff_event(desk, event, patients); !logged && report) report->troubles.push_back(logged.error().message);
   return report;
@@ -159,15 +145,26 @@ std::string LoggedOptions::value_of(std::string_view key) const {
   return values.empty() ? "" : values.front();
 }
 
-Operation<Desk> with_staff_log(Operation<Desk> operation) {
-  const auto logged = operation.effect == Effect::writes ? run_logged_change : run_logged_view;
-  operation.begin = [logged, action = operation.name, begin = std::move(operation.begin)](const Command& command) -> Operation<Desk>::Run {
-    Operation<Desk>::Run run = begin(command);
-    return [logged, action, run = std::move(run), options = LoggedOptions(command)](Desk& desk) {
-      return logged(desk, action, options, run);
-    };
-  };
-  return operation;
+Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients) {
+  bool has_node = desk.check_node().has_value();
+  for (auto next = patients.begin();; ++event.id) {
+    event.patients.items.clear();
+    while (next != patients.end() && event.patients.items.size() < roles::StaffEvent::most_patients)
+      event.patients.items.push_back(*next++);
+    has_node = has_node && send_staff_event(desk.records(), desk.self(), event).has_value();
+    const Result<void> kept = has_node ? Result<void>() : queue_staff_event(desk.folder().path(), event);
+    if (!kept) return desk.fail(Phrase::staff_log_unwritable, {desk.say(kept.error())});
+    if (next == patients.end()) return {};
+  }
+}
+
+Result<Report> LoggedCall::run(Desk& desk, const Operation<Desk>::Run& work) const {
+  return (kind == roles::StaffKind::change ? run_logged_change : run_logged_view)(desk, action, options, work);
+}
+
+void LoggedCall::refuse(Desk& desk) const {
+  const roles::StaffEvent event = staff_event(desk.actor(), kind, action, roles::StaffOutcome::refused, options.details());
+  std::ignore = write_staff_event(desk, event, options.patients());  // it is refused either way
 }
 
 Result<std::vector<std::string>> catch_up_staff_log(Desk& desk) {

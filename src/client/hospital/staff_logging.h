@@ -31,8 +31,20 @@ class LoggedOptions {
   std::vector<Known> options_;
 };
 
-// Returns the same operation, which logs a change before it is made and a view before it is returned, and fails if it cannot.
-[[nodiscard]] Operation<Desk> with_staff_log(Operation<Desk> operation);
+// One call of an operation.
+struct LoggedCall {
+  std::string action;
+  roles::StaffKind kind = roles::StaffKind::change;
+  LoggedOptions options;
+
+  // Logs a change before it is made and a view before it is returned, and fails if it cannot. A view without patients or
+  // options is not logged.
+  [[nodiscard]] Result<Report> run(Desk& desk, const Operation<Desk>::Run& work) const;
+  void refuse(Desk& desk) const;
+};
+
+// Gives the event to the node, or else to the queue. More patients than an event holds get further events.
+[[nodiscard]] Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients);
 
 // Brings the node's staff log up to date for a reader, and returns what could not be forwarded.
 // Failure: the node is down, or runs an earlier release.

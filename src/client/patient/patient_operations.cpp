@@ -18,6 +18,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_granting(table);
   add_grants(table);
   add_accesses(table);
+  add_staff_activity(table);
   add_disputes(table);
   add_error_reports(table);
   add_own_documents(table);

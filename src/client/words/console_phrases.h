@@ -9,6 +9,16 @@
   X(audit_erased, "(erased)") \
   X(audit_reason_number, "reason no. {0}") \
   X(staff_log_unwritable, "the staff log cannot be written: {0}. Ask the operator to check the data directory and its disk") \
+  X(staff_log_which_patient, "several patient ids begin with {0}: give more of the id") \
+  X(staff_log_columns, "Entry|Time|Account|Name|Role|Channel|Kind|Action|Outcome|Details|Patient|Patient number") \
+  X(staff_log_entries, "staff log entries") \
+  X(staff_entry_changed, "entry {0} of the staff log was changed or removed after an earlier audit verified it") \
+  X(staff_entry_invalid, "entry {0} of the staff log is invalid: {1}") \
+  X(cursor_invalid, "this log does not have the cursor's entry {0} (cursor_invalid): the hospital was restored from a backup, the log was changed, or the cursor is another log's. Keep the lines that you have, and start again without --cursor") \
+  X(log_chain_broken, "the log's hash chain is broken after entry {0}: run caduceus hospital audit") \
+  X(staff_activity_due, "takes effect at {0}") \
+  X(staff_activity_unsupported, "This hospital runs an earlier release, which does not log what its staff do.") \
+  X(local_case_number, "case number") \
   X(audit_columns, "Entry|Time|Kind|Doctor|Doctor's hospital|Patient|Date of birth|Purpose or reason|Records|Doctor's account|Patient number") \
   X(review_none, "no emergency access found") \
   X(review_patient_unknown, "patient not known here") \

@@ -35,8 +35,9 @@ struct AskStaffActivity {
 
   StaffActivity::Name cursor{};
   bool only_changes = false;
+  StaffActivity::Name object_to{};  // a pending order's id
 
-  static auto fields(auto& self, auto visit) { return visit(self.cursor, self.only_changes); }
+  static auto fields(auto& self, auto visit) { return visit(self.cursor, self.only_changes, self.object_to); }
 };
 
 constexpr std::size_t longest_case_number = 64;

@@ -86,7 +86,7 @@ void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
     list.entries.items.push_back(*std::move(entry));
   }
   list.is_all = number >= end;
-  context_.answer(call, list);
+  context_.write(step, [this, call, list = std::move(list)] { context_.answer(call, list); });  // a cursor must survive a crash
 }
 
 void RecordAdmin::start() {

@@ -1,0 +1,75 @@
+// caduceus patient staff-activity: what a hospital's staff have done or ordered about the patient. The wallet stores none of it.
+#include "client/patient/consent_upkeep.h"
+#include "client/patient/patient_operations.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+struct StaffActivityInput {
+  std::string hospital;
+  roles::AskStaffActivity ask;
+
+  void declare(const Command& command) {
+    command.add_option("--hospital", hospital, "The hospital's name").required();
+    command.add_flag("--changes", ask.only_changes, "Leave out views");
+    command.add_option("--cursor", ask.cursor.value, "Continue the same search where it stopped");
+    command.add_option("--object", ask.object_to.value, "Object to the pending order with this id");
+  }
+};
+
+struct StaffActivityRow {
+  Time time;
+  std::string who, role, kind, action, outcome, order;
+  Time due;
+  CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due);
+};
+struct StaffActivityPage {
+  bool supported = false;
+  std::vector<StaffActivityRow> entries;
+  std::string next;
+  CADUCEUS_KEYS(StaffActivityPage, supported, entries, next);
+};
+
+// The browser's wallet shows no lines, and its size is limited.
+void say_staff_activity([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] Reported<StaffActivityPage>& report) {
+#ifndef __wasm__
+  const StaffActivityPage& page = report.output;
+  std::vector<std::vector<std::string>> lines;
+  lines.reserve(page.entries.size());
+  for (const StaffActivityRow& row : page.entries) {
+    lines.push_back({to_text(row.time), one_line(row.who + " (" + row.role + ")"), one_line(row.kind), one_line(row.action),
+                     one_line(row.outcome), one_line(row.order),
+                     row.due == Time() ? "" : wallet.say(Phrase::staff_activity_due, {to_text(row.due)})});
+  }
+  report.say_in_columns(lines);
+  if (lines.empty()) report.say(wallet.say(page.supported ? Phrase::audit_no_match : Phrase::staff_activity_unsupported));
+  if (!page.next.empty()) report.say(wallet.say(Phrase::desk_more, {one_line(page.next)}));
+#endif
+}
+
+Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const StaffActivityInput& input) {
+  TRY(const Identity hospital, wallet.hospital(input.hospital));
+  Reported<StaffActivityPage> report;
+  TRY(report.output.supported, wallet.hospitals().has_protocol_4(hospital));
+  if (report.output.supported) {
+    TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(input.ask)));
+    TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
+    for (const roles::StaffActivity& one : found.rows.items) {
+      report.output.entries.push_back(
+          {one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value, one.order.value, one.due});
+    }
+    report.output.next = found.next.value;
+  }
+  say_staff_activity(wallet, report);
+  return report;
+}
+
+}  // namespace
+
+void add_staff_activity(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::reads, "staff-activity", "Show what a hospital's staff changed, viewed or ordered about you",
+                            "patient staff-activity --dir ann --hospital h1", show_staff_activity));
+}
+
+}  // namespace caduceus
