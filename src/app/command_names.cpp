@@ -16,7 +16,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"", "Patients and doctors", "patient doctor emr verify"},
     {"", "Hospitals and the consortium", "hospital consortium pkg enrol register"},
     {"", "Chains and nodes", "sup med miner light chain"},
-    {"", "Reference and tools", "manual completion api"},
+    {"", "Reference and tools", "verify-wallet manual completion api"},
     {"patient", "Getting started", "start serve visit use-code check-code status sync directory init"},
     {"patient", "Reading records", "records summary results seen show read receipt"},
     {"patient", "Corrections and your own documents", "error document"},

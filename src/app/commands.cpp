@@ -19,6 +19,7 @@ Command all_commands() {
   add_light(program);
   add_chain(program);
   add_verify(program);
+  add_verify_wallet(program);
   add_doctor(program);
   add_emr(program);
   add_api(program);

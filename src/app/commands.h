@@ -22,6 +22,7 @@ void add_light(const Command& app);
 void add_chain(const Command& app);
 void add_chain_move(const Command& chain);
 void add_verify(const Command& app);
+void add_verify_wallet(const Command& app);
 void add_doctor(const Command& app);
 void add_emr(const Command& app);
 

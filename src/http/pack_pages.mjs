@@ -2,8 +2,8 @@
 // a line of JSON that says where each asset begins (page_responses.cpp reads it), then the assets, each plain and compressed.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 
 const [web, wasm, made, out] = process.argv.slice(2);
@@ -18,7 +18,17 @@ function installPackages() {
   writeFileSync(stamp, `${hash}  -\n`);
 }
 
+// Lays out the public gateway's files for packaging/nginx.conf: OUTDIR/gateway has one tree for each content coding.
+function writeForProxy(file, codings) {
+  for (const [coding, bytes] of Object.entries(codings)) {
+    const path = join(made, 'gateway', coding, file.replace(/^chain\//, ''));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, bytes);
+  }
+}
+
 function pack() {
+  rmSync(join(made, 'gateway'), { recursive: true, force: true });
   const index = [], bytes = [];
   let at = 0;
   const put = (packed) => {
@@ -30,7 +40,10 @@ function pack() {
     const plain = readFileSync(join(made, file));
     const tag = createHash('sha256').update(plain).digest('hex');
     const brotli = face === 'wallet' ? brotliCompressSync(plain) : Buffer.alloc(0); // which phones load from far away
-    index.push({ face, path, type, tag, plain: put(plain), gzip: put(gzipSync(plain, { level: 9 })), brotli: put(brotli) });
+    const gzip = gzipSync(plain, { level: 9 });
+    if (face === 'wallet') writeForProxy(file, { identity: plain, gzip, br: brotli });
+    if (face === 'chain') writeForProxy(file, { identity: plain, gzip, br: brotliCompressSync(plain) });
+    index.push({ face, path, type, tag, plain: put(plain), gzip: put(gzip), brotli: put(brotli) });
   }
   writeFileSync(out, Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...bytes]));
 }

@@ -92,6 +92,14 @@ const PageAsset* find_asset(std::string_view face, std::string_view path) {
   return found == assets.by_place.end() ? nullptr : &found->second;
 }
 
+std::vector<std::string> asset_paths(std::string_view face) {
+  std::vector<std::string> paths;
+  for (const auto& [place, asset] : all_assets().by_place) {
+    if (place.first == face) paths.emplace_back(place.second);
+  }
+  return paths;
+}
+
 Language asked_language(const HttpRequest& request, Language otherwise) {
   const std::string_view asked = request.header("accept-language");
   const std::size_t chinese = asked.find("zh"), english = asked.find("en");

@@ -21,6 +21,8 @@ struct PageAsset {
 
 // Returns what a face ("patient", "doctor", "desk") has under a path. Null: nothing.
 [[nodiscard]] const PageAsset* find_asset(std::string_view face, std::string_view path);
+// Returns all paths under which a face has something.
+[[nodiscard]] std::vector<std::string> asset_paths(std::string_view face);
 
 // Returns the SHA-256 of the module that is the wallet in a browser, in hexadecimal.
 [[nodiscard]] std::string_view wallet_module_hash();
