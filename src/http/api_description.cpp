@@ -111,12 +111,17 @@ void add_others(json& paths) {
     return {{"200", {{"description", "done"}, {"content", {{type, {{"schema", std::move(schema)}}}}}}}, {"default", problem}};
   };
   const json text{{"type", "string"}};
-  paths["/api/v1/me"]["get"] = {
-      {"operationId", "me"},
-      {"summary", "whose folder the program has open"},
-      {"responses",
-       answers("application/json",
-               {{"type", "object"}, {"properties", {{"party", text}, {"identity", text}, {"name", text}, {"version", text}}}})}};
+  paths["/api/v1/me"]["get"] = {{"operationId", "me"},
+                                {"summary", "whose folder the program has open"},
+                                {"responses", answers("application/json", {{"type", "object"},
+                                                                           {"properties",
+                                                                            {{"party", text},
+                                                                             {"identity", text},
+                                                                             {"name", text},
+                                                                             {"version", text},
+                                                                             {"account", text},
+                                                                             {"role", text},
+                                                                             {"operations", {{"type", "array"}, {"items", text}}}}}})}};
   paths["/api/v1/events"]["get"] = {{"operationId", "events"},
                                     {"summary", "\"news\": something came or changed, ask again; \"progress\": how far long work is"},
                                     {"responses", answers("text/event-stream", text)}};

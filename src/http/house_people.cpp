@@ -93,6 +93,7 @@ Result<void> HousePeople::check_session(const std::string& name, const StaffCred
   if (!person) return failure("your account was removed. If this is a mistake, contact {0}", {settings_.name});
   TRY(const SecretBytes keystore, load_keystore_file(person->keystore));
   if (sha256(keystore.expose()) != credentials.keystore) return failure("your passphrase was changed: sign in with the new one");
+  if (person->role != credentials.role) return failure("your role was changed: sign in again");
   if (!credentials.security_key.empty()) {
     TRY(const std::vector<SecurityKey> keys, load_security_keys(person->folder));
     if (std::ranges::count(keys, credentials.security_key, &SecurityKey::id) == 0) {
@@ -164,6 +165,7 @@ Result<bool> HousePeople::opens(const std::optional<HousePerson>& person, HouseA
   SecretBytes sealed{ByteView(nobodys_keystore_)};
   if (person) {
     TRY(sealed, load_keystore_file(person->keystore));
+    asker.credentials.role = person->role;
   }
   asker.credentials.keystore = sha256(sealed.expose());
   const auto content = open_keystore(sealed.expose(), asker.passphrase);

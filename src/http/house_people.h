@@ -37,10 +37,11 @@ class SignInLimits {
   std::set<std::string> known_;  // persons with the addresses where they signed in
 };
 
-// What a browser signed in with. Its session lasts only while the person still has both.
+// What a browser signed in with. Its session lasts only while the person still has all of it.
 struct StaffCredentials {
   Bytes32 keystore{};  // its SHA-256, which changes with the passphrase
   Bytes security_key;  // its id; empty: none was used
+  std::string role{};
 };
 
 // Somebody who asks, and what it takes to let him in.

@@ -17,8 +17,9 @@ std::string without_port(std::string_view host) {
   return std::string(host.substr(0, host.find(':')));
 }
 
-// Returns the first whole name that a certificate is for. Empty: it is for numbers or "*.h1.example" alone.
-std::string first_name(X509* certificate) {
+// Returns the host names that a certificate is for, such as "h1.example" and "*.h1.example".
+std::vector<std::string> host_names(X509* certificate) {
+  std::vector<std::string> all;
   const std::unique_ptr<GENERAL_NAMES, decltype(&GENERAL_NAMES_free)> names(
       static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr)), GENERAL_NAMES_free);
   for (int i = 0; names && i < sk_GENERAL_NAME_num(names.get()); ++i) {
@@ -26,9 +27,9 @@ std::string first_name(X509* certificate) {
     if (one->type != GEN_DNS) continue;
     const ASN1_STRING* const text = one->d.dNSName;
     const std::string_view name(reinterpret_cast<const char*>(ASN1_STRING_get0_data(text)), std::size_t(ASN1_STRING_length(text)));
-    if (!name.starts_with('*')) return std::string(name);
+    all.emplace_back(name);
   }
-  return {};
+  return all;
 }
 
 X509* certificate_of(HttpTls& tls) { return SSL_CTX_get0_certificate(tls.context().native_handle()); }
@@ -81,11 +82,15 @@ std::optional<WebSite> HouseAddress::site_of(const HttpRequest& request) {
 }
 
 std::string HouseAddress::link(std::uint16_t port) {
-  std::string name = tls_ ? first_name(certificate_of(*tls_)) : "";
+  const auto names = tls_ ? host_names(certificate_of(*tls_)) : std::vector<std::string>();
+  const auto whole = std::ranges::find_if(names, [](const std::string& one) { return !one.starts_with('*'); });
+  std::string name = whole == names.end() ? "" : *whole;
   if (name.empty()) name = address_.find(':') == std::string::npos ? address_ : "[" + address_ + "]";
   const std::string ending = port == (is_secure() ? 443 : 80) ? "" : ":" + std::to_string(port);
   return (is_secure() ? "https://" : "http://") + name + ending;
 }
+
+bool HouseAddress::has_name() { return !tls_ || !host_names(certificate_of(*tls_)).empty(); }
 
 bool is_too_short(const SecretBytes& passphrase) {
   const auto begins_character = [](Byte one) { return (one & 0xc0U) != 0x80U; };  // in UTF-8
@@ -104,13 +109,14 @@ Result<std::unique_ptr<HouseServer>> HouseServer::open(HouseSettings settings) {
   std::unique_ptr<HouseServer> made(new HouseServer(std::move(settings)));
   const HouseSettings& with = made->settings_;
   TRY(made->address_, HouseAddress::open(with.place));
+  if (with.requires_security_keys && !made->address_->has_name()) return failure(say(with.language, Phrase::keys_need_host_name));
   auto server = HttpServer::listen(with.place, *made, with.limits);
   if (!server) {
     const std::string where = with.place.address + ":" + std::to_string(with.place.port);
     return failure(say(with.language, Phrase::house_place_taken, {where, server.error().message}));
   }
   made->server_ = *std::move(server);
-  made->signed_in_ = std::make_unique<SignedIn>(made->address_->is_secure(), with.unused, with.now, made->random_, with.on_signed_out);
+  made->signed_in_ = std::make_unique<SignedIn>(made->address_->is_secure(), with, made->random_);
   made->sign_in_ = std::make_unique<HouseSignIn>(with, *made->server_, *made->signed_in_);
   return made;
 }

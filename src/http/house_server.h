@@ -32,6 +32,8 @@ class HouseAddress {
   [[nodiscard]] std::optional<WebSite> site_of(const HttpRequest& request);
   // Returns the address for people: "https://h1.example:7443".
   [[nodiscard]] std::string link(std::uint16_t port);
+  // Whether it has a host name, without which browsers use no security key.
+  [[nodiscard]] bool has_name();
   [[nodiscard]] bool is_secure() const { return tls_ != nullptr; }
 
  private:
@@ -51,6 +53,7 @@ struct HousePerson {
   std::function<Result<void>(const SecretBytes& passphrase, const SecretBytes& replacement)> change_passphrase;
   // Says why the person may not work here now. It is called at sign-in and throughout the session, and asks no other computer.
   std::function<Result<void>()> check_access = [] { return Result<void>(); };
+  std::string role{};  // a session ends when it changes
 };
 
 constexpr std::size_t shortest_passphrase = 8;  // characters, of a new one
@@ -69,7 +72,11 @@ struct HouseSettings {
   std::function<Result<std::string>(const std::string& invitation, const SecretBytes& passphrase, Language language)> begin;
   // Hears, on several threads, who gave his passphrase at which address, and whether it was right.
   std::function<void(const std::string& name, const std::string& address, bool is_right)> on_passphrase;
-  std::chrono::milliseconds unused = std::chrono::hours(4);       // after which a browser is signed out
+  // Hears, on several threads, that a person signed in or changed their credentials, or was refused. `action` is for the staff log.
+  std::function<void(const std::string& name, const std::string& action, const std::string& details, bool is_done)> on_event;
+  bool requires_security_keys = false;
+  std::chrono::milliseconds unused = std::chrono::minutes(30);  // after which a browser is signed out
+  std::chrono::milliseconds longest_session = std::chrono::hours(12);
   std::chrono::milliseconds between_looks = std::chrono::seconds(2);  // at who is to be signed out
   std::function<std::chrono::steady_clock::time_point()> now = std::chrono::steady_clock::now;
   Argon2Cost keystore_cost;  // of the people's keystores: for a name that is nobody's it takes as long to say so

@@ -53,14 +53,11 @@ HttpResponse refused_key(Language language, KeyFault fault) {
 }  // namespace
 
 // A browser takes a cookie whose name begins with __Host- from this very server alone, and over TLS.
-SignedIn::SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng,
-                   std::function<void(const std::string&)> on_signed_out)
+SignedIn::SignedIn(bool is_secure, const HouseSettings& settings, Rng& rng)
     : cookie_(is_secure ? "__Host-caduceus" : "caduceus-house"),
       ending_(std::string("; Path=/; HttpOnly; SameSite=Strict") + (is_secure ? "; Secure" : "")),
-      unused_(unused),
-      now_(std::move(now)),
-      rng_(rng),
-      on_signed_out_(std::move(on_signed_out)) {}
+      settings_(settings),
+      rng_(rng) {}
 
 Result<std::string> SignedIn::add(const std::string& person, const StaffCredentials& credentials, const Open& open) {
   const auto has_session = [&] {
@@ -74,7 +71,7 @@ Result<std::string> SignedIn::add(const std::string& person, const StaffCredenti
   const std::scoped_lock lock(mutex_);
   if (opened) sessions_.emplace(person, std::move(opened));
   const std::string token = to_hex(rng_.bytes<16>());
-  browsers_[sha256(as_bytes(token))] = {person, now_(), credentials};
+  browsers_[sha256(as_bytes(token))] = {person, settings_.now(), settings_.now(), credentials};
   return cookie_ + "=" + token + ending_;
 }
 
@@ -94,7 +91,7 @@ bool SignedIn::has_browser(const std::string& person) const {
 SignedIn::Browsers::iterator SignedIn::find(std::string_view cookies) {
   for (const std::string_view one : cookies_named(cookie_, cookies)) {
     const auto found = browsers_.find(sha256(as_bytes(one)));
-    if (found != browsers_.end() && now_() - found->second.used <= unused_) return found;
+    if (found != browsers_.end() && check_time(found->second)) return found;
   }
   return browsers_.end();
 }
@@ -115,14 +112,14 @@ bool SignedIn::with_pages(std::string_view cookies, const std::function<void(Pag
 
 void SignedIn::use(std::string_view cookies) {
   const std::scoped_lock lock(mutex_);
-  if (const auto found = find(cookies); found != browsers_.end()) found->second.used = now_();
+  if (const auto found = find(cookies); found != browsers_.end()) found->second.used = settings_.now();
 }
 
 SignedIn::Browsers::iterator SignedIn::sign_out(Browsers::iterator browser) {
   const std::string person = browser->second.person;
   const auto next = browsers_.erase(browser);
   if (has_browser(person)) return next;
-  if (on_signed_out_) on_signed_out_(person);
+  if (settings_.on_signed_out) settings_.on_signed_out(person);
   sessions_.at(person)->drop_waiting();
   return next;
 }
@@ -132,30 +129,38 @@ void SignedIn::remove(std::string_view cookies) {
   if (const auto found = find(cookies); found != browsers_.end()) sign_out(found);
 }
 
-void SignedIn::remove_if(const std::function<bool(const Browser&)>& is_over) {
-  for (auto one = browsers_.begin(); one != browsers_.end();) {
-    if (!is_over(one->second)) {
-      ++one;
-      continue;
-    }
-    // The page that is open there asks again, and finds that it is signed out.
-    sessions_.at(one->second.person)->end_streams();
-    one = sign_out(one);
-  }
+SignedIn::TimeLeft SignedIn::time_left(const Browser& browser) const {
+  const Clock::time_point now = settings_.now();
+  return {browser.used + settings_.unused - now, browser.began + settings_.longest_session - now};
+}
+
+std::optional<SignedIn::TimeLeft> SignedIn::time_left(std::string_view cookies) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = find(cookies);
+  return found == browsers_.end() ? std::nullopt : std::optional(time_left(found->second));
+}
+
+Result<void> SignedIn::check_time(const Browser& browser) const {
+  const TimeLeft left = time_left(browser);
+  if (std::min(left.idle, left.total) > Clock::duration::zero()) return {};
+  if (left.idle < left.total) return failure("you were signed out because the page was not used: sign in again");
+  return failure("your session reached its time limit: sign in again");
 }
 
 void SignedIn::remove_ended(const HousePeople& people) {
   const Browsers all = [&] {
     const std::scoped_lock lock(mutex_);
+    std::erase_if(ended_, [&](const auto& one) { return settings_.now() - one.second.at > settings_.longest_session; });
     return browsers_;
   }();
   for (const auto& [cookie, browser] : all) {
-    const Result<void> lasts = people.check_session(browser.person, browser.credentials);
-    if (lasts) continue;
+    Result<void> lasts = people.check_session(browser.person, browser.credentials);
     const std::scoped_lock lock(mutex_);
     const auto found = browsers_.find(cookie);
     if (found == browsers_.end() || found->second.credentials.security_key != browser.credentials.security_key) continue;
-    ended_.emplace(cookie, Ended{lasts.error(), now_()});
+    if (lasts) lasts = check_time(found->second);
+    if (lasts) continue;
+    ended_.emplace(cookie, Ended{lasts.error(), settings_.now()});
     sessions_.at(browser.person)->end_streams();
     sign_out(found);
   }
@@ -164,7 +169,10 @@ void SignedIn::remove_ended(const HousePeople& people) {
 std::optional<Failure> SignedIn::why_ended(std::string_view cookies) {
   const std::scoped_lock lock(mutex_);
   for (const std::string_view one : cookies_named(cookie_, cookies)) {
-    if (const auto found = ended_.find(sha256(as_bytes(one))); found != ended_.end()) return found->second.why;
+    const Bytes32 cookie = sha256(as_bytes(one));
+    if (const auto found = ended_.find(cookie); found != ended_.end()) return found->second.why;
+    if (!browsers_.contains(cookie)) continue;
+    if (const auto lasts = check_time(browsers_.at(cookie)); !lasts) return lasts.error();
   }
   return std::nullopt;
 }
@@ -180,11 +188,8 @@ void SignedIn::release_key(std::string_view cookies, const Bytes& id) {
   if (found != browsers_.end() && found->second.credentials.security_key == id) found->second.credentials.security_key.clear();
 }
 
-std::vector<std::string> SignedIn::remove_unused() {
+std::vector<std::string> SignedIn::abandoned_sessions() {
   const std::scoped_lock lock(mutex_);
-  const Clock::time_point now = now_();
-  remove_if([&](const Browser& one) { return now - one.used > unused_; });
-  std::erase_if(ended_, [&](const auto& one) { return now - one.second.at > unused_; });
   std::vector<std::string> alone;
   for (const auto& [person, session] : sessions_) {
     if (!has_browser(person)) alone.push_back(person);
@@ -207,9 +212,11 @@ void HouseSignIn::serve(HttpRequest request, WebSite site, Language language, st
   const std::string what = request.path.substr(std::min(request.path.size(), house_path.size() + 1));
   if (request.method != "POST") {
     if (what.empty()) return look(asker);
+    if (what == "session") return asker->answer(session_end(*asker));
     return asker->answer(problem(405, say(language, Phrase::page_wrong_method, {request.path, "POST"})));
   }
   if (what == "answer") return answer_question(asker, request.body);
+  if (what == "first-key") return add_first_key(asker, request.body);
   if (what == "begin") {
     asker->passphrase = take_secret(request.body);
     return begin(asker);
@@ -233,11 +240,7 @@ void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what
   }
   if (what == "remove-key") {
     return people_.with_passphrase(asker, [this, asker, id = request.argument("id").value_or("")](const HousePerson& person) {
-      signed_in_.release_key(asker->cookies, from_hex(id).value_or(Bytes()));
-      auto keys = load_security_keys(person.folder);
-      if (keys) std::erase_if(*keys, [&](const SecurityKey& one) { return to_hex(one.id) == id; });
-      const Result<void> saved = keys ? save_security_keys(person.folder, *keys) : tl::unexpected(keys.error());
-      return saved ? json_response(json::object()) : problem(409, saved.error().message);
+      return remove_key(*asker, person, from_hex(id).value_or(Bytes()));
     });
   }
   if (what == "passphrase") {
@@ -252,6 +255,7 @@ void HouseSignIn::look(const HouseAskerPointer& asker) {
   signed_in_.use(asker->cookies);
   asker->name = signed_in_.person_at(asker->cookies);
   json all{{"house", settings_.name}, {"begins", bool(settings_.begin)}, {"name", asker->name}, {"keys", json::array()}};
+  if (settings_.requires_security_keys) all["requires_keys"] = true;
   if (const auto why = signed_in_.why_ended(asker->cookies)) all["ended"] = in_words(asker->language, *why);
   if (asker->name.empty()) return asker->answer(json_response(all));
   people_.work_for(asker, [all](const HousePerson& person) {
@@ -277,14 +281,20 @@ void HouseSignIn::begin(const HouseAskerPointer& asker) {
       [this, asker, invitation = std::string(as_text(second_line.expose()))] {
         return settings_.begin(invitation, asker->passphrase, asker->language);
       },
-      [this, asker](const HousePerson& person) { return sign_in(*asker, person); });
+      [this, asker](const HousePerson& person) {
+        log(*asker, "start-doctor", true);
+        return sign_in(*asker, person);
+      });
 }
 
 // Lets a person in whose passphrase was right, or asks his security key.
 HttpResponse HouseSignIn::sign_in(const HouseAsker& asker, const HousePerson& person) {
   const auto keys = load_security_keys(person.folder);
   if (!keys) return problem(409, keys.error().message);
-  if (keys->empty()) return let_in(asker, person);
+  if (keys->empty()) {
+    if (!settings_.requires_security_keys || is_security_key_waived(person.folder, wall_clock())) return let_in(asker, person);
+    return json_response({{"question", ask(asker)}, {"enrol", asker.name}});
+  }
   json ids = json::array();
   for (const SecurityKey& one : *keys) {
     if (one.host == asker.site.host) ids.push_back(to_hex(one.id));
@@ -295,6 +305,7 @@ HttpResponse HouseSignIn::sign_in(const HouseAsker& asker, const HousePerson& pe
 
 HttpResponse HouseSignIn::let_in(const HouseAsker& asker, const HousePerson& person) {
   const Result<void> allowed = people_.check_session(asker.name, asker.credentials);
+  log(asker, "sign-in", allowed.has_value(), asker.credentials.security_key.empty() ? "security-key=no" : "security-key=yes");
   if (!allowed) return problem(403, in_words(asker.language, allowed.error()));
   // A session that was opened with an earlier passphrase is not joined.
   signed_in_.remove_ended(people_);
@@ -321,6 +332,7 @@ HttpResponse HouseSignIn::change_passphrase(const HouseAsker& asker, const House
     return problem(400, say(asker.language, Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)}));
   }
   if (const auto changed = person.change_passphrase(asker.passphrase, replacement); !changed) return problem(409, changed.error().message);
+  log(asker, "change-passphrase", true);
   signed_in_.remove_ended(people_);  // the open session has the old one
   close(asker.name);
   return sign_out(asker);
@@ -328,18 +340,18 @@ HttpResponse HouseSignIn::change_passphrase(const HouseAsker& asker, const House
 
 void HouseSignIn::answer_question(const HouseAskerPointer& asker, const std::string& body) {
   const json input = parse_json(body);
-  auto question = take_question(text_in(input, "question"));
-  if (!question) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
-  asker->name = std::move(question->name);
-  asker->passphrase = std::move(question->passphrase);
-  asker->credentials = {question->credentials.keystore, bytes_in(input, "id")};
+  if (!resume(*asker, input)) return;
+  asker->credentials.security_key = bytes_in(input, "id");
   people_.work_for(asker, [this, asker, input](const HousePerson& person) {
     auto keys = load_security_keys(person.folder);
     if (!keys) return problem(409, keys.error().message);
     const auto key = std::ranges::find(*keys, bytes_in(input, "id"), &SecurityKey::id);
     if (key == keys->end()) return refused_key(asker->language, KeyFault::public_key);
     const auto counter = check_key(*key, answer_in(input), bytes_in(input, "signature"), bytes_in(input, "question"), asker->site);
-    if (!counter) return refused_key(asker->language, counter.error());
+    if (!counter) {
+      log(*asker, "sign-in", false, "security-key=wrong");
+      return refused_key(asker->language, counter.error());
+    }
     key->counter = *counter;
     if (const auto saved = save_security_keys(person.folder, *keys); !saved) return problem(409, saved.error().message);
     return let_in(*asker, person);
@@ -350,22 +362,85 @@ void HouseSignIn::add_key(const HouseAskerPointer& asker, const std::string& bod
   const json input = parse_json(body);
   const auto question = take_question(text_in(input, "question"));
   if (!question || question->name != asker->name) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
-  people_.work_for(asker, [this, asker, input, credentials = question->credentials](const HousePerson& person) {
-    if (const auto lasts = people_.check_session(asker->name, credentials); !lasts)
-      return problem(403, in_words(asker->language, lasts.error()));
-    auto keys = load_security_keys(person.folder);
-    if (!keys) return problem(409, keys.error().message);
-    auto made = accept_key(answer_in(input), bytes_in(input, "public_key"), bytes_in(input, "question"), asker->site);
-    if (!made) return refused_key(asker->language, made.error());
-    if (keys->size() >= most_security_keys)
-      return problem(409, say(asker->language, Phrase::house_keys_full, {std::to_string(most_security_keys)}));
-    made->name = shown_text(text_in(input, "name"), longest_key_name);
-    made->added = wall_clock();
-    std::erase_if(*keys, [&](const SecurityKey& one) { return one.id == made->id; });
-    keys->push_back(*std::move(made));
-    const auto saved = save_security_keys(person.folder, *keys);
-    return saved ? json_response(json::object()) : problem(409, saved.error().message);
+  asker->credentials = question->credentials;
+  people_.work_for(asker, [this, asker, input](const HousePerson& person) {
+    const auto stored = store_key(*asker, person, input, true);
+    return stored ? json_response(json::object()) : stored.error();
   });
+}
+
+void HouseSignIn::add_first_key(const HouseAskerPointer& asker, const std::string& body) {
+  const json input = parse_json(body);
+  if (!resume(*asker, input)) return;
+  people_.work_for(asker, [this, asker, input](const HousePerson& person) {
+    const auto stored = store_key(*asker, person, input, false);
+    if (!stored) return stored.error();
+    asker->credentials.security_key = *stored;
+    return let_in(*asker, person);
+  });
+}
+
+tl::expected<Bytes, HttpResponse> HouseSignIn::store_key(const HouseAsker& asker, const HousePerson& person, const json& input,
+                                                         bool is_signed_in) {
+  const auto refused = [](unsigned status, const std::string& why) { return tl::unexpected(problem(status, why)); };
+  if (const auto lasts = people_.check_session(asker.name, asker.credentials); !lasts)
+    return refused(403, in_words(asker.language, lasts.error()));
+  auto keys = load_security_keys(person.folder);
+  if (!keys) return refused(409, keys.error().message);
+  if (!is_signed_in && !keys->empty()) return refused(403, say(asker.language, Phrase::house_key_refused));
+  auto made = accept_key(answer_in(input), bytes_in(input, "public_key"), bytes_in(input, "question"), asker.site);
+  if (!made) return tl::unexpected(refused_key(asker.language, made.error()));
+  if (keys->size() >= most_security_keys)
+    return refused(409, say(asker.language, Phrase::house_keys_full, {std::to_string(most_security_keys)}));
+  made->name = shown_text(text_in(input, "name"), longest_key_name);
+  made->added = wall_clock();
+  std::erase_if(*keys, [&](const SecurityKey& one) { return one.id == made->id; });
+  keys->push_back(*std::move(made));
+  if (const auto saved = save_security_keys(person.folder, *keys); !saved) return refused(409, saved.error().message);
+  log(asker, "add-security-key", true);
+  return keys->back().id;
+}
+
+HttpResponse HouseSignIn::remove_key(const HouseAsker& asker, const HousePerson& person, const Bytes& id) {
+  auto keys = load_security_keys(person.folder);
+  if (!keys) return problem(409, keys.error().message);
+  if (std::erase_if(*keys, [&](const SecurityKey& one) { return one.id == id; }) == 0) return json_response(json::object());
+  if (settings_.requires_security_keys && std::ranges::count(*keys, asker.site.host, &SecurityKey::host) == 0) {
+    return problem(409, say(asker.language, Phrase::last_key_stays));
+  }
+  signed_in_.release_key(asker.cookies, id);
+  if (const auto saved = save_security_keys(person.folder, *keys); !saved) return problem(409, saved.error().message);
+  log(asker, "remove-security-key", true);
+  return json_response(json::object());
+}
+
+HttpResponse HouseSignIn::session_end(const HouseAsker& asker) {
+  using std::chrono::minutes;
+  const auto left = signed_in_.time_left(asker.cookies);
+  if (!left) return signed_in_.refusal(asker.cookies, asker.language);
+  json session{{"ends_in", std::chrono::floor<std::chrono::milliseconds>(left->total).count()}};
+  const bool is_idle = left->idle < std::min<steady_clock::duration>(left->total, minutes(5));
+  if (is_idle || left->total < minutes(15)) {
+    const std::string count = std::to_string(std::chrono::ceil<minutes>(is_idle ? left->idle : left->total).count());
+    session["warning"] = say(asker.language, is_idle ? Phrase::session_idle_soon : Phrase::session_ends_soon, {count});
+  }
+  return json_response(session);
+}
+
+void HouseSignIn::log(const HouseAsker& asker, const std::string& action, bool is_done, const std::string& details) const {
+  if (settings_.on_event) settings_.on_event(asker.name, action, "address=" + asker.from + (details.empty() ? "" : " " + details), is_done);
+}
+
+bool HouseSignIn::resume(HouseAsker& asker, const json& input) {
+  auto question = take_question(text_in(input, "question"));
+  if (!question) {
+    asker.answer(problem(403, say(asker.language, Phrase::house_key_late)));
+    return false;
+  }
+  asker.name = std::move(question->name);
+  asker.passphrase = std::move(question->passphrase);
+  asker.credentials = std::move(question->credentials);
+  return true;
 }
 
 std::string HouseSignIn::ask(const HouseAsker& asker) {
@@ -389,7 +464,7 @@ void HouseSignIn::look_after() {
     std::erase_if(questions_, [](const auto& one) { return one.second.until < steady_clock::now(); });
   }
   signed_in_.remove_ended(people_);
-  for (const std::string& name : signed_in_.remove_unused()) close(name);
+  for (const std::string& name : signed_in_.abandoned_sessions()) close(name);
 }
 
 void HouseSignIn::close(const std::string& name) {

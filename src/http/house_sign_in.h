@@ -2,8 +2,10 @@
 //
 //   GET  house                  whose house it is, who is signed in here, his security keys; it shows that he is there
 //                               `ended` says why this browser was signed out, if there is a reason to tell
+//   GET  house/session          `ends_in` milliseconds at the latest, with a `warning` near the end; it does not count as use
 //   POST house/sign-in?name=…   his passphrase → signed in, or a question for his security key
 //   POST house/answer           the security key's answer → signed in
+//   POST house/first-key        a new key's answer to a question that came with `enrol`, where keys are required → signed in
 //   POST house/begin            a passphrase, and in the next line an invitation → signed in
 //   POST house/sign-out
 //   POST house/new-key          his passphrase → a question for a new security key
@@ -31,9 +33,13 @@ class SignedIn {
 
   using Clock = std::chrono::steady_clock;
 
-  // Cookies are for TLS alone if the house `is_secure`. REQUIRES: the rng outlives this.
-  SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng,
-           std::function<void(const std::string&)> on_signed_out = {});
+  // How long a browser stays signed in if nobody uses it, and at most.
+  struct TimeLeft {
+    Clock::duration idle, total;
+  };
+
+  // Cookies are for TLS alone if the house `is_secure`. REQUIRES: the settings and the rng outlive this.
+  SignedIn(bool is_secure, const HouseSettings& settings, Rng& rng);
 
   // Lets a browser in, and opens the person's session if he has none. Returns the value of Set-Cookie. Errors: as open().
   // REQUIRES: of the calls of add() and close() for one person, none begins before the last one has ended.
@@ -48,18 +54,19 @@ class SignedIn {
   bool with_pages(std::string_view cookies, const std::function<void(PageService&)>& work);
   // Says that somebody is there. Pages ask a lot by themselves, which does not show it.
   void use(std::string_view cookies);
+  [[nodiscard]] std::optional<TimeLeft> time_left(std::string_view cookies);
 
   // Signs a browser out. Once its person has none, nothing that he asked for begins any more.
   // What remains is close().
   void remove(std::string_view cookies);
   // Signs out the browsers whose sessions have ended, and remembers why. Requests do not wait while it reads files.
   void remove_ended(const HousePeople& people);
-  // Returns why remove_ended() signed this browser out.
+  // Returns why this browser was signed out.
   [[nodiscard]] std::optional<Failure> why_ended(std::string_view cookies);
   // Keeps this browser signed in when the security key is removed.
   void release_key(std::string_view cookies, const Bytes& id);
-  // Signs out browsers that were not used for long. Returns who has a session, and no browser.
-  [[nodiscard]] std::vector<std::string> remove_unused();
+  // Returns who has a session, and no browser.
+  [[nodiscard]] std::vector<std::string> abandoned_sessions();
   // Returns the answer to a browser that is not signed in.
   [[nodiscard]] HttpResponse refusal(std::string_view cookies, Language language);
   // Returns the value of Set-Cookie that takes the cookie away.
@@ -68,7 +75,7 @@ class SignedIn {
  private:
   struct Browser {
     std::string person;
-    Clock::time_point used;
+    Clock::time_point began, used;
     StaffCredentials credentials;
   };
   struct Ended {
@@ -80,13 +87,12 @@ class SignedIn {
   [[nodiscard]] Browsers::iterator find(std::string_view cookies);
   [[nodiscard]] bool has_browser(const std::string& person) const;
   Browsers::iterator sign_out(Browsers::iterator browser);
-  void remove_if(const std::function<bool(const Browser&)>& is_over);
+  [[nodiscard]] TimeLeft time_left(const Browser& browser) const;
+  [[nodiscard]] Result<void> check_time(const Browser& browser) const;
 
   const std::string cookie_, ending_;  // "__Host-caduceus", "; Path=/; …"
-  const std::chrono::milliseconds unused_;
-  const std::function<Clock::time_point()> now_;
+  const HouseSettings& settings_;
   Rng& rng_;
-  const std::function<void(const std::string&)> on_signed_out_;
   std::mutex mutex_;
   Browsers browsers_;
   std::map<Bytes32, Ended> ended_;  // by SHA-256 of the cookie
@@ -116,6 +122,13 @@ class HouseSignIn {
   void answer_question(const HouseAskerPointer& asker, const std::string& body);
   void change(const HouseAskerPointer& asker, const std::string& what, HttpRequest& request);
   void add_key(const HouseAskerPointer& asker, const std::string& body);
+  void add_first_key(const HouseAskerPointer& asker, const std::string& body);
+  // Checks and stores a new key, and returns its id. Only a person who `is_signed_in` may have one already.
+  [[nodiscard]] tl::expected<Bytes, HttpResponse> store_key(const HouseAsker& asker, const HousePerson& person, const nlohmann::json& input,
+                                                            bool is_signed_in);
+  [[nodiscard]] HttpResponse remove_key(const HouseAsker& asker, const HousePerson& person, const Bytes& id);
+  [[nodiscard]] HttpResponse session_end(const HouseAsker& asker);
+  void log(const HouseAsker& asker, const std::string& action, bool is_done, const std::string& details = {}) const;
   [[nodiscard]] HttpResponse sign_in(const HouseAsker& asker, const HousePerson& person);
   [[nodiscard]] HttpResponse let_in(const HouseAsker& asker, const HousePerson& person);
   [[nodiscard]] HttpResponse sign_out(const HouseAsker& asker);
@@ -125,6 +138,8 @@ class HouseSignIn {
   [[nodiscard]] std::string ask(const HouseAsker& asker);
   // Returns whose question this is, once.
   [[nodiscard]] std::optional<Question> take_question(const std::string& text);
+  // Makes the asker the person whose passphrase led to the question in `input`. Otherwise answers, and returns false.
+  [[nodiscard]] bool resume(HouseAsker& asker, const nlohmann::json& input);
   // Ends what is over.
   void look_after();
   void close(const std::string& name);

@@ -1,6 +1,7 @@
 #include "http/page_service.h"
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "client/operation/report.h"
@@ -169,7 +170,7 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
     if (!is_json(request.header("content-type"))) return refused(415, Phrase::page_wants_type, {"application/json"});
     return most_input;
   }
-  if (!settings_.may_change()) return refused(403, Phrase::staff_role_forbids);
+  if (!settings_.allows(LeastRole::clerk)) return refused(403, Phrase::staff_role_forbids);
   // A form would wrap the file.
   const std::string_view type = request.header("content-type");
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
@@ -210,14 +211,7 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
     if (!request.file->bytes) return problem(507, say(language_of(request), Phrase::page_no_room, {settings_.folder.string()}));
     return json_response({{"file", request.file->id}});
   }
-  if (request.path == "/api/v1/me") {
-    const Identity& who = settings_.who;
-    json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
-    if (settings_.is_in_house) me["house"] = true;
-    if (!settings_.person.empty()) me["person"] = settings_.person;
-    if (!settings_.may_change()) me["read_only"] = true;
-    return json_response(me);
-  }
+  if (request.path == "/api/v1/me") return describe_session();
   if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.api, release_version()));
   if (request.path == "/api/v1/events") {
     HttpResponse response = HttpResponse::of(200, "text/event-stream", events_.greeting(request.header("last-event-id")));
@@ -228,6 +222,25 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
   const bool is_operation = request.path.starts_with("/api/v1/" + served_.api.party + "/");
   if (is_operation) return problem(405, say(language_of(request), Phrase::page_wrong_method, {request.path, "POST"}));
   return problem(404, say(language_of(request), Phrase::page_unknown_request, {request.path}));
+}
+
+HttpResponse PageService::describe_session() const {
+  const Identity& who = settings_.who;
+  json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
+  if (settings_.is_in_house) me["house"] = true;
+  if (settings_.role.empty()) return json_response(me);
+  if (!settings_.person.empty()) me["person"] = settings_.person;
+  if (!settings_.allows(LeastRole::clerk)) me["read_only"] = true;
+  me["account"] = settings_.account;
+  me["role"] = settings_.role;
+  me["operations"] = json::array();
+  std::map<LeastRole, bool> allowed;
+  for (std::size_t i = 0; i < served_.operations.size(); ++i) {
+    const LeastRole least = served_.operations[i].least_role;
+    if (!allowed.contains(least)) allowed[least] = settings_.allows(least);
+    if (allowed[least]) me["operations"].push_back(served_.api.operations[i].command.description().name);
+  }
+  return json_response(me);
 }
 
 void PageService::send_content(const HttpRequest& request, const Answer& answer) {
@@ -251,19 +264,19 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
       std::ranges::find_if(all, [&](const ApiOperation& one) { return before + one.command.description().name == request.path; });
   if (found == all.end()) return answer(problem(404, say(language, Phrase::page_unknown_request, {request.path})));
   const ServedOperation& operation = served_.operations[static_cast<std::size_t>(found - all.begin())];
-  const bool is_for_all = !operation.is_change || std::ranges::count(settings_.always_allowed, found->command.description().name) > 0;
-  if (!is_for_all && !settings_.may_change()) return answer(problem(403, say(language, Phrase::staff_role_forbids)));
   const Command command;
   const Run run = operation.begin(command);
   const auto filled = fill_input(command, request.body, language, files_);
   wipe(request.body.data(), request.body.size());  // which may hold a PIN
+  const LeastRole needed = role_needed(operation.least_role, command.description());
+  if (!filled && !settings_.allows(needed)) return answer(problem(403, say(language, Phrase::staff_role_forbids)));
   if (!filled) return answer(problem(400, filled.error().message));
 
-  auto job = [this, language, command, run, answer, is_change = operation.is_change](const Result<void>& taken) {
+  auto job = [this, language, command, run, answer, needed, is_change = operation.is_change](const Result<void>& taken) {
     served_.session.speak(language);
     const Result<Report> done = taken ? without_throwing<Report>(run) : tl::unexpected(taken.error());
     remove_secret_uploads(command);
-    answer(done ? json_response(page_answer(*done)) : problem(409, done.error().message));
+    answer(done ? json_response(page_answer(*done)) : problem(settings_.allows(needed) ? 409 : 403, done.error().message));
     // What failed half way may have changed something, too.
     if (taken && is_change) server_.tell(events_.news(), channel_);
   };

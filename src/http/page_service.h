@@ -79,11 +79,10 @@ struct PageSettings {
   std::string face;  // a folder of web/src; empty: the party's own
   std::chrono::milliseconds every{5'000};  // from one round to the next
   bool is_in_house = false;  // who has the pages signed in, and can sign out
-  std::string person;  // who signed in, if several people work under one identity
-  // Is asked at every request, and waits for nothing. While it says no, uploads are refused, and so is every operation
-  // that writes and is not among `always_allowed`.
-  std::function<bool()> may_change = [] { return true; };
-  std::vector<std::string> always_allowed;
+  std::string person, account, role;  // who signed in, if several people work under one identity
+  // Whether the session has a role's rights; it waits for nothing. Uploads need a clerk's. Operations refuse by themselves, and this
+  // gives their refusal its status.
+  std::function<bool(LeastRole)> allows = [](LeastRole /*least*/) { return true; };
   // Both are called on threads that work.
   std::function<void(const Result<Report>&)> on_round;
   std::function<void(const std::string&)> on_progress;
@@ -99,9 +98,10 @@ class PageService final : public HttpService {
   [[nodiscard]] static std::unique_ptr<PageService> open(S& session, const Pages<S>& pages, PageSettings settings, HttpServer& server) {
     Served served{session, described(std::string(caduceus::name(settings.who.role)), pages.operations), {}, {}, pages.is_content_here, {}};
     for (const Operation<S>& one : pages.operations) {
-      served.operations.push_back({one.effect == Effect::writes, [&session, begin = one.begin](const Command& command) -> Run {
-                                     return [&session, run = begin(command)] { return run(session); };
-                                   }});
+      served.operations.push_back(
+          {one.effect == Effect::writes, one.least_role, [&session, begin = one.begin](const Command& command) -> Run {
+             return [&session, run = begin(command)] { return run(session); };
+           }});
     }
     if (pages.content) {
       served.content = [&session, content = pages.content](const std::string& what) { return content(session, what); };
@@ -137,6 +137,7 @@ class PageService final : public HttpService {
   using Answer = std::function<void(HttpResponse)>;
   struct ServedOperation {
     bool is_change;
+    LeastRole least_role;
     std::function<Run(const Command&)> begin;
   };
   struct Served {
@@ -151,6 +152,7 @@ class PageService final : public HttpService {
   PageService(Served served, PageSettings settings, HttpServer& server);
 
   [[nodiscard]] HttpResponse answer_at_once(const HttpRequest& request) const;
+  [[nodiscard]] HttpResponse describe_session() const;
   void send_content(const HttpRequest& request, const Answer& answer);
   void run_operation(HttpRequest& request, const Answer& answer);
   void do_round(const Result<void>& taken);

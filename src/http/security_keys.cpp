@@ -10,6 +10,7 @@
 #include "core/base/bounded_json.h"
 #include "core/crypto/hash.h"
 #include "host/store/durable_file.h"
+#include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
@@ -151,6 +152,17 @@ Result<void> save_security_keys(const std::filesystem::path& folder, const std::
                    {"added", one.added.value()}});
   }
   return write_durably(file_in(folder), as_bytes(json_line(all) + "\n"), IfExists::replace);
+}
+
+Result<void> waive_security_key(const std::filesystem::path& folder, Time now) {
+  TRY_VOID(write_durably(folder / "security-key-waived", encode(now), IfExists::replace));
+  return save_security_keys(folder, {});
+}
+
+bool is_security_key_waived(const std::filesystem::path& folder, Time now) {
+  constexpr std::uint64_t day = 86'400'000;
+  const auto since = load<Time>(folder / "security-key-waived", "a time");
+  return since && distance(*since, now) < day;
 }
 
 }  // namespace caduceus

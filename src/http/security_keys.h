@@ -57,12 +57,16 @@ struct KeyAnswer {
                                                               ByteView challenge, const WebSite& site);
 
 // A person's security keys are kept in his own folder, FOLDER/security-keys.json. Who has one there signs in by
-// passphrase and key; who lost it is let in by the passphrase alone again once the file is gone.
+// passphrase and key.
 constexpr std::size_t most_security_keys = 10;  // of a person
 
 // Returns none where there is no file. Errors: the file cannot be read, or has something else.
 [[nodiscard]] Result<std::vector<SecurityKey>> load_security_keys(const std::filesystem::path& folder);
 // Puts these in the place of those before. They are on disk when this returns; without any the file is gone.
 [[nodiscard]] Result<void> save_security_keys(const std::filesystem::path& folder, const std::vector<SecurityKey>& keys);
+
+// Removes a person's keys, and lets the passphrase suffice for 24 hours even where a key is required (FOLDER/security-key-waived).
+[[nodiscard]] Result<void> waive_security_key(const std::filesystem::path& folder, Time now);
+[[nodiscard]] bool is_security_key_waived(const std::filesystem::path& folder, Time now);
 
 }  // namespace caduceus

@@ -5,29 +5,25 @@
 #include <iostream>
 
 #include "app/doctor/doctor_commands.h"
-#include "app/hospital/hospital_commands.h"
-#include "app/terminal.h"
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
 #include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_status.h"
 #include "client/hospital/kept_licences.h"
-#include "core/base/shown_text.h"
-#include "core/crypto/keystore.h"
+#include "client/hospital/portal_note.h"
+#include "client/hospital/staff_accounts.h"
+#include "client/hospital/staff_log_queue.h"
 #include "explorer/chain_view.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "http/house_server.h"
-#include "http/security_keys.h"
 
 namespace caduceus {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr std::size_t longest_staff_name = 128;  // bytes
 
 // Counts what the desk's pages show: another number is news.
 Result<Report> look_around(Desk& desk) {
@@ -45,8 +41,7 @@ Result<Report> look_around(Desk& desk) {
 Pages<Desk> desk_pages() {
   Pages<Desk> pages;
   pages.operations = desk_operations();
-  // These are for the hospital's operator alone.
-  std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
+  std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.least_role == LeastRole::command_line; });
   pages.round = look_around;
   return pages;
 }
@@ -66,21 +61,32 @@ std::shared_ptr<PageService> serve_session(std::unique_ptr<S> session, const Pag
   return {both, both->service.get()};
 }
 
-HousePerson clerk(const ClerkFolder& own, const fs::path& hospital, const std::shared_ptr<const SecretBytes>& passphrase) {
-  const auto open = [own, hospital, passphrase](const SecretBytes& /*his own opens no keys*/, HttpServer& server,
-                                                Language language) -> Result<std::shared_ptr<PageService>> {
+// REQUIRES: the desk outlives the settings.
+PageSettings desk_settings(const Desk& desk, const fs::path& own_folder) {
+  PageSettings settings;
+  settings.folder = own_folder;
+  settings.who = desk.self();
+  settings.person = desk.actor().person();
+  settings.account = desk.actor().account.value;
+  settings.role = roles::role_name(desk.actor().role);
+  settings.allows = [&desk](LeastRole least) { return desk.allows(least); };
+  return settings;
+}
+
+HousePerson clerk(const StaffAccount& own, const fs::path& hospital, const std::shared_ptr<const SecretBytes>& passphrase) {
+  const Result<roles::StaffActor> actor = own.actor();
+  const auto open = [own, actor, hospital, passphrase](const SecretBytes& /*his own opens no keys*/, HttpServer& server,
+                                                       Language language) -> Result<std::shared_ptr<PageService>> {
+    if (!actor) return tl::unexpected(actor.error());
     TRY(auto desk, Desk::open(hospital, *passphrase, language));
-    PageSettings settings;
-    settings.folder = own.path;
-    settings.who = desk->self();
-    settings.person = own.person();
-    desk->sign_in(settings.person, own.may_change());
-    // A session loses rights at once, and never gains any.
-    settings.may_change = [own, at_first = own.may_change()] { return at_first && own.may_change(); };
-    settings.always_allowed = {"review"};
+    desk->act_as(*actor);
+    PageSettings settings = desk_settings(*desk, own.path());
     return serve_session(std::move(desk), desk_pages(), std::move(settings), server);
   };
-  return {own.path, own.keystore, open, [own](const SecretBytes& /*before*/, const SecretBytes& words) { return own.save(words); }};
+  HousePerson person{own.path(), own.keystore(), open,
+                     [own](const SecretBytes& /*before*/, const SecretBytes& words) { return own.set_passphrase(words); }};
+  if (actor) person.role = roles::role_name(actor->role);
+  return person;
 }
 
 // An agent collects a renewed licence only while it runs, and nobody signs in with one that has expired.
@@ -136,6 +142,8 @@ Result<std::string> begin_doctor(const fs::path& hospital, const fs::path& docto
   TRY(invitation.records.value, network.records_of(self.identity));
   invitation.authority.value = is_by_hospitals ? invitation.records.value : network.pkg;
   const std::string& name = invitation.newcomer.name.value;
+  if (!is_sign_in_name(name)) return speaker.fail(Phrase::bad_clerks_name, {name});
+  if (StaffAccount(hospital, name).exists()) return speaker.fail(Phrase::login_taken, {name});
   if (fs::exists(doctors / name / "licence")) return speaker.fail(Phrase::house_begun_before, {name});
   TRY_VOID(start_doctor(invitation, doctors / name, SecretBytes(passphrase.expose()), speaker));
   return name;
@@ -163,69 +171,35 @@ Result<HttpPlace> house_place(const PagesOptions& options, Language language) {
   return place;
 }
 
-struct ClerkOptions : LanguageOption {
-  std::filesystem::path directory;
-  std::string name, role, full_name;
-  bool leaves = false, json = false;
-  PassphraseOptions passphrase;
-
-  void declare(const Command& command) {
-    command.add_option("--dir", directory, "The hospital's data directory").required();
-    command.add_option("--name", name, "The login name (a-z, 0-9, dots and hyphens)").required();
-    command.add_option("--role", role, "A privacy officer can only read and review; an existing account keeps its role by default")
-        .one_of({"clerk", "privacy-officer"});
-    command.add_option("--full-name", full_name, "The person's name, as their reviews show it");
-    command.add_flag("--remove", leaves, "Remove the account");
-    passphrase.declare_new(command);
-    declare_language(command);
-    command.add_flag("--json", json, "Print one JSON object");
-  }
-};
-struct LostKeyOptions : LanguageOption {
-  std::filesystem::path folder;
-  bool json = false;
-
-  void declare(const Command& command) {
-    command.add_option("--of", folder, "The person's data directory: a doctor's own, or DIR/clerks/NAME").required();
-    declare_language(command);
-    command.add_flag("--json", json, "Print one JSON object");
-  }
-};
-
-Result<void> run_clerk(const ClerkOptions& options) {
-  if (!is_sign_in_name(options.name)) return options.fail(Phrase::bad_clerks_name, {options.name});
-  const ClerkFolder folder(options.directory, options.name);
-  if (options.leaves) {
-    std::error_code error;
-    if (std::filesystem::remove_all(folder.path, error) == 0) return options.fail(Phrase::no_such_clerk, {options.name});
-    if (error) return failure(folder.path.string() + ": " + error.message());
-    TRY_VOID(sync_folder(folder.path.parent_path()));
-    show(options.json, {{"clerk", "", options.name}, {"signs_in", "", false}, {"", "", options.say(Phrase::clerk_left, {options.name})}});
-    return {};
-  }
-  if (!std::filesystem::exists(options.directory / "member.keystore")) {
-    return options.fail(Phrase::no_hospital_node, {options.directory.string()});
-  }
-  if (options.full_name.size() > longest_staff_name) return options.fail(Phrase::staff_name_long, {std::to_string(longest_staff_name)});
-  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::clerks_passphrase), options.say(Phrase::the_same_again)));
-  if (is_too_short(words)) return options.fail(Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)});
-  if (!options.role.empty()) TRY_VOID(folder.set_role(options.role == "privacy-officer"));
-  if (!options.full_name.empty()) TRY_VOID(folder.set_full_name(options.full_name));
-  TRY_VOID(folder.save(words));
-  TRY_VOID(save_security_keys(folder.path, {}));  // whoever has a new passphrase begins anew
-  const Phrase signs_in = folder.may_change() ? Phrase::clerk_signs_in : Phrase::officer_signs_in;
-  show(options.json, {{"clerk", "", options.name}, {"signs_in", "", true}, {"", "", options.say(signs_in, {options.name})}});
-  return {};
+Result<SecurityKeyRule> security_key_rule(const PagesOptions& options, const HttpPlace& place, const fs::path& hospital,
+                                          Language language) {
+  TRY(const HospitalConfig config, HospitalFolder(hospital).config(language));
+  const std::optional<bool> chosen = options.security_keys.empty() ? config.requires_security_keys : options.security_keys == "required";
+  if (chosen) return *chosen ? SecurityKeyRule::required : SecurityKeyRule::optional;
+  const bool is_behind_proxy = place.certificate && !place.proxies.empty();
+  return default_key_rule(hospital, is_behind_proxy || !boost::asio::ip::make_address(place.address).is_loopback());
 }
 
-Result<void> run_lost_key(const LostKeyOptions& options) {
-  const auto keys = load_security_keys(options.folder);
-  if (keys && keys->empty()) return options.fail(Phrase::house_no_keys, {options.folder.string()});
-  TRY_VOID(save_security_keys(options.folder, {}));
-  show(options.json, {{"folder", "", options.folder.string()},
-                      {"removed", "", keys ? keys->size() : 0},
-                      {"", "", options.say(Phrase::house_keys_forgotten, {options.folder.string()})}});
-  return {};
+// A decided rule goes into hospital.json, so that neither a restore nor a forgotten option changes it.
+Result<void> remember_portal(const PagesOptions& options, SecurityKeyRule rule, const fs::path& hospital, Language language) {
+  if (rule == SecurityKeyRule::required || !options.security_keys.empty()) {
+    const HospitalFolder folder(hospital);
+    TRY(HospitalConfig config, folder.config(language));
+    const bool is_required = rule == SecurityKeyRule::required;
+    if (std::exchange(config.requires_security_keys, is_required) != is_required) TRY_VOID(folder.save_config(config));
+  }
+  TRY_VOID(write_portal_note(hospital, {rule, {options.doctors.empty() ? "" : fs::absolute(options.doctors).string()}}));
+  if (options.certificate.empty()) return remember_certificate(hospital, std::nullopt);
+  return remember_certificate(hospital, PagesCertificate{options.certificate, options.key});
+}
+
+// A log that cannot be written keeps no doctor from signing in.
+void log_sign_in(const fs::path& hospital, const std::string& login, const std::string& action, const std::string& details, bool is_done) {
+  const roles::StaffActor as_doctor{{login}, roles::StaffRole::doctor, roles::StaffChannel::portal};
+  const roles::StaffActor actor = StaffAccount(hospital, login).actor().value_or(as_doctor);
+  const auto outcome = is_done ? roles::StaffOutcome::done : roles::StaffOutcome::refused;
+  const auto queued = queue_staff_event(hospital, staff_event(actor, roles::StaffKind::sign_in, action, outcome, details));
+  if (!queued) std::cerr << "pages: " + action + " of " + login + " is not in the staff log: " + queued.error().message + "\n";
 }
 
 }  // namespace
@@ -238,6 +212,11 @@ void PagesOptions::declare(const Command& command) {
   const auto secret = command.add_option("--pages-key", key, "The staff portal's private key (PEM)").needs(chain);
   chain.needs(pages).needs(secret);
   command.add_option("--doctors", doctors, "A directory with one subdirectory for each doctor who signs in here, named after the login")
+      .needs(pages);
+  command
+      .add_option("--security-keys", security_keys,
+                  "Whether staff need a security key to sign in; remembered, and required by default for a new portal off loopback")
+      .one_of({"required", "optional"})
       .needs(pages);
   command.add_option("--web-connections", connections, "The most connections to the staff portal; one address may have a quarter of them")
       .range(32, 1'000'000)
@@ -253,6 +232,7 @@ std::uint16_t PagesOptions::local_port() const {
 
 Result<HttpPlace> PagesOptions::listens_at(Language language) const {
   if (local_port() != 0 && (!certificate.empty() || !doctors.empty())) return web_failure(say(language, Phrase::house_needs_address));
+  if (local_port() != 0 && security_keys == "required") return failure(say(language, Phrase::keys_need_portal));
   if (local_port() == 0) return house_place(*this, language);
   return HttpPlace{"127.0.0.1", local_port(), {}};
 }
@@ -265,9 +245,8 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   if (const std::uint16_t port = options.local_port(); port != 0) {
     TRY_VOID(remember_certificate(hospital, std::nullopt));
     TRY(made->desk_, Desk::open(hospital, passphrase, language));
-    PageSettings settings;
-    settings.folder = hospital;
-    settings.who = made->desk_->self();
+    made->desk_->act_as({{}, roles::StaffRole::node_operator, roles::StaffChannel::console});
+    PageSettings settings = desk_settings(*made->desk_, hospital);
     TRY(made->server_,
         PageServer::open(*made->desk_, desk_pages(), std::move(settings), {made->desk_->member().table_key(), port, {}, {}}));
     return made;
@@ -277,20 +256,24 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   settings.language = language;
   TRY(settings.place, house_place(options, language));
   settings.place.proxies = proxies;
+  TRY(const SecurityKeyRule keys, security_key_rule(options, settings.place, hospital, language));
+  settings.requires_security_keys = keys == SecurityKeyRule::required;
   settings.limits.connections = options.connections;
   settings.limits.of_an_address = options.connections / 4;
   TRY(const Member self, load_member(MemberFolder(hospital).known()));
   settings.name = self.identity.name.value;
   const auto words = std::make_shared<const SecretBytes>(passphrase.expose());
   settings.find = [hospital, words, doctors = options.doctors, pages = made.get()](const std::string& name) -> std::optional<HousePerson> {
-    const ClerkFolder own(hospital, name);
-    if (fs::exists(own.keystore)) return clerk(own, hospital, words);
+    const StaffAccount own(hospital, name);
+    if (own.exists()) return clerk(own, hospital, words);
     const MemberFolder his(doctors / name);
     if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, hospital, pages->is_dismissed_, *pages->fhir_);
     return std::nullopt;
   };
-  settings.on_passphrase = [](const std::string& name, const std::string& address, bool is_right) {
+  settings.on_event = std::bind_front(log_sign_in, hospital);
+  settings.on_passphrase = [hospital](const std::string& name, const std::string& address, bool is_right) {
     std::cerr << (is_right ? "pages: " : "pages: WRONG passphrase of ") + name + " from " + address + "\n";
+    if (!is_right) log_sign_in(hospital, name, "sign-in", "address=" + address, false);
   };
   if (!options.doctors.empty()) {
     made->fhir_ = std::make_unique<PortalFhir>(options.doctors, settings.place, language);
@@ -301,9 +284,8 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
     };
   }
   TRY(made->house_, HouseServer::open(std::move(settings)));
-  const bool has_certificate = !options.certificate.empty();
-  TRY_VOID(
-      remember_certificate(hospital, has_certificate ? std::optional(PagesCertificate{options.certificate, options.key}) : std::nullopt));
+  TRY_VOID(remember_portal(options, keys, hospital, language));
+  for (const std::string& warning : staff_warnings(hospital, language)) std::cerr << "caduceus: " << warning << '\n';
   if (const auto warning = certificate_warning(hospital, language)) std::cerr << "caduceus: " << *warning << '\n';
   return made;
 }
@@ -324,45 +306,6 @@ void HospitalPages::start(std::shared_ptr<const store::Store> sup, std::shared_p
 Shown HospitalPages::shown() const {
   if (house_) return {"pages", say(language_, Phrase::house_link), house_->link()};
   return {"page_link", say(language_, Phrase::page_link_file), server_->link_file().string()};
-}
-
-Result<void> ClerkFolder::save(const SecretBytes& passphrase) const {
-  SystemRandom random;
-  TRY_VOID(make_folder(path));
-  return write_durably(keystore, seal_keystore({}, passphrase, {}, random), IfExists::replace);
-}
-
-Result<void> ClerkFolder::set_role(bool is_privacy_officer) const {
-  TRY_VOID(make_folder(path));
-  if (is_privacy_officer) return write_durably(path / "privacy-officer", ByteView(), IfExists::replace);
-  std::error_code error;
-  fs::remove(path / "privacy-officer", error);
-  if (error) return failure(path.string() + ": " + error.message());
-  return sync_folder(path);
-}
-
-Result<void> ClerkFolder::set_full_name(const std::string& full_name) const {
-  TRY_VOID(make_folder(path));
-  return write_durably(path / "full-name", as_bytes(full_name), IfExists::replace);
-}
-
-bool ClerkFolder::may_change() const {
-  std::error_code error;
-  return !fs::exists(path / "privacy-officer", error) && !error && fs::exists(keystore, error);
-}
-
-std::string ClerkFolder::person() const {
-  const auto stored = read_whole(path / "full-name", longest_staff_name);
-  const std::string full_name = stored ? shown_text(as_text(stored->expose()), longest_staff_name) : "", account = path.filename().string();
-  return full_name.empty() ? account : full_name + " (" + account + ")";
-}
-
-// Adds `caduceus hospital clerk` and `lost-key`: who signs in to the pages in the house.
-void add_hospital_people(const Command& hospital) {
-  add_command<ClerkOptions>(hospital, "clerk", "Create, change or remove a staff portal account for a clerk or privacy officer",
-                            "hospital clerk --dir h1 --name ann", run_clerk);
-  add_command<LostKeyOptions>(hospital, "lost-key", "Let someone who lost their security key sign in with their passphrase alone",
-                              "hospital lost-key --of doctors/dr-lee.h1", run_lost_key);
 }
 
 }  // namespace caduceus

@@ -16,7 +16,7 @@
 namespace caduceus {
 
 struct PagesOptions {
-  std::string place;
+  std::string place, security_keys;
   std::filesystem::path certificate, key, doctors;
   std::size_t connections = HouseSettings().limits.connections;
 
@@ -48,30 +48,6 @@ class HospitalPages {
   IsDismissed is_dismissed_;
   std::unique_ptr<PortalFhir> fhir_;
   std::unique_ptr<HouseServer> house_;
-};
-
-// Clerks who sign in to the desk's pages from other computers. Each has a folder in DIR/clerks:
-//
-//   keystore            opens by his passphrase, and has nothing in it: the desk's keys are the hospital's
-//   security-keys.json  as a doctor's folder has it (http/security_keys.h)
-//   privacy-officer     an empty file, if the person may only read and review
-//   full-name           optional; one line
-struct ClerkFolder {
-  ClerkFolder(const std::filesystem::path& hospital, const std::string& name)
-      : path(hospital / "clerks" / name), keystore(path / "keystore") {}
-
-  // Lets the clerk sign in by this passphrase, in place of the one before.
-  [[nodiscard]] Result<void> save(const SecretBytes& passphrase) const;
-  // Both are on disk when they return.
-  [[nodiscard]] Result<void> set_role(bool is_privacy_officer) const;
-  [[nodiscard]] Result<void> set_full_name(const std::string& full_name) const;
-
-  // Is false for a privacy officer, for an account that was removed, and if the folder cannot be read.
-  [[nodiscard]] bool may_change() const;
-  // Returns "Mei Lin (mei)", or "mei" without a full name.
-  [[nodiscard]] std::string person() const;
-
-  std::filesystem::path path, keystore;
 };
 
 }  // namespace caduceus

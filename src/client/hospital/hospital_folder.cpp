@@ -26,8 +26,13 @@ Result<void> HospitalFolder::make(const sup::Genesis& genesis, const Network& ne
   TRY_VOID(remake(sup(), folder_ / "sup.json", genesis, {own.sup, network.sup_nodes()}));
   TRY_VOID(remake(med(), folder_ / "med.json", genesis, {own.med, network.med_nodes()}));
   TRY_VOID(save_network(folder_ / "network.json", network));
+  return save_config(config);
+}
+
+Result<void> HospitalFolder::save_config(const HospitalConfig& config) const {
   nlohmann::ordered_json json{
       {"mine", config.mines}, {"publish_seconds", config.publish_seconds}, {"confirm_emergencies", config.confirms_emergencies}};
+  if (config.requires_security_keys) json["require_security_keys"] = *config.requires_security_keys;
   if (config.blobs) json["blobs"] = to_json(*config.blobs);
   return write_durably(folder_ / "hospital.json", as_bytes(json.dump() + "\n"), IfExists::replace);
 }
@@ -53,6 +58,7 @@ Result<HospitalConfig> HospitalFolder::config(Language language) const {
       if (!json["confirm_emergencies"].is_boolean()) return false;
       config.confirms_emergencies = json["confirm_emergencies"].get<bool>();
     }
+    if (json.contains("require_security_keys")) config.requires_security_keys = json["require_security_keys"] != false;
     if (!json.contains("publish_seconds")) return true;
     if (!json["publish_seconds"].is_number_unsigned()) return false;
     config.publish_seconds = json["publish_seconds"].get<std::uint64_t>();

@@ -32,6 +32,7 @@ struct HospitalConfig {
   // PINs, and means no.
   bool confirms_emergencies = false;
   BlobService blobs;
+  std::optional<bool> requires_security_keys{};  // at the staff portal; nothing until it is decided (portal_note.h)
 };
 
 class HospitalFolder {
@@ -60,6 +61,7 @@ class HospitalFolder {
   [[nodiscard]] Result<HospitalConfig> config(Language language = language_of({})) const;
   // Does the same, or returns the settings of a new hospital if the folder is not made yet.
   [[nodiscard]] Result<HospitalConfig> config_or_new(Language language) const;
+  [[nodiscard]] Result<void> save_config(const HospitalConfig& config) const;
 
   // Keep and return the link that invitations of patients begin with. Empty: the hospital serves no wallet.
   [[nodiscard]] Result<void> keep_wallet_link(const std::string& link) const;

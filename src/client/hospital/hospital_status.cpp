@@ -11,6 +11,7 @@
 #include "client/hospital/feed_counts.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
+#include "client/hospital/portal_note.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/operation/report.h"
@@ -231,6 +232,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
     warnings.insert(warnings.begin(), desk.say(outage));
   }
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
+  std::ranges::move(staff_warnings(desk.folder().path(), desk.language()), std::back_inserter(warnings));
   if (auto silent = feed_warnings(desk)) std::ranges::move(*silent, std::back_inserter(warnings));
 
   Reported<HospitalStatus> report;

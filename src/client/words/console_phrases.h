@@ -39,6 +39,20 @@
   X(unused_none, "no unused invitations") \
   X(unused_not_listed, "The invitation is valid, but was not checked for namesakes or added to the list of invitations: {0}") \
   X(staff_role_forbids, "your role does not allow this") \
+  X(warn_no_role, "These accounts have no role, and can still act without approval: {0}. Give each a role: caduceus hospital clerk --dir DIR --name NAME --role clerk") \
+  X(warn_keys_optional, "A passphrase alone is enough to sign in to the staff portal. Once all staff have security keys, start the node with --security-keys required.") \
+  X(warn_no_security_key, "These people have no security key, and need one to sign in, even in an emergency: {0}. Ask them to sign in now and add one.") \
+  X(operator_signs_in, "{0} signs in as an operator, who votes for the hospital and needs nobody's approval.") \
+  X(login_taken, "somebody else already signs in as {0}: the operator must choose another name") \
+  X(security_key_waived, "The user of {0} can sign in with the passphrase alone for 24 hours, and must then add a security key.") \
+  X(last_key_stays, "this hospital requires a security key: add another before you remove this one") \
+  X(keys_need_host_name, "the staff portal requires security keys, which browsers do not use at an IP address: give it a certificate for a host name, or set --security-keys optional") \
+  X(keys_need_portal, "the admin console on a local port has no sign-in: give --web an address, or leave out --security-keys") \
+  X(session_idle_soon, "You will be signed out within {0} min. Click or press a key to stay signed in.") \
+  X(session_ends_soon, "Your session ends within {0} min. To avoid an interruption, sign out and in again now.") \
+  X(wallet_needs_url, "give the gateway's URL, such as https://h1.example") \
+  X(wallet_matches, "{0} serves the wallet of release {1}: all {2} files match.") \
+  X(wallet_differs, "{0} does not serve the wallet of release {1} (files that differ or are missing: {2}). Ask its operator which release it runs; if it is this one, do not use that wallet") \
   X(staff_name_long, "a full name can have at most {0} bytes") \
   X(officer_signs_in, "{0} signs in as a privacy officer, who can read and review but change nothing else.")
 // clang-format on

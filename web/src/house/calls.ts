@@ -8,6 +8,7 @@ export interface House {
   begins: boolean; // who has an invitation can begin here
   name: string; // who is signed in at this browser; empty: nobody
   ended?: string; // why this browser was signed out
+  requires_keys?: boolean;
   keys: { id: string; name: string; host: string; added: number }[];
 }
 
@@ -15,6 +16,7 @@ export interface House {
 export interface Question {
   question: string;
   keys?: string[];
+  enrol?: string; // the login of a person who must add a first key
 }
 
 // Sends a text as it is, and anything else as JSON. Without a body it only looks.
@@ -26,20 +28,6 @@ export async function ask<Answer>(what: string, body?: string | object): Promise
   if (response.ok) return (await response.json()) as Answer;
   if (response.status === 401) location.reload(); // signed out meanwhile: the page that comes says so
   throw problemOf(response.status, await response.text());
-}
-
-// Tells the program that somebody is there, as long as he touches the page. Returns what ends that.
-export function isThere(): () => void {
-  const aMinute = 60_000;
-  let told = Date.now();
-  const touched = () => {
-    if (Date.now() - told < aMinute) return;
-    told = Date.now();
-    ask("").catch(() => {}); // the next touch tells it, too
-  };
-  const kinds = ["pointerdown", "keydown", "wheel"];
-  for (const kind of kinds) addEventListener(kind, touched, { passive: true });
-  return () => kinds.forEach((kind) => removeEventListener(kind, touched));
 }
 
 // One browser is one person's. Pages that are open in other tabs learn when it becomes another's.
@@ -66,21 +54,16 @@ function toFirstPage(): void {
   else location.assign("/");
 }
 
-export async function signIn(name: string, passphrase: string): Promise<Question | undefined> {
-  const answer = await ask<Partial<Question>>(`/sign-in?name=${encodeURIComponent(name.trim())}`, passphrase);
+async function enter(what: string, body: string | object): Promise<Question | undefined> {
+  const answer = await ask<Partial<Question>>(what, body);
   if (!answer.question) toFirstPage();
   return answer.question ? (answer as Question) : undefined;
 }
 
-export async function begin(invitation: string, passphrase: string): Promise<void> {
-  await ask("/begin", `${passphrase}\n${invitation}`);
-  toFirstPage();
-}
-
-export async function answerQuestion(answer: object): Promise<void> {
-  await ask("/answer", answer);
-  toFirstPage();
-}
+export const signIn = (name: string, passphrase: string) => enter(`/sign-in?name=${encodeURIComponent(name.trim())}`, passphrase);
+export const begin = (invitation: string, passphrase: string) => enter("/begin", `${passphrase}\n${invitation}`);
+export const answerQuestion = (answer: object) => enter("/answer", answer);
+export const addFirstKey = (key: object) => enter("/first-key", key);
 
 export async function leave(): Promise<void> {
   await ask("/sign-out", "");

@@ -6,26 +6,37 @@ import { Button, Card, Details, Dialog, Form, List, Notice, Page, TextField, use
 import { say as sayBegin } from "../words/begin.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/house.ts";
-import { answerQuestion, ask, begin, type House, leave, type Question, signIn } from "./calls.ts";
+import { addFirstKey, answerQuestion, ask, begin, type House, leave, type Question, signIn } from "./calls.ts";
 
 // Somebody comes to a computer in the house: he signs in, or begins by invitation.
 export function Entrance({ house }: { house: House }) {
   const [isNew, setNew] = useState(false);
-  return isNew ? <Begin onBack={() => setNew(false)} /> : <SignIn house={house} onNew={() => setNew(true)} />;
+  const [asked, setAsked] = useState<{ question: Question; name: string; passphrase: string }>();
+  const enter = async (name: string, passphrase: string) => {
+    const question = await signIn(name, passphrase);
+    if (question) setAsked({ question, name, passphrase });
+  };
+  const start = async (invitation: string, passphrase: string) => {
+    const question = await begin(invitation, passphrase);
+    if (question?.enrol) setAsked({ question, name: question.enrol, passphrase });
+  };
+  const other = () => {
+    setAsked(undefined);
+    setNew(false);
+  };
+  if (asked) {
+    const { question, name, passphrase } = asked;
+    return <Touch key={question.question} house={house} question={question} again={() => enter(name, passphrase)} other={other} />;
+  }
+  return isNew ? <Begin onSend={start} onBack={other} /> : <SignIn house={house} onSend={enter} onNew={() => setNew(true)} />;
 }
 
-function SignIn({ house, onNew }: { house: House; onNew: () => void }) {
+type Enter = (nameOrInvitation: string, passphrase: string) => Promise<void>;
+
+function SignIn({ house, onSend, onNew }: { house: House; onSend: Enter; onNew: () => void }) {
   const [name, setName] = useState("");
   const [passphrase, setPassphrase] = useState("");
-  const [question, setQuestion] = useState<Question>();
-  const send = async () => setQuestion(await signIn(name, passphrase));
-  if (question) {
-    const other = () => {
-      setQuestion(undefined);
-      setPassphrase("");
-    };
-    return <Touch key={question.question} question={question} again={send} other={other} />;
-  }
+  const send = () => onSend(name, passphrase);
   return (
     <Page title={say("sign_in_at")}>
       {house.ended && <Notice tone="warning">{house.ended}</Notice>}
@@ -52,16 +63,24 @@ function SignIn({ house, onNew }: { house: House; onNew: () => void }) {
 }
 
 interface TouchInput {
+  house: House;
   question: Question;
   again: () => Promise<void>; // gets another question: each is answered once
   other: () => void;
 }
 
-function Touch({ question, again, other }: TouchInput) {
+function Touch({ house, question, again, other }: TouchInput) {
   const work = useWork();
-  useEffect(() => void work.run(async () => answerQuestion(await askKey(question))), []);
+  const { enrol } = question;
+  const present = async () => {
+    const trouble = whyNoKeys(location.hostname);
+    if (trouble) throw new Error(trouble);
+    if (enrol) await addFirstKey({ ...(await makeKey(question, enrol, house.house, [])), name: say("key_nameless") });
+    else await answerQuestion(await askKey(question));
+  };
+  useEffect(() => void work.run(present), []);
   return (
-    <Page title={say("touch")} lead={say("touch_how")}>
+    <Page title={say(enrol ? "add_key" : "touch")} lead={say(enrol ? "first_key_why" : "touch_how")}>
       <WorkNews of={work} />
       <div class="actions">
         <button type="button" class="main" aria-disabled={work.isBusy} onClick={() => work.run(again)}>
@@ -71,11 +90,12 @@ function Touch({ question, again, other }: TouchInput) {
           {say("other_person")}
         </button>
       </div>
+      <Notice title={say("no_key")}>{say("no_key_how")}</Notice>
     </Page>
   );
 }
 
-function Begin({ onBack }: { onBack: () => void }) {
+function Begin({ onSend, onBack }: { onSend: Enter; onBack: () => void }) {
   const back = (
     <button type="button" onClick={onBack}>
       {say("sign_in")}
@@ -83,7 +103,7 @@ function Begin({ onBack }: { onBack: () => void }) {
   );
   return (
     <Page title={sayBegin("begin")} lead={say("begin_why")}>
-      <BeginForm by="invitation" onSend={begin} beside={back} />
+      <BeginForm by="invitation" onSend={onSend} beside={back} />
     </Page>
   );
 }
@@ -112,11 +132,12 @@ export function You(input: YouInput) {
 
 function Keys({ house, again }: YouInput) {
   const trouble = whyNoKeys(location.hostname);
+  const isLast = house.keys.length === 1 && !house.requires_keys;
   return (
     <Card title={say("keys")}>
       <p>{say(house.keys.length > 0 ? "keys_asked" : "keys_why")}</p>
       {house.keys.length > 0 && (
-        <List of={house.keys} keyOf={(one) => one.id} each={(one) => <Key of={one} isLast={house.keys.length === 1} again={again} />} />
+        <List of={house.keys} keyOf={(one) => one.id} each={(one) => <Key of={one} isLast={isLast} again={again} />} />
       )}
       {trouble ? (
         <Notice>{trouble}</Notice>

@@ -2,7 +2,8 @@
 import { type ComponentChildren, render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { inBrowser, me } from "../api.ts";
-import { isThere, leave, onSigned } from "../house/calls.ts";
+import { leave, onSigned } from "../house/calls.ts";
+import { SessionWatch } from "../house/session_watch.tsx";
 import { startEvents, useConnection } from "../live.ts";
 import { onNames, watchNames } from "../names.ts";
 import { addressOf, type Path, usePath } from "../route.ts";
@@ -113,6 +114,14 @@ export function draw(face: () => ComponentChildren): () => void {
 export function start(face: () => ComponentChildren): void {
   startEvents();
   draw(face);
+  watchSession();
+}
+
+function watchSession(): void {
+  me().then(
+    (one) => one.house && render(<SessionWatch />, document.body.appendChild(document.createElement("div"))),
+    () => setTimeout(watchSession, 30_000),
+  );
 }
 
 // Whose pages these are. Where a hospital shows them in its house, he signs out here, and the page goes when he has done
@@ -128,7 +137,6 @@ function Who({ children }: { children?: ComponentChildren }) {
     );
   }, []);
   useEffect(() => (name ? onSigned(() => location.reload()) : undefined), [name]);
-  useEffect(() => (name ? isThere() : undefined), [name]);
   useEffect(() => {
     if (name && connection === "locked") location.reload();
   }, [name, connection]);

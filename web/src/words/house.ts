@@ -13,6 +13,15 @@ export const { say, tell, table } = wordsOf({
     "Plug it in and touch it, or put your finger on this computer's reader.",
     "请插入并触碰密钥，或将手指放在本机的指纹识别器上。",
   ],
+  first_key_why: [
+    "Your hospital requires a security key. Choose one that you carry with you, such as a USB key or your phone: a key stored on this computer works only here.",
+    "本院要求使用安全密钥。请选择可随身携带的密钥，如 USB 密钥或手机：保存在本机的密钥只能在本机使用。",
+  ],
+  no_key: ["No security key at hand?", "身边没有安全密钥？"],
+  no_key_how: [
+    "Call your hospital's IT service: its command “lost-key” lets you in with your passphrase at once. In an emergency, do not wait: ask another doctor to open the patient's records.",
+    "请联系医院信息科：运行“lost-key”命令后，您可立即凭口令登录。如遇急诊请勿等待，请让另一位医生调阅患者病历。",
+  ],
   ask_again: ["Ask it again", "重试"],
   other_person: ["Sign in as somebody else", "以其他人身份登录"],
 
@@ -25,8 +34,8 @@ export const { say, tell, table } = wordsOf({
   signed_in_as: ["You are signed in as {name}", "您已登录：{name}"],
   to_pages: ["To your pages", "前往您的页面"],
   signs_out_itself: [
-    "Sign out when you leave a computer that others use. After some hours without use it happens by itself.",
-    "离开公用电脑前请退出登录。数小时未使用会自动退出。",
+    "Sign out when you leave a computer that others use. You are signed out after 30 minutes without use, and after 12 hours in any case.",
+    "离开公用电脑前请退出登录。30 分钟未操作或登录满 12 小时后会自动退出。",
   ],
 
   keys: ["Security keys", "安全密钥"],
