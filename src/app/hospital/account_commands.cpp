@@ -98,9 +98,9 @@ Result<void> run_clerk(const ClerkOptions& options) {
 }
 
 Result<void> run_lost_key(const LostKeyOptions& options) {
-  std::error_code missing;
-  const std::filesystem::path person = std::filesystem::canonical(options.folder, missing);
-  if (missing) return options.fail(Phrase::house_no_keys, {options.folder.string()});
+  if (!std::filesystem::is_directory(options.folder)) return options.fail(Phrase::house_no_keys, {options.folder.string()});
+  // A doctor's directory may be a symbolic link, whose name is the login.
+  const std::filesystem::path person = absolute(options.folder / "").lexically_normal().parent_path();
   const auto hospital = hospital_of_person(person);
   const bool is_required = hospital && read_portal_note(*hospital).value_or(PortalNote()).keys == SecurityKeyRule::required;
   const auto keys = load_security_keys(person);

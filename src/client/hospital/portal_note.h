@@ -23,7 +23,7 @@ struct PortalNote {
 [[nodiscard]] std::optional<PortalNote> read_portal_note(const std::filesystem::path& hospital);
 // Also names the hospital in the doctors' directory, for hospital_of_person().
 [[nodiscard]] Result<void> write_portal_note(const std::filesystem::path& hospital, const PortalNote& note);
-// Returns the data directory of the hospital at whose portal this directory's owner signs in. REQUIRES: the path is canonical.
+// Returns the data directory of the hospital at whose portal this directory's owner signs in. REQUIRES: the path is absolute and normal.
 [[nodiscard]] std::optional<std::filesystem::path> hospital_of_person(const std::filesystem::path& person);
 
 // Returns the rule for a portal whose operator has chosen none. `is_remote`: other computers can reach it.
