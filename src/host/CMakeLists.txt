@@ -71,17 +71,17 @@ find_library(ROCKSDB rocksdb REQUIRED)
 
 caduceus_library(store
   HEADERS store/blob_store.h store/durable_file.h store/large_file.h store/memory_store.h store/passphrase.h store/public_file.h
-          store/rocks_store.h store/s3_answer.h store/s3_blob_store.h store/s3_client.h store/store.h
+          store/rocks_scan.h store/rocks_store.h store/s3_answer.h store/s3_blob_store.h store/s3_client.h store/store.h
   SOURCES store/batch_number.cpp store/batch_number.h store/durable_file.cpp store/file_blob_store.cpp store/keystore_file.cpp
           store/large_file.cpp store/manifest_check.cpp store/manifest_check.h
-          store/memory_store.cpp store/passphrase.cpp store/rocks_store.cpp store/s3_answer.cpp store/s3_blob_store.cpp
+          store/memory_store.cpp store/passphrase.cpp store/rocks_scan.cpp store/rocks_store.cpp store/s3_answer.cpp store/s3_blob_store.cpp
           store/s3_client.cpp store/store.cpp
   USES base
   PRIVATE_USES ${ROCKSDB} CURL::libcurl pugixml::pugixml OpenSSL::Crypto)
 
 caduceus_test(store
   SOURCES store/batch_number_test.cpp store/checkpoint_test.cpp store/durable_file_test.cpp store/file_blob_store_test.cpp
-          store/passphrase_test.cpp store/rocks_store_test.cpp store/s3_blob_store_test.cpp store/store_test.cpp
+          store/passphrase_test.cpp store/rocks_scan_test.cpp store/rocks_store_test.cpp store/s3_blob_store_test.cpp store/store_test.cpp
           ${CMAKE_SOURCE_DIR}/test/store/blob_store_cases.cpp ${CMAKE_SOURCE_DIR}/test/store/s3_mock.cpp
   USES faulty_disk ${ROCKSDB} OpenSSL::SSL OpenSSL::Crypto)
 

@@ -28,7 +28,7 @@ Result<Time> read_journal_elsewhere(const MemberOptions& options, const MemberSe
   std::erase_if(nodes, [&](const std::string& one) { return one.starts_with(self.name.value + "="); });
   if (nodes.empty()) return options.fail(Phrase::erasures_no_member);
   TRY(SupClient client, SupClient::make(genesis, member.credentials(), nodes));
-  const roles::EndingsJournal journal(genesis.parameters.signing, member.keys.signing, member.table_key());
+  const roles::EndingsJournal journal(genesis.authority.parameters.signing, member.keys.signing, member.table_key());
   for (;;) {
     const std::uint64_t first = roles::position_in_journal(step).read;
     std::vector<sup::AskProof> questions;
@@ -100,7 +100,7 @@ Result<void> reject_restored_erasures(const RejectErasuresOptions& options) {
   if (text.ends_with(" UTC")) text.replace(text.size() - 4, 4, "Z");
   std::ranges::replace(text, ' ', 'T');
   const auto seconds = clinical::seconds_of(text);
-  if (!seconds || *seconds < 0) return options.fail(Phrase::erasures_bad_time);
+  if (!seconds || *seconds < 0 || text.size() < 10 || text[4] != '-') return options.fail(Phrase::erasures_bad_time);
   const Time cutoff(static_cast<std::uint64_t>(*seconds) * 1000);
   TRY_VOID(HospitalFolder(options.directory).genesis(options.spoken()));
   TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));

@@ -23,6 +23,7 @@
 #include "host/store/batch_number.h"
 #include "host/store/durable_file.h"
 #include "host/store/manifest_check.h"
+#include "host/store/rocks_scan.h"
 
 namespace caduceus::store {
 namespace {
@@ -196,16 +197,11 @@ class RocksStore final : public Store {
   }
 
   [[nodiscard]] Result<void> for_each_from(const How& how, Column column, ByteView first, const Visit& visit) const {
-    const auto entry = iterator(how, column);
-    for (entry->Seek(slice(first)); entry->Valid() && visit(view(entry->key()), view(entry->value()));) entry->Next();
-    return finished(*entry);
+    return scan({*database_.rocks, family(column), how}, first, visit);
   }
 
   [[nodiscard]] Result<void> for_each_back_from(const How& how, Column column, std::optional<ByteView> last, const Visit& visit) const {
-    const auto entry = iterator(how, column);
-    last ? entry->SeekForPrev(slice(*last)) : entry->SeekToLast();
-    while (entry->Valid() && visit(view(entry->key()), view(entry->value()))) entry->Prev();
-    return finished(*entry);
+    return scan({*database_.rocks, family(column), how, true}, last, visit);
   }
 
   [[nodiscard]] Result<void> write_batch(const Batch& batch) override {
@@ -282,12 +278,10 @@ class RocksStore final : public Store {
     return database_.families[number];
   }
 
-  [[nodiscard]] std::unique_ptr<rocksdb::Iterator> iterator(const How& how, Column column) const {
-    return std::unique_ptr<rocksdb::Iterator>(database_.rocks->NewIterator(how, family(column)));
-  }
-
-  [[nodiscard]] Result<void> finished(const rocksdb::Iterator& iterator) const {
-    if (!iterator.status().ok()) return cannot("read", iterator.status());
+  [[nodiscard]] Result<void> scan(const RocksScan& what, std::optional<ByteView> start, const Visit& visit) const {
+    const auto status = scan_rocks(what, start ? std::optional(slice(*start)) : std::nullopt,
+                                   [&](const rocksdb::Iterator& entry) { return visit(view(entry.key()), view(entry.value())); });
+    if (!status.ok()) return cannot("read", status);
     return {};
   }
 
