@@ -24,7 +24,9 @@ export async function unlockByPasskey(passkey: string): Promise<Unlock> {
   const credential = await navigator.credentials
     .get({ publicKey: { challenge: random(), allowCredentials: [{ type: "public-key", id }], userVerification: "required", extensions } })
     .catch(refused);
-  const derived = (credential as PublicKeyCredential).getClientExtensionResults().prf?.results?.first;
+  const first = (credential as PublicKeyCredential).getClientExtensionResults().prf?.results?.first;
+  // Some password managers give a plain array of bytes in place of the standard's buffer.
+  const derived = Array.isArray(first) && first.every((byte) => byte === (byte & 255)) ? Uint8Array.from(first) : first;
   if (derived?.byteLength !== 32) throw new Error(say("passkey_unfit"));
   return { passkey, passphrase: toBase64(derived as ArrayBuffer) };
 }

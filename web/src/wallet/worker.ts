@@ -41,14 +41,14 @@ function replaceAndClose(file: OpenFile, bytes: Uint8Array): void {
 const compiled = WebAssembly.compileStreaming(fetch(WALLET_MODULE)).catch((error: Error) => {
   throw new Fault(error instanceof WebAssembly.CompileError ? "no_simd" : "no_module");
 });
-let opened: Promise<[OpenFile, OpenFile]> | undefined;
+const files: OpenFile[] = [];
 
 // Files that the browser has removed take writes as before, and keep none.
 async function checkStorage(folder: string): Promise<void> {
   try {
     await (await folderNamed(folder)).getFileHandle("a");
-  } catch {
-    throw new Fault("evicted");
+  } catch (error) {
+    throw (error as Error).name === "NotFoundError" ? new Fault("evicted") : error;
   }
 }
 
@@ -70,10 +70,22 @@ let opens: Uint8Array | undefined; // the passphrase that has opened the wallet
 
 const done: Outcome = { report: {}, lines: [], troubles: [], missing: "", writes: false };
 
+// WebKit closes the handles when its storage process ends, as it may in the background. The files are still there.
+async function openLog(folder: string): Promise<[OpenFile, OpenFile]> {
+  if (files.length) await checkStorage(folder);
+  for (const [i, name] of ["a", "b"].entries()) {
+    try {
+      files[i]!.getSize();
+    } catch {
+      instance = undefined;
+      files[i] = await openFile(folder, name);
+    }
+  }
+  return files as [OpenFile, OpenFile];
+}
+
 async function run({ folder, name, input, passphrase, isChinese }: Call): Promise<Outcome> {
-  opened ??= Promise.all([openFile(folder, "a"), openFile(folder, "b")]);
-  const [module, files, words] = await Promise.all([compiled, opened, wordsFor(isChinese)]);
-  await checkStorage(folder);
+  const [module, log, words] = await Promise.all([compiled, openLog(folder), wordsFor(isChinese)]);
   if (name === "forget") {
     for (const file of files) replaceAndClose(file, bytesOf());
     return done; // the page ends this worker
@@ -83,7 +95,7 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
     return done;
   }
   const isNew = !instance;
-  instance ??= instantiate(module, new Log(...files), (progress) => tell({ progress }));
+  instance ??= instantiate(module, new Log(...log), (progress) => tell({ progress }));
   if (isNew || spoken !== words) instance("words", (spoken = words), bytesOf(), isChinese);
   if (isNew && opens) instance("open", bytesOf(), opens, isChinese);
   const secret = bytesOf(passphrase);
