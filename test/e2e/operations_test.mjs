@@ -36,7 +36,7 @@ function expect(condition, what) {
 const telephone = {};
 async function on(name, script, status = 0) {
   const known = existsSync(net.root(name, 'root/caduceus.sh')) ? '. /root/caduceus.sh\n' : '';
-  const done = await net.on(name, known + script, { NAME: name, DEVNET: '1', ...telephone });
+  const done = await net.on(name, known + script, { NAME: name, ACCOUNT: { pkg: 'caduceus-pkg', m1: 'caduceus-miner' }[name] ?? '', DEVNET: '1', ...telephone });
   if (done.status !== status) throw new Error(`on ${name}:\n${script}\n→ ${done.out.slice(-1500)}${done.err.slice(-3000)}`);
   return done;
 }

@@ -47,6 +47,11 @@ await step('it runs, as its user, and names the release and the commit of the pa
   (out) => out.trim().replace('-dirty)', ')') === `caduceus ${release} (commit ${commit})`);
 await step('it makes an authority', `echo secret words >/root/p && runuser -u caduceus -- caduceus pkg init --dir /var/lib/caduceus/pkg --passphrase-fd 3 3</root/p &&
   stat -c '%U %a' /var/lib/caduceus/pkg/master.keystore`, (out) => out.includes('caduceus 600'));
+await step('each kind of service has a directory that no other can read', "stat -c '%U %a' /var/lib/caduceus-miner /var/lib/caduceus-pkg",
+  (out) => out.trim() === 'caduceus-miner 700\ncaduceus-pkg 700');
+await step("an earlier release's authority keeps its user and directory", `userdel caduceus-pkg && dpkg -i ${deb} &&
+  systemd-analyze verify --man=no caduceus-pkg@pkg.service && cat /etc/systemd/system/caduceus-pkg@pkg.service.d/*`,
+  (out) => out.includes('User=caduceus\n') && out.includes('StateDirectory=caduceus\n'));
 await step('its manual is there', 'zcat /usr/share/man/man1/caduceus.1.gz', (out) => out.includes('patients decide'));
 await step('it has caduceus-reader and its manual', 'caduceus-reader --version && test -s /usr/share/man/man1/caduceus-reader.1.gz');
 await step('it suggests libfprint', `dpkg-deb --field ${deb} Suggests`, (out) => out.includes('libfprint-2-2'));
