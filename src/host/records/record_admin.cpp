@@ -3,11 +3,13 @@
 #include <iostream>
 
 #include "core/roles/hospital/console_service.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/search_index.h"
+#include "host/records/record_orders.h"
 #include "host/runtime/stored_value.h"
 #include "host/store/durable_file.h"
 
@@ -187,6 +189,38 @@ void RecordAdmin::erase(const RecordCall& call, const roles::EraseRecord& order,
         endings_.acknowledge(call, step, erased->receipt);
         letters_.send_soon();
       });
+}
+
+// SUP's time has to agree, so that a clock that jumps does not end the seven days.
+std::optional<roles::EraseRecord> RecordAdmin::due_erasure() {
+  if (!context_.step().has_under(roles::hidden_records, {}) || !context_.is_sup_current() || !endings_.are_applied()) return std::nullopt;
+  roles::WriteSet step = context_.step();
+  const std::vector<roles::EraseRecord> due = roles::due_erasures(step, order_context(context_));
+  if (!step.writes().empty()) context_.write(step, [] {});
+  return due.empty() ? std::nullopt : std::optional(due.front());
+}
+
+void RecordAdmin::watch_erasures() {
+  const auto due = due_erasure();
+  const auto held = due ? context_.step().get(roles::held_records, due->htxm) : std::nullopt;
+  if (!held || held->is_erased) return context_.after(std::chrono::seconds(5), [this] { watch_erasures(); });
+  analyses_.run(held->patient, RecordAnalyses::patience, [this, htxm = due->htxm](bool /*is_analysed*/) {
+    erase_if_due(htxm);
+    context_.after(std::chrono::milliseconds(200), [this] { watch_erasures(); });
+  });
+}
+
+// The order may have been undone during the analysis. One step decides and records, so no undo can come after the key is gone.
+void RecordAdmin::erase_if_due(const TransactionHash& htxm) {
+  const auto due = due_erasure();
+  if (!due || due->htxm != htxm) return;
+  roles::WriteSet step = context_.step();
+  const auto body = roles::complete_erasure(
+      step, roles::sign_erasure(context_.ppub(), context_.keys().keys.signing, htxm, context_.now(), due->reason.value, context_.random()));
+  if (!body) return;
+  streams_.erased(htxm);
+  context_.write(step, [this, body] { endings_.destroy({*body}); });
+  letters_.send_soon();
 }
 
 void RecordAdmin::on(RecordCall call, const roles::NamePatient& order) {

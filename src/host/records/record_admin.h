@@ -23,6 +23,8 @@ class RecordAdmin {
         checkpoint_(std::move(checkpoint)) {}
   // Indexes older data, a little at a time, and keeps the indexes of the log up to date.
   void start();
+  // Carries out the portal's erasures as they fall due, one at a time.
+  void watch_erasures();
 
   [[nodiscard]] roles::RecordStatus status();
   void on(RecordCall call, const roles::AskRecordStatus& ask);
@@ -38,6 +40,8 @@ class RecordAdmin {
 
  private:
   void index_log();
+  [[nodiscard]] std::optional<roles::EraseRecord> due_erasure();
+  void erase_if_due(const TransactionHash& htxm);
   void erase(const RecordCall& call, const roles::EraseRecord& order, const Bytes32& body);
 
   RecordContext& context_;

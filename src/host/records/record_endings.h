@@ -24,6 +24,8 @@ class RecordEndings {
   void acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response);
   // Counts an ending that a patient asks for. Every member stores it for good, so a patient has only so many a day.
   [[nodiscard]] bool has_room_for(const Identity& patient) { return budget_.take(to_string(patient), 1, context_.now()); }
+  // Destroys the keys and blobs of erased records. REQUIRES: they are in bodies_in_doubt, on disk.
+  void destroy(const std::vector<Bytes32>& bodies);
 
  private:
   struct Waiting {
@@ -42,7 +44,6 @@ class RecordEndings {
   [[nodiscard]] bool has_journal() const;
   void advance();
   void send();
-  void destroy(const std::vector<Bytes32>& bodies);
 
   RecordContext& context_;
   roles::EndingsJournal journal_;

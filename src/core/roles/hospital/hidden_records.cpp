@@ -1,5 +1,7 @@
 #include "core/roles/hospital/hidden_records.h"
 
+#include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -31,6 +33,15 @@ void unhide_record(WriteSet& step, const TransactionHash& htxm) {
   step.erase(hidden_records, htxm);
   if (const auto record = step.get(held_records, htxm)) relist_file(step, record->patient);
   resend_record(step, htxm);
+}
+
+std::optional<Bytes32> complete_erasure(WriteSet& step, const ErasureReceipt& receipt) {
+  const auto body = body_to_erase(step, receipt.htxm).value_or(std::nullopt);
+  if (!body) return std::nullopt;
+  record_erasure(step, receipt);
+  step.put(bodies_in_doubt, *body, Doubt::erasure);
+  queue_ending(step, RecordErased{receipt.htxm, receipt.time});
+  return body;
 }
 
 void resend_record(WriteSet& step, const TransactionHash& htxm) {

@@ -17,6 +17,9 @@ inline constexpr Table<TransactionHash, Byte> hidden_records{hospital_table::hid
 [[nodiscard]] Checked<Identity> hide_record(WriteSet& step, const TransactionHash& htxm);
 // Does nothing if the record is not hidden.
 void unhide_record(WriteSet& step, const TransactionHash& htxm);
+// Erases a record in the tables, and queues that for SUP. Returns its body, which is in bodies_in_doubt until the caller has
+// destroyed it; nothing if it is gone already.
+[[nodiscard]] std::optional<Bytes32> complete_erasure(WriteSet& step, const ErasureReceipt& receipt);
 // Mails a record to its patient again, if it is here.
 void resend_record(WriteSet& step, const TransactionHash& htxm);
 
