@@ -147,6 +147,13 @@ groups:
         annotations:
           summary: Messages from {{ $labels.source }} were refused.
           description: Find them with caduceus hospital feeds --journal, fix the cause, and send them again.
+      - alert: CaduceusNotificationsFailing
+        expr: increase(caduceus_notifications_total{outcome="failed"}[1h]) > 0 unless ignoring (outcome) increase(caduceus_notifications_total{outcome="sent"}[1h]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: No notification gets through {{ $labels.service }}, so patients may miss requests, emergencies and orders.
+          description: caduceus hospital status shows the service's last answer.
       - alert: CaduceusOverloaded
         expr: rate(caduceus_event_loop_delay_seconds_total[5m]) > 0.2
         for: 15m

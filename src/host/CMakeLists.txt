@@ -137,8 +137,8 @@ caduceus_test(med_node
   USES med_node consortium faulty_disk sim OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_library(notify
-  HEADERS notify/notification_sender.h notify/notification_text.h notify/web_push.h
-  SOURCES notify/notification_sender.cpp notify/notification_text.cpp notify/web_push.cpp
+  HEADERS notify/notification_sender.h notify/notification_text.h notify/sender_health.h notify/web_push.h
+  SOURCES notify/notification_sender.cpp notify/notification_text.cpp notify/sender_health.cpp notify/web_push.cpp
   USES hospital_roles runtime
   PRIVATE_USES CURL::libcurl OpenSSL::Crypto nlohmann_json::nlohmann_json)
 

@@ -37,6 +37,8 @@ const healthy = {
   'caduceus_record_requests_total outcome="unavailable"': [0, 1],
   caduceus_feed_silent: [0],
   'caduceus_feed_entries_total outcome="refused"': [3],
+  'caduceus_notifications_total outcome="sent"': [0, 5],
+  'caduceus_notifications_total outcome="failed"': [0, 1],
   caduceus_recovery_backup_bytes: [70],
   caduceus_recovery_backup_limit_bytes: [100],
 };
@@ -65,6 +67,7 @@ const faults = [
   ['RequestsUnavailable', 11, { 'caduceus_record_requests_total outcome="unavailable"': [0, 60] }],
   ['FeedSilent', 5, { caduceus_feed_silent: [1] }],
   ['FeedRefused', 6, { 'caduceus_feed_entries_total outcome="refused"': [3, 1] }],
+  ['NotificationsFailing', 16, { 'caduceus_notifications_total outcome="sent"': [9] }],
   ['Overloaded', 17, { caduceus_event_loop_delay_seconds_total: [0, 40] }],
   ['Restarting', 3, { process_start_time_seconds: [0, 60] }],
   ['RecoveryBackupsAlmostFull', 15, { caduceus_recovery_backup_bytes: [81] }],

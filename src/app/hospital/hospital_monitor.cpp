@@ -138,6 +138,15 @@ void add_feed_metrics(MetricsText& out, const std::vector<roles::Feed>& feeds) {
             source(one));
 }
 
+void add_notification_metrics(MetricsText& out, const SenderHealth& health) {
+  for (const auto& [service, counts] : health.counts()) {
+    for (const auto& [outcome, count] : {std::pair("sent", counts.sent.load()), std::pair("failed", counts.failed.load())}) {
+      out.add("caduceus_notifications_total", "Attempts to notify a patient, by push service or mail server.", count,
+              metric_label("service", service) + "," + metric_label("outcome", outcome));
+    }
+  }
+}
+
 }  // namespace
 
 Result<HttpPlace> metrics_place(const std::string& text) {
@@ -172,6 +181,7 @@ void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, R
   sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents answers.", sample.has_blobs);
   add_record_metrics(sample.metrics, figures);
   add_feed_metrics(sample.metrics, figures.feeds);
+  if (figures.notifications != nullptr) add_notification_metrics(sample.metrics, *figures.notifications);
   add_committee_metrics(sample.metrics, node.sup());
   sample.metrics.add("caduceus_event_loop_delay_seconds_total", "Time that samples waited for the event loop.", delay_.count());
   service_.publish(std::move(sample));

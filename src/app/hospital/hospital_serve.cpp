@@ -365,7 +365,8 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   listeners.push_back(
       {"med_", {credentials(), ports.med, std::move(med_peers_of_ours), {}, MedServer::limits(), {}}, node->med().events()});
   ShareFile shares(options.directory / "shares");
-  NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key());
+  NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key(),
+                            folder.path() / notification_failures_note);
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);
   record_options.backups = options.capacity.backups();

@@ -20,6 +20,10 @@ void NotificationOptions::declare(const Command& command) {
           .needs(from);
   Option user = command.add_option("--smtp-user", config.smtp_user, "The user name at the mail server").needs(server);
   user.needs(command.add_option("--smtp-password-file", smtp_password_file, "A file whose first line is that user's password").needs(user));
+  command
+      .add_option("--smtp-helo", config.smtp_helo,
+                  "This machine's full host name for the mail server; by default a short name gets the domain of --notify-from")
+      .needs(server);
   command.add_option("--smtp-ca", config.smtp_ca, "The mail server's CA certificates (PEM), if the system does not trust it").needs(server);
 }
 
@@ -36,6 +40,8 @@ Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageO
   const auto server = roles::ServerOrigin::parse(config.smtp);
   const bool is_server = server && (server->scheme == "smtp" || server->scheme == "smtps") && !server->host.starts_with('*');
   if (!config.smtp.empty() && !is_server) return wrong("smtp", config.smtp, words.say(Phrase::notify_bad_smtp));
+  if (!config.smtp_helo.empty() && !roles::is_domain_name(config.smtp_helo))
+    return wrong("smtp-helo", config.smtp_helo, words.say(Phrase::notify_bad_helo));
   if (!config.smtp_ca.empty() && !std::ifstream(config.smtp_ca))
     return wrong("smtp-ca", config.smtp_ca.string(), words.say(Phrase::notify_bad_ca, {config.smtp_ca.string()}));
   if (smtp_password_file.empty()) return SecretBytes();

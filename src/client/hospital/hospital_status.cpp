@@ -233,6 +233,8 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   }
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
   std::ranges::move(staff_warnings(desk.folder().path(), desk.language()), std::back_inserter(warnings));
+  std::ifstream failures(desk.folder().path() / notification_failures_note);
+  for (std::string line; std::getline(failures, line);) warnings.push_back(desk.say(Phrase::warn_notifications, {line}));
   if (auto silent = feed_warnings(desk)) std::ranges::move(*silent, std::back_inserter(warnings));
 
   Reported<HospitalStatus> report;

@@ -129,6 +129,8 @@
   X(erasures_too_late, "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                       \
   X(erasures_bad_time, "give --after as a date or a time, such as 2026-11-30T12:00:00Z")                                                                                               \
   X(erasures_rejected_from, "erasures rejected from")                                                                                                                                  \
+  X(warn_notifications, "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}")                                          \
+  X(notify_bad_helo, "give --smtp-helo a full host name, such as node.hospital.example")                                                                                               \
   X(erasure_unconfirmed,                                                                                                                                                               \
     "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                             \
   X(given_to_successor, "read for a hand-over")                                                                                                                                        \

@@ -1,6 +1,7 @@
 #include "host/notify/notification_sender.h"
 
 #include <curl/curl.h>
+#include <unistd.h>
 
 #include "host/notify/notification_text.h"
 
@@ -8,6 +9,9 @@ namespace caduceus {
 namespace {
 
 using roles::SendOutcome;
+
+constexpr std::uint64_t sender_hour = 3'600'000;  // ms
+constexpr std::size_t most_remembered = 4096;  // tokens, and pauses: patients choose their endpoints
 
 // One request by libcurl, which follows no redirect. The body of the answer is dropped.
 class Transfer {
@@ -48,6 +52,12 @@ class Transfer {
   }
 
   [[nodiscard]] long status() const { return status_; }
+  // Returns the milliseconds of Retry-After, up to a day.
+  [[nodiscard]] std::uint64_t retry_after() const {
+    curl_off_t seconds = 0;
+    CHECK(curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &seconds) == CURLE_OK);
+    return static_cast<std::uint64_t>(std::clamp<curl_off_t>(seconds, 0, 86'400)) * 1000;
+  }
   [[nodiscard]] std::string trouble_at(std::string_view server) const {
     std::string text(server);
     if (status_ >= 300) text.append(" answered ").append(std::to_string(status_));
@@ -69,14 +79,28 @@ std::size_t read_message(char* out, std::size_t size, std::size_t count, void* u
   return copied;
 }
 
+// EHLO needs a fully qualified name (RFC 5321, section 2.3.5).
+std::string helo_name(const NotificationSender::Config& config) {
+  if (!config.smtp_helo.empty()) return config.smtp_helo;
+  std::array<char, 256> buffer{};
+  const std::string host = ::gethostname(buffer.data(), buffer.size() - 1) == 0 ? buffer.data() : "";
+  std::string domain = config.from.substr(config.from.find('@') + 1);
+  for (const std::string& name : {host, host + "." + domain}) {
+    if (roles::is_domain_name(name)) return name;
+  }
+  return domain;
+}
+
 }  // namespace
 
-NotificationSender::NotificationSender(boost::asio::io_context& loop, Config config, SecretBytes smtp_password, const SecretKey& secret)
+NotificationSender::NotificationSender(boost::asio::io_context& loop, Config config, SecretBytes smtp_password, const SecretKey& secret,
+                                       std::filesystem::path failures_note)
     : loop_(loop),
       config_(std::move(config)),
       smtp_password_(std::move(smtp_password)),
       key_(secret),
-      offer_{config_.push_services, key_.public_key(), !config_.smtp.empty()} {
+      offer_{config_.push_services, key_.public_key(), !config_.smtp.empty()},
+      health_(config_.push_services, config_.smtp, std::move(failures_note)) {
   smtp_password_.append(ByteArray<1>{});
   CHECK(curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
 }
@@ -88,36 +112,68 @@ void NotificationSender::send(const roles::QueuedNotification& notification, std
   });
 }
 
-NotificationSender::Sent NotificationSender::attempt(const roles::QueuedNotification& notification) const {
+NotificationSender::Sent NotificationSender::attempt(const roles::QueuedNotification& notification) {
   if (const auto allowed = offer_.allows(notification.to); !allowed) return {SendOutcome::refused, std::string(explain(allowed.error()))};
-  return notification.to.push ? push(notification) : email(notification);
+  Sent sent = attempt_unless_paused(notification);
+  const roles::NotificationChannel& to = notification.to;
+  if (sent.outcome != SendOutcome::gone) health_.count(to.push ? *offer_.service_of(to.address.value) : config_.smtp, sent.trouble);
+  return sent;
 }
 
-NotificationSender::Sent NotificationSender::push(const roles::QueuedNotification& notification) const {
+// During a pause the server's last answer stands, and the queue backs off as usual.
+NotificationSender::Sent NotificationSender::attempt_unless_paused(const roles::QueuedNotification& notification) {
+  const std::string& target = notification.to.push ? notification.to.address.value : config_.smtp;
+  std::unique_lock lock(mutex_);
+  if (const auto pause = pauses_.find(target); pause != pauses_.end() && wall_clock() < pause->second.pause_until) return pause->second;
+  lock.unlock();
+  Sent sent = notification.to.push ? push(notification) : email(notification);
+  const Time now = wall_clock();
+  if (sent.pause_until <= now) return sent;
+  lock.lock();
+  std::erase_if(pauses_, [&](const auto& one) { return one.second.pause_until <= now; });
+  if (pauses_.size() < most_remembered) pauses_[target] = sent;
+  return sent;
+}
+
+// Apple asks for at most one new token an hour. One is valid for twelve.
+std::string NotificationSender::token_for(const std::string& origin) {
+  const Time now = wall_clock();
+  const std::scoped_lock lock(mutex_);
+  if (tokens_.size() >= most_remembered) tokens_.clear();
+  auto& [made, token] = tokens_[origin];
+  if (distance(made, now) >= 6 * sender_hour) {
+    made = now;
+    token = key_.authorization(origin, "mailto:" + config_.from, now);
+  }
+  return token;
+}
+
+NotificationSender::Sent NotificationSender::push(const roles::QueuedNotification& notification) {
   SystemRandom random;
   const auto body = encrypt_push(*notification.to.push, push_message(notification), random);
   if (!body) return {SendOutcome::gone};
   const std::string_view origin = roles::origin_of_url(notification.to.address.value);
   Transfer transfer(notification.to.address.value, "https,http", is_stopping_);
   // The headers are the same for every kind, which the push service is not to learn. A phone may be off for four weeks.
-  transfer.set_list(CURLOPT_HTTPHEADER,
-                    {"Authorization: " + key_.authorization(origin, "mailto:" + config_.from, wall_clock()), "TTL: 2419200",
-                     "Urgency: high", "Content-Encoding: aes128gcm", "Content-Type: application/octet-stream"});
+  transfer.set_list(CURLOPT_HTTPHEADER, {"Authorization: " + token_for(std::string(origin)), "TTL: 2419200", "Urgency: high",
+                                         "Content-Encoding: aes128gcm", "Content-Type: application/octet-stream"});
   transfer.set(CURLOPT_POSTFIELDSIZE, static_cast<long>(body->size()));
   transfer.set(CURLOPT_POSTFIELDS, body->data());
   transfer.run();
   const long status = transfer.status();
   if (status / 100 == 2) return {};
   if (status == 404 || status == 410) return {SendOutcome::gone};
-  const bool may_pass = status < 200 || status == 408 || status == 429 || status >= 500;
-  return {may_pass ? SendOutcome::try_again : SendOutcome::refused, transfer.trouble_at(origin)};
+  // Microsoft's service throttles with 406.
+  const bool may_pass = status < 200 || status == 406 || status == 408 || status == 429 || status >= 500;
+  if (!may_pass) return {SendOutcome::refused, transfer.trouble_at(origin)};
+  return {SendOutcome::try_again, transfer.trouble_at(origin), wall_clock() + transfer.retry_after()};
 }
 
 NotificationSender::Sent NotificationSender::email(const roles::QueuedNotification& notification) const {
   SystemRandom random;
   const std::string message = email_message(notification, config_.from, wall_clock(), random);
   std::string_view rest = message;
-  Transfer transfer(config_.smtp, "smtps,smtp", is_stopping_);
+  Transfer transfer(config_.smtp + "/" + helo_name(config_), "smtps,smtp", is_stopping_);
   const bool signs_in = !config_.smtp_user.empty();
   if (signs_in || !roles::ServerOrigin::parse(config_.smtp).value().is_loopback()) {
     transfer.set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
@@ -132,9 +188,13 @@ NotificationSender::Sent NotificationSender::email(const roles::QueuedNotificati
   transfer.set(CURLOPT_UPLOAD, 1L);
   transfer.set(CURLOPT_READFUNCTION, &read_message);
   transfer.set(CURLOPT_READDATA, &rest);
-  if (transfer.run() == CURLE_OK) return {};
-  // Lower codes, such as that of a wrong password, are for the operator to fix while the message waits.
-  return {transfer.status() >= 550 ? SendOutcome::refused : SendOutcome::try_again, transfer.trouble_at(config_.smtp)};
+  const CURLcode code = transfer.run();
+  if (code == CURLE_OK) return {};
+  const std::string trouble = transfer.trouble_at(config_.smtp);
+  if (transfer.status() < 500) return {SendOutcome::try_again, trouble};
+  // A refused sign-in is for the operator to fix while the messages wait. Many attempts would lock the account.
+  if (code == CURLE_LOGIN_DENIED || transfer.status() == 530) return {SendOutcome::try_again, trouble, wall_clock() + sender_hour};
+  return {SendOutcome::refused, trouble};
 }
 
 }  // namespace caduceus

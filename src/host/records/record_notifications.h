@@ -15,6 +15,7 @@ class RecordNotifications {
   RecordNotifications(RecordContext& context, NotificationSender* sender) : context_(context), sender_(sender) {}
 
   void start();
+  [[nodiscard]] const SenderHealth* health() const { return sender_ == nullptr ? nullptr : &sender_->health(); }
   void on(const RecordCall& call, const roles::ManageChannels& request);
   void on(const RecordCall& call, const roles::AskNotified& ask);
 

@@ -95,6 +95,7 @@ void RecordServer::start(Transport& transport) {
   endings_.start();
   front_desk_.start();
   admin_.start();
+  admin_.watch_erasures();
   letters_.start();
   notifications_.start();
   deliveries_.start();
@@ -123,7 +124,8 @@ RecordServer::Figures RecordServer::figures() {
           .backup_limit = backups_.limits().bytes,
           .is_current = context_->is_sup_current() && endings_.are_applied(),
           .lacks_share = !held && held.error() == Reject::share_missing,
-          .feeds = roles::all_feeds(context_->step()).items};
+          .feeds = roles::all_feeds(context_->step()).items,
+          .notifications = notifications_.health()};
 }
 
 bool RecordServer::admits(const Caller& caller) const { return caller ? std::holds_alternative<Identity>(*caller) : backups_.has_place(); }

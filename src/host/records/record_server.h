@@ -50,6 +50,7 @@ class RecordServer final : public TransportEvents {
     bool is_current = false;  // requests are not refused with Reject::sup_behind
     bool lacks_share = false;
     std::vector<roles::Feed> feeds{};
+    const SenderHealth* notifications = nullptr;
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as

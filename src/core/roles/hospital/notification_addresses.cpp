@@ -48,19 +48,24 @@ bool is_push_service(std::string_view text) {
   return origin && (origin->scheme == "https" || (origin->scheme == "http" && origin->is_loopback()));
 }
 
+bool is_domain_name(std::string_view text) { return is_dns_name(text) && text.find('.') != std::string_view::npos; }
+
 bool is_email_address(std::string_view text) {
   const std::size_t at = text.find('@');
   if (text.size() > 254 || at > 64) return false;
   const std::string_view local = text.substr(0, at), domain = text.substr(at + 1);
-  return has_no_empty_label(local) && is_alphanumeric_or(local, ".-_+'=&#") && is_dns_name(domain) &&
-         domain.find('.') != std::string_view::npos;
+  return has_no_empty_label(local) && is_alphanumeric_or(local, ".-_+'=&#") && is_domain_name(domain);
+}
+
+const std::string* NotificationOffer::service_of(std::string_view endpoint) const {
+  const auto found = std::ranges::find_if(push_services, [&](const std::string& one) { return is_endpoint_of(one, endpoint); });
+  return found == push_services.end() ? nullptr : &*found;
 }
 
 Checked<void> NotificationOffer::allows(const NotificationChannel& channel) const {
   const std::string& address = channel.address.value;
   if (channel.push) {
-    const bool is_listed = std::ranges::any_of(push_services, [&](const std::string& one) { return is_endpoint_of(one, address); });
-    return is_listed ? Checked<void>() : reject(Reject::push_service);
+    return service_of(address) != nullptr ? Checked<void>() : reject(Reject::push_service);
   }
   if (!has_email) return reject(Reject::email_not_offered);
   return is_email_address(address) ? Checked<void>() : reject(Reject::email_address);

@@ -23,6 +23,8 @@ struct ServerOrigin {
 // Says whether an operator may list this: an origin with https, or with http on loopback.
 [[nodiscard]] bool is_push_service(std::string_view text);
 [[nodiscard]] bool is_email_address(std::string_view text);
+// Says whether it is a fully qualified name.
+[[nodiscard]] bool is_domain_name(std::string_view text);
 
 // What a hospital's operator has configured.
 struct NotificationOffer {
@@ -32,6 +34,8 @@ struct NotificationOffer {
 
   // Errors: Reject::push_service, email_not_offered, email_address.
   [[nodiscard]] Checked<void> allows(const NotificationChannel& channel) const;
+  // Returns null if no listed service has this endpoint.
+  [[nodiscard]] const std::string* service_of(std::string_view endpoint) const;
 };
 
 }  // namespace caduceus::roles
