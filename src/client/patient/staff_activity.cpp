@@ -22,7 +22,8 @@ struct StaffActivityRow {
   Time time;
   std::string who, role, kind, action, outcome, order;
   Time due;
-  CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due);
+  std::string sentence;
+  CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due, sentence);
 };
 struct StaffActivityPage {
   bool supported = false;
@@ -40,7 +41,7 @@ void say_staff_activity([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] 
   for (const StaffActivityRow& row : page.entries) {
     lines.push_back({to_text(row.time), one_line(row.who + " (" + row.role + ")"), one_line(row.kind), one_line(row.action),
                      one_line(row.outcome), one_line(row.order),
-                     row.due == Time() ? "" : wallet.say(Phrase::staff_activity_due, {to_text(row.due)})});
+                     row.due == Time() ? "" : wallet.say(Phrase::staff_activity_due, {to_text(row.due)}), one_line(row.sentence)});
   }
   report.say_in_columns(lines);
   if (lines.empty()) report.say(wallet.say(page.supported ? Phrase::audit_no_match : Phrase::staff_activity_unsupported));
@@ -53,11 +54,13 @@ Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const St
   Reported<StaffActivityPage> report;
   TRY(report.output.supported, wallet.hospitals().has_protocol_4(hospital));
   if (report.output.supported) {
-    TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(input.ask)));
+    roles::AskStaffActivity ask = input.ask;
+    ask.in_chinese = wallet.language() == Language::chinese;
+    TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
     TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
     for (const roles::StaffActivity& one : found.rows.items) {
       report.output.entries.push_back(
-          {one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value, one.order.value, one.due});
+          {one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value, one.order.value, one.due, one.sentence.value});
     }
     report.output.next = found.next.value;
   }

@@ -10,7 +10,8 @@ namespace caduceus::roles {
 // An entry of the staff log, or a pending order, as its patient sees it. It uses texts for names, so that a wallet can show the
 // actions of later releases.
 struct StaffActivity {
-  using Name = Text<0, 256>;
+  static constexpr std::size_t longest_text = 4096;
+  using Name = Text<0, longest_text>;
 
   Time time{};
   Name who{}, role{};
@@ -18,9 +19,10 @@ struct StaffActivity {
   Name action{}, outcome{};
   Name order{};  // a pending order's id
   Time due{};    // when that order takes effect without approval; 0: never
+  Name sentence{};  // what that order would do
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.time, self.who, self.role, self.kind, self.action, self.outcome, self.order, self.due);
+    return visit(self.time, self.who, self.role, self.kind, self.action, self.outcome, self.order, self.due, self.sentence);
   }
 };
 struct StaffActivities {
@@ -34,10 +36,10 @@ struct AskStaffActivity {
   using Answer = StaffActivities;
 
   StaffActivity::Name cursor{};
-  bool only_changes = false;
+  bool only_changes = false, in_chinese = false;
   StaffActivity::Name object_to{};  // a pending order's id
 
-  static auto fields(auto& self, auto visit) { return visit(self.cursor, self.only_changes, self.object_to); }
+  static auto fields(auto& self, auto visit) { return visit(self.cursor, self.only_changes, self.in_chinese, self.object_to); }
 };
 
 constexpr std::size_t longest_case_number = 64;

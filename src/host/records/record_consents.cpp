@@ -12,6 +12,7 @@
 #include "core/roles/hospital/team_grants.h"
 #include "host/formats/current_reading.h"
 #include "host/records/record_access.h"
+#include "host/records/record_orders.h"
 #include "host/records/record_pages.h"
 
 namespace caduceus {
@@ -66,7 +67,12 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskAuth
 
 Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskStaffActivity& ask) {
   TRY_VOID(link_of_caller(call));
-  const roles::WriteSet step = context_.step();
+  settle_orders(context_, call.caller);
+  roles::WriteSet step = context_.step();
+  if (!ask.object_to.value.empty()) {
+    const roles::OrderId order = decode<roles::OrderId>(from_hex(ask.object_to.value).value_or(Bytes())).value_or(0);
+    TRY_VOID(roles::object_to_order(step, call.caller, order, context_.now()));
+  }
   answer(call, step, [found = roles::staff_activity_of(step, call.caller, ask)](Rng& /*random*/) { return encode(found); });
   return {};
 }

@@ -10,6 +10,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
+import { CaseNumber } from "./case_number.tsx";
 import { HandOver, HandoverReceipts } from "./hand_over.tsx";
 import { RecordTitle } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
@@ -146,6 +147,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
         {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
       <HandOver id={of.case} />
+      <CaseNumber id={of.case} />
       <HandoverReceipts patient={of.patient} />
       <HospitalAnswers of={of.hospitals} />
       <Troubles of={{ troubles }} />

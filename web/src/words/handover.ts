@@ -1,4 +1,4 @@
-// What doctors read when an emergency access passes to a colleague.
+// What doctors read when an emergency access passes to a colleague, or gets a case number.
 import { wordsOf } from "./table.ts";
 
 export const { say, table } = wordsOf({
@@ -17,5 +17,9 @@ export const { say, table } = wordsOf({
   waiting: ["Emergency handed to you: {name}", "交接给您的紧急访问：{name}"],
   from: ["From {name}, until {time}. The patient will see that you opened it.", "由{name}交接，有效至 {time}。患者会看到您的访问记录。"],
   needs_pin: ["Choose your PIN for emergencies first.", "请先设置紧急访问 PIN。"],
+  case_number: ["Case number", "院内病例号"],
+  case_number_field: ["Number in your hospital's system", "本院系统中的编号"],
+  case_number_save: ["Save number", "保存编号"],
+  case_number_kept: ["Your privacy officer sees this access as case {number}.", "本院隐私专员会看到此次访问的病例号：{number}。"],
   accept: ["Accept and open", "接收并打开"],
 });

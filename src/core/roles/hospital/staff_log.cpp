@@ -6,6 +6,8 @@
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/order_texts.h"
+#include "core/roles/hospital/orders.h"
 
 namespace caduceus::roles {
 namespace {
@@ -101,6 +103,33 @@ ConsolePage<StaffEntry> search_under_names(const WriteSet& step, const SearchSta
   return page;
 }
 
+StaffActivity activity_row(Time time, const StaffActor& actor, std::string_view kind, std::string_view action, std::string_view outcome) {
+  StaffActivity row{time, {actor.full_name.value.empty() ? actor.account.value : actor.full_name.value}};
+  row.role.value = actor.channel == StaffChannel::node ? channel_name(actor.channel) : role_name(actor.role);
+  row.kind.value = kind;
+  row.action.value = action;
+  row.outcome.value = outcome;
+  return row;
+}
+
+std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity& patient, Language language) {
+  constexpr std::size_t most_rows = 512;
+  std::vector<StaffActivity> rows;
+  for (const Order& order : open_orders_of(step, patient)) {
+    if (rows.size() == most_rows) break;
+    const std::string_view waiting = order.objected ? "objected" : "pending";
+    StaffActivity& row = rows.emplace_back(activity_row(order.made, order.by, "order", order_kind_name(order_kind(order.change)),
+                                                        order.state == OrderState::approved ? "approved" : waiting));
+    row.order.value = to_hex(encode(order.id));
+    row.due = order.due.value_or(Time());
+    const auto* const erasure = std::get_if<EraseRecord>(&order.change);
+    const auto record = erasure == nullptr ? std::nullopt : step.get(held_records, erasure->htxm);
+    const std::string title = record && !record->title.value.empty() ? record->title.value + ": " : "";
+    row.sentence.value = shown_text(title + describe_change(order.change, language), StaffActivity::longest_text);
+  }
+  return rows;
+}
+
 }  // namespace
 
 Bytes32 entry_hash(const StaffEntry& entry) { return HashChain::hash_of(encode(entry)); }
@@ -162,15 +191,11 @@ StaffActivities staff_activity_of(const WriteSet& step, const Identity& patient,
   if (ask.only_changes) search.kind = StaffKind::change;
   const ConsolePage<StaffEntry> page = search_under_names(step, search, {patient});
   StaffActivities found{.next = {to_hex(page.next.value)}};
+  if (ask.cursor.value.empty()) found.rows.items = open_order_rows(step, patient, ask.in_chinese ? Language::chinese : Language::english);
   for (const StaffEntry& entry : page.rows.items) {
     const StaffEvent& event = entry.event;
-    StaffActivity& row = found.rows.items.emplace_back();
-    row.time = event.time;
-    row.who.value = event.actor.full_name.value.empty() ? event.actor.account.value : event.actor.full_name.value;
-    row.role.value = event.actor.channel == StaffChannel::node ? channel_name(event.actor.channel) : role_name(event.actor.role);
-    row.kind.value = staff_kind_name(event.kind);
-    row.action.value = event.action.value;
-    row.outcome.value = staff_outcome_name(event.outcome);
+    found.rows.items.push_back(
+        activity_row(event.time, event.actor, staff_kind_name(event.kind), event.action.value, staff_outcome_name(event.outcome)));
   }
   return found;
 }

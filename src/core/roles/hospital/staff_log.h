@@ -92,7 +92,7 @@ struct SearchStaffLog {
 // Returns the newest first. In a search for a patient, a view lists only that patient.
 [[nodiscard]] ConsolePage<StaffEntry> search_staff_log(const WriteSet& step, const SearchStaffLog& search);
 
-// Returns one page of the entries about a patient, without their details or anybody else's id.
+// Returns a patient's open orders and one page of the entries about them, without their details or anybody else's id.
 [[nodiscard]] StaffActivities staff_activity_of(const WriteSet& step, const Identity& patient, const AskStaffActivity& ask);
 
 }  // namespace caduceus::roles
