@@ -37,6 +37,15 @@ std::set<std::string> attachments_of(const std::vector<fhir::Accepted>& resource
   return all;
 }
 
+// A record needs to know who or where, but not a large directory entry's pictures. Medicines and devices stay whole.
+std::string text_to_copy(const std::string& name, const std::string& json) {
+  constexpr std::size_t small = 16'384;
+  const bool is_directory_entry = clinical::is_among(
+      name.substr(0, name.find('/')), {"Practitioner", "PractitionerRole", "Organization", "Location", "HealthcareService", "Endpoint"});
+  if (!is_directory_entry || json.size() <= small) return json;
+  return fhir::members_without(json, {"photo", "text", "extension"}).replace(0, 1, "{") + "}";
+}
+
 }  // namespace
 
 std::string relative(const std::string& reference, const fhir::Accepted& from, const std::string& own_base) {
@@ -148,6 +157,13 @@ const fhir::Accepted& RecordDrafts::parsed(const std::string& json) {
   return place->second;
 }
 
+const fhir::Accepted& RecordDrafts::copy_for(const Draft& one, const std::string& name, const std::string& json) {
+  const auto [copy, is_first] = copies_.try_emplace(name);
+  if (is_first) copy->second = &parsed(text_to_copy(name, json));
+  if (!is_first && one.before == Bytes32{}) repeated_bytes_ += copy->second->resource.text.size();
+  return *copy->second;
+}
+
 fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText& shared_text) {
   std::vector<fhir::Accepted> all = std::move(one.resources);
   all.insert(all.begin(), parsed(one.patient_json));
@@ -159,7 +175,7 @@ fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText
     if (all[i].full_url.empty()) all[i].full_url = base + name_of(all[i].resource);
     for (const std::string& name : std::exchange(all[i].resource.references, {})) {
       if (!may_name_shared(name) || !seen.insert(name).second) continue;
-      if (const std::string json = shared_text(name, key); !json.empty()) all.push_back(parsed(json));
+      if (const std::string json = shared_text(name, key); !json.empty()) all.push_back(copy_for(one, name, json));
     }
   }
   fhir::Emr record = fhir::record_of(all);
@@ -175,12 +191,20 @@ fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText
 }
 
 void RecordDrafts::finish(const SharedText& shared_text) {
+  constexpr std::size_t copied_for_call = 8U << 20U, copied_for_record = 64U << 10U;
+  std::size_t allowed = copied_for_call;
   for (const Bytes32& key : order_) {
     Draft& one = drafts_.at(key);
     if (one.whole != nullptr) {
       rows_.put_record(key, one.patient, *one.whole, false);
     } else if (!one.resources.empty()) {
       const fhir::Emr record = compose(key, one, shared_text);
+      allowed += copied_for_record;
+      if (repeated_bytes_ > allowed) {
+        Failure why("these entries refer to large resources that every record would copy: send those without attachments, or fewer entries at once");
+        why.reason = name(Reject::too_long);
+        return rows_.fail(why);
+      }
       if (sha256(std::get<Bytes>(record.content)) != one.before) rows_.put_record(key, one.patient, record, false);
     } else if (const auto& earlier = rows_.record_at(key)) {
       rows_.put_record(key, one.patient, withdrawal_of(earlier->title.value), true);

@@ -61,6 +61,8 @@ class RecordDrafts {
 
   Draft& draft(const Bytes32& key, bool needs_resources);
   [[nodiscard]] const fhir::Accepted& parsed(const std::string& json);
+  // Returns a shared resource as records have it.
+  [[nodiscard]] const fhir::Accepted& copy_for(const Draft& one, const std::string& name, const std::string& json);
   [[nodiscard]] fhir::Emr compose(const Bytes32& key, Draft& one, const SharedText& shared_text);
 
   NodeRows& rows_;
@@ -68,6 +70,8 @@ class RecordDrafts {
   std::map<Bytes32, Draft> drafts_;
   std::vector<Bytes32> order_;
   std::map<std::string, fhir::Accepted> parsed_;
+  std::map<std::string, const fhir::Accepted*> copies_;  // by name
+  std::size_t repeated_bytes_ = 0;  // of the second and later copies, in new records
 };
 
 }  // namespace caduceus::intake
