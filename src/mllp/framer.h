@@ -10,6 +10,7 @@ namespace caduceus::mllp {
 struct Block {
   std::string message{};
   bool is_too_large = false;  // `message` is then only its beginning
+  std::string client{};  // the common name in the certificate of the connection that brought it
   friend bool operator==(const Block&, const Block&) = default;
 };
 

@@ -33,7 +33,7 @@ struct Sender {
   Tcp::socket socket;
   asio::steady_timer deadline;
   std::optional<asio::ssl::stream<Tcp::socket&>> tls;
-  std::string address;
+  std::string address, common_name;
   std::array<char, 16'384> buffer{};
   std::string_view unread;  // in `buffer`
   Framer framer{formats::v2::most_message_size};
@@ -51,6 +51,14 @@ TrustStore trust_store(const std::filesystem::path& file) {
   if (store && (X509_STORE_load_file(store.get(), file.c_str()) != 1 || X509_STORE_set_flags(store.get(), X509_V_FLAG_PARTIAL_CHAIN) != 1))
     store.reset();
   return store;
+}
+
+std::string client_common_name(const SSL* ssl) {
+  const X509* const certificate = SSL_get0_peer_certificate(ssl);
+  if (certificate == nullptr) return {};
+  std::array<char, 256> text{};
+  const int size = X509_NAME_get_text_by_NID(X509_get_subject_name(certificate), NID_commonName, text.data(), static_cast<int>(text.size()));
+  return {text.data(), static_cast<std::size_t>(std::max(size, 0))};
 }
 
 class SocketListener final : public Listener {
@@ -112,6 +120,7 @@ class SocketListener final : public Listener {
     sender->tls->async_handshake(asio::ssl::stream_base::server, [this, sender](const SocketError& error) {
       if (error || !sender->socket.is_open()) return close(sender, "TLS: " + error.message());
       strangers_.remove(sender);
+      sender->common_name = client_common_name(sender->tls->native_handle());
       sender->deadline.cancel();
       admit(sender);
     });
@@ -164,6 +173,7 @@ class SocketListener final : public Listener {
     sender->block = sender->framer.take(sender->unread);
     if (sender->framer.is_broken()) return close(sender, "it does not send MLLP blocks");
     if (sender->block) {
+      sender->block->client = sender->common_name;
       sender->deadline.cancel();
       enlist(senders_, sender);
       waiting_.push_back(sender);

@@ -53,9 +53,11 @@ Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
 // Takes one message, and counts it under its sender.
 class Reception {
  public:
-  Reception(const OwnNode& node, const Block& block) : numbers_(node), intake_(node), block_(block) {
+  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders) : numbers_(node), intake_(node), block_(block) {
     const v2::Message head = header_of(block.message);
-    if (head.sender() != "@") source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
+    is_allowed_ = senders.empty() || std::ranges::count(senders, block.client + "=" + head.sender()) > 0;
+    // A refused claim must not count as a sign of life from the real sender.
+    if (is_allowed_ && head.sender() != "@") source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
     item_ = clinical::joined({clinical::joined({head.type(), head.event()}, "^"), head.header()[10].code()}, " ");
   }
 
@@ -63,6 +65,7 @@ class Reception {
 
   Result<Verdict> take() {
     using enum Verdict::Kind;
+    if (!is_allowed_) return counted({invalid, "sender_other", "--mllp-sender does not allow this MSH-3 and MSH-4 for this certificate"});
     if (block_.is_too_large) return counted({invalid, "too_large", "a message may have 24 MiB"});
     const auto messages = v2::split_messages(block_.message);
     if (!messages) return counted({unreadable, "invalid", messages.error().message});
@@ -140,13 +143,14 @@ class Reception {
   Intake intake_;
   const Block& block_;
   std::string item_;
+  bool is_allowed_ = false;
 };
 
 }  // namespace
 
-Result<std::string> receive(const OwnNode& node, const Block& block) {
+Result<std::string> receive(const OwnNode& node, const Block& block, std::span<const std::string> senders) {
   if (v2::without_padding(block.message).empty() && !block.is_too_large) return std::string();  // a keep-alive
-  Reception reception(node, block);
+  Reception reception(node, block, senders);
   TRY(const Verdict verdict, reception.take());
   ByteArray<10> id{};
   SystemRandom().fill(id);

@@ -7,7 +7,8 @@
 namespace caduceus::mllp {
 
 // Returns the acknowledgement once the message is on disk or refused for good; it is empty if the sender wants none.
+// Unless `senders` is empty, it has to list the block's client with the message's MSH-3 and MSH-4: "lab.example=LAB@H1".
 // Failure: the node is down or busy, and the sender has to send the message again.
-[[nodiscard]] Result<std::string> receive(const OwnNode& node, const Block& block);
+[[nodiscard]] Result<std::string> receive(const OwnNode& node, const Block& block, std::span<const std::string> senders = {});
 
 }  // namespace caduceus::mllp

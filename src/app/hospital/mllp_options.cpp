@@ -18,11 +18,15 @@ void MllpOptions::declare(const Command& command) {
   command.add_option("--mllp-key", key, "The MLLP listener's private key (PEM), if it is in a separate file").needs(chain);
   chain.needs(command.add_option("--mllp-client-ca", client_ca, "The certificates (PEM) of the systems that may send, or of their CA")
                   .needs(chain));
+  command.add_option("--mllp-sender", senders, "A certificate's common name and a sender (MSH-3@MSH-4) that it may use, as NAME=LAB@H1; repeat for each. Others are then refused").needs(chain);
 }
 
 Result<HttpPlace> MllpOptions::listens_at() const {
   auto at = parse_listen_address(mllp_address(place));
   if (!at) return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
+  for (const std::string& one : senders) {
+    if (one.find('@', one.find('=')) == std::string::npos) return failure("--mllp-sender takes NAME=MSH-3@MSH-4, not {0}", {one});
+  }
   if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
   return *std::move(at);
 }
@@ -34,7 +38,7 @@ Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {
     one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()),
-           self = hospital.known.identity](const mllp::Block& block) { return mllp::receive({*node, self}, block); };
+           self = hospital.known.identity, allowed = senders](const mllp::Block& block) { return mllp::receive({*node, self}, block, allowed); };
   }
   return mllp::Listener::open(at, client_ca, std::move(responders));
 }

@@ -10,9 +10,10 @@ namespace caduceus {
 struct MllpOptions {
   std::string place;
   std::filesystem::path certificate, key, client_ca;
+  std::vector<std::string> senders;
 
   void declare(const Command& command);
-  // Errors: the address is malformed.
+  // Errors: the address or a sender is malformed.
   [[nodiscard]] Result<HttpPlace> listens_at() const;
   // Returns null without --mllp.
   [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital) const;
