@@ -10,6 +10,7 @@
 #include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/order_client.h"
 #include "client/hospital/paged_search.h"
 #include "client/operation/operation.h"
 #include "client/operation/origin_output.h"
@@ -245,20 +246,32 @@ struct HospitalErasure {
   bool erased = false;
   Time time;
   std::string reason;
-  CADUCEUS_KEYS(HospitalErasure, record, erased, time, reason);
+  Omittable<std::string> patient{};
+  Omittable<OrderRow> order{};  // Then the record is only hidden so far.
+  CADUCEUS_KEYS(HospitalErasure, record, erased, time, reason, patient, order);
 };
+
+Result<Reported<HospitalErasure>> order_erasure(Desk& desk, const roles::EraseRecord& erasure) {
+  Reported report(HospitalErasure{to_hex(erasure.htxm), false, wall_clock(), erasure.reason.value});
+  TRY(report.output.order, place_order(desk, erasure, report));
+  if (report.output.order) report.output.patient = report.output.order->patient;
+  return report;
+}
 
 Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
   const std::string by = desk.actor().person().empty() || input.reason.empty() ? "" : " (" + desk.actor().person() + ")";
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
+  if (!desk.actor().acts_alone()) return order_erasure(desk, {htxm, std::move(reason)});
   TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
   const auto* const refusal = std::get_if<Refusal>(&response);
   if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind)) return desk.fail(Phrase::erasure_unconfirmed);
   if (!std::holds_alternative<roles::ErasureReceipt>(response)) return RecordsClient::unexpected(desk.self(), response);
   const auto& receipt = std::get<roles::ErasureReceipt>(response);
   Reported report(HospitalErasure{to_hex(receipt.htxm), true, receipt.time, receipt.reason.value});
+  if (const auto found = find_records(desk, {.htxm = {to_hex(htxm)}}, {}); found && !found->rows.items.empty())
+    report.output.patient = to_string(found->rows.items.front().record.patient);
   report.say(desk.say(Phrase::the_record), report.output.record).say(desk.say(Phrase::erased_at), receipt.time);
   report.say(desk.say(Phrase::erased_because), one_line(receipt.reason.value)).say(desk.say(Phrase::erased_for_good));
   return report;
