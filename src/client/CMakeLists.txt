@@ -137,7 +137,7 @@ caduceus_test(client
           doctor/doctor_folder_test.cpp doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
-          hospital/csv_test.cpp operation/results_report_test.cpp
+          hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/sharing_offers_test.cpp

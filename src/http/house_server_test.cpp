@@ -108,7 +108,7 @@ class HouseServerTest : public testing::Test {
   const TemporaryFolder folder_;
   std::map<std::string, Diary> diaries_;
   std::atomic<int> open_ = 0;  // sessions
-  std::atomic<int> hour_ = 0;  // of settings_.now
+  std::atomic<int> minute_ = 0;  // of settings_.now
   HouseSettings settings_;
   std::unique_ptr<HouseServer> server_;
   std::uint16_t port_ = 0;
@@ -194,22 +194,90 @@ TEST_F(HouseServerTest, answers_who_signs_out_while_something_is_done) {
 }
 
 TEST_F(HouseServerTest, signs_out_who_does_nothing_or_has_left_the_house) {
-  settings_.now = [this] { return std::chrono::steady_clock::time_point(std::chrono::hours(hour_)); };
+  settings_.now = [this] { return std::chrono::steady_clock::time_point(std::chrono::minutes(minute_)); };
   settings_.between_looks = milliseconds(10);
   start();
   TestBrowser ann = browser(), lee = browser();
   sign_in(ann, "ann", "open sesame");
   sign_in(lee, "dr-lee.h1", "开门开门开门开门");
-  hour_ = 3;
+  minute_ = 29;
+  EXPECT_TRUE(json::parse(lee.ask("GET", "/api/v1/house/session").body).contains("warning"));
   EXPECT_EQ(status_of_me(lee), 200);  // which his page asks by itself
   EXPECT_EQ(json::parse(ann.ask("GET", "/api/v1/house").body).at("name"), "ann");
-  hour_ = 5;
+  minute_ = 30;
   wait_until_open(1);
+  EXPECT_NE(lee.ask("GET", "/api/v1/house").body.find("the page was not used"), std::string::npos);
   EXPECT_EQ(status_of_me(lee), 401);
   EXPECT_EQ(status_of_me(ann), 200);
   std::filesystem::remove_all(folder_.path() / "ann");
   wait_until_open(0);
   EXPECT_EQ(status_of_me(ann), 401);
+}
+
+TEST_F(HouseServerTest, ends_a_busy_session_after_twelve_hours_and_warns_before) {
+  settings_.now = [this] { return std::chrono::steady_clock::time_point(std::chrono::minutes(minute_)); };
+  start();
+  TestBrowser ann = browser();
+  sign_in(ann, "ann", "open sesame");
+  for (; minute_ < 720; minute_ += 10) {
+    ASSERT_EQ(json::parse(ann.ask("GET", "/api/v1/house").body).at("name"), "ann");
+    const json session = json::parse(ann.ask("GET", "/api/v1/house/session").body);
+    EXPECT_EQ(session.at("ends_in"), (720 - minute_) * 60'000);
+    EXPECT_EQ(session.contains("warning"), minute_ == 710);
+  }
+  EXPECT_EQ(status_of_me(ann), 401);
+  EXPECT_EQ(json::parse(ann.ask("GET", "/api/v1/house").body).at("ended"), "your session reached its time limit: sign in again");
+  sign_in(ann, "ann", "open sesame");
+  EXPECT_EQ(status_of_me(ann), 200);
+}
+
+TEST_F(HouseServerTest, gives_no_session_before_a_required_key_is_added) {
+  settings_.requires_security_keys = true;
+  start();
+  TestBrowser ann = browser(), other = browser();
+  const auto first_key = [](TestBrowser& at, const TestAnswer& asked) {
+    const TestSecurityKey key;
+    const std::string question = json::parse(asked.body).at("question");
+    const KeyAnswer made = key.make(*from_hex(question), {"http://" + at.host, "localhost"});
+    const json input{{"question", question},
+                     {"public_key", to_hex(key.public_key())},
+                     {"client_data", to_hex(made.client_data)},
+                     {"authenticator_data", to_hex(made.authenticator_data)}};
+    return at.ask("POST", "/api/v1/house/first-key", "", input.dump()).status;
+  };
+  const TestAnswer asked = sign_in(ann, "ann", "open sesame"), asked_too = sign_in(other, "ann", "open sesame");
+  EXPECT_EQ(json::parse(asked.body).at("enrol"), "ann");
+  EXPECT_EQ(status_of_me(ann), 401);
+  EXPECT_EQ(first_key(ann, asked), 200);
+  EXPECT_EQ(status_of_me(ann), 200);
+
+  EXPECT_EQ(first_key(other, asked_too), 403);
+  EXPECT_EQ(first_key(other, sign_in(other, "ann", "open sesame")), 403);
+  EXPECT_EQ(status_of_me(other), 401);
+  const std::string id = to_hex(load_security_keys(folder_.path() / "ann").value().at(0).id);
+  EXPECT_EQ(ann.ask("POST", "/api/v1/house/remove-key?id=" + id, "", "open sesame").status, 409);
+}
+
+TEST_F(HouseServerTest, waives_a_required_key_for_a_day) {
+  settings_.requires_security_keys = true;
+  start();
+  ASSERT_TRUE(waive_security_key(folder_.path() / "ann"));
+  for (const auto& [hours, status] : {std::pair(23, 200), std::pair(25, 401)}) {
+    const auto since = std::filesystem::file_time_type::clock::now() - std::chrono::hours(hours);
+    std::filesystem::last_write_time(folder_.path() / "ann" / "security-key-waived", since);
+    TestBrowser ann = browser();
+    sign_in(ann, "ann", "open sesame");
+    EXPECT_EQ(status_of_me(ann), status);
+  }
+}
+
+TEST_F(HouseServerTest, requires_keys_only_where_browsers_can_use_them) {
+  settings_.requires_security_keys = true;
+  for (const auto& [names, opens] : {std::pair("IP:127.0.0.1", false), std::pair("DNS:*.wards.example", true)}) {
+    const WebCertificate certificate(folder_.path(), names, 90);
+    settings_.place.certificate = HttpCertificate{certificate.chain, certificate.key};
+    EXPECT_EQ(HouseServer::open(settings_).has_value(), opens) << names;
+  }
 }
 
 TEST_F(HouseServerTest, slows_down_who_guesses) {

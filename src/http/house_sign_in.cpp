@@ -292,7 +292,7 @@ HttpResponse HouseSignIn::sign_in(const HouseAsker& asker, const HousePerson& pe
   const auto keys = load_security_keys(person.folder);
   if (!keys) return problem(409, keys.error().message);
   if (keys->empty()) {
-    if (!settings_.requires_security_keys || is_security_key_waived(person.folder, wall_clock())) return let_in(asker, person);
+    if (!settings_.requires_security_keys || is_security_key_waived(person.folder)) return let_in(asker, person);
     return json_response({{"question", ask(asker)}, {"enrol", asker.name}});
   }
   json ids = json::array();

@@ -10,7 +10,6 @@
 #include "core/base/bounded_json.h"
 #include "core/crypto/hash.h"
 #include "host/store/durable_file.h"
-#include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
@@ -154,15 +153,16 @@ Result<void> save_security_keys(const std::filesystem::path& folder, const std::
   return write_durably(file_in(folder), as_bytes(json_line(all) + "\n"), IfExists::replace);
 }
 
-Result<void> waive_security_key(const std::filesystem::path& folder, Time now) {
-  TRY_VOID(write_durably(folder / "security-key-waived", encode(now), IfExists::replace));
+Result<void> waive_security_key(const std::filesystem::path& folder) {
+  TRY_VOID(write_durably(folder / "security-key-waived", ByteView(), IfExists::replace));
   return save_security_keys(folder, {});
 }
 
-bool is_security_key_waived(const std::filesystem::path& folder, Time now) {
-  constexpr std::uint64_t day = 86'400'000;
-  const auto since = load<Time>(folder / "security-key-waived", "a time");
-  return since && distance(*since, now) < day;
+bool is_security_key_waived(const std::filesystem::path& folder) {
+  // Only the file's time counts: the node cannot read a file that root has made.
+  std::error_code missing;
+  const auto since = std::filesystem::last_write_time(folder / "security-key-waived", missing);
+  return !missing && std::chrono::abs(std::filesystem::file_time_type::clock::now() - since) < std::chrono::hours(24);
 }
 
 }  // namespace caduceus

@@ -66,7 +66,7 @@ constexpr std::size_t most_security_keys = 10;  // of a person
 [[nodiscard]] Result<void> save_security_keys(const std::filesystem::path& folder, const std::vector<SecurityKey>& keys);
 
 // Removes a person's keys, and lets the passphrase suffice for 24 hours even where a key is required (FOLDER/security-key-waived).
-[[nodiscard]] Result<void> waive_security_key(const std::filesystem::path& folder, Time now);
-[[nodiscard]] bool is_security_key_waived(const std::filesystem::path& folder, Time now);
+[[nodiscard]] Result<void> waive_security_key(const std::filesystem::path& folder);
+[[nodiscard]] bool is_security_key_waived(const std::filesystem::path& folder);
 
 }  // namespace caduceus

@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:https';
 import { connect } from 'node:net';
 import { userInfo } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -39,7 +40,11 @@ async function step(title, work) {
 async function startGateway() {
   mkdirSync(net.path('tls'));
   const kind = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=h1.example'.split(' ');
-  execFileSync('openssl', [...kind, '-addext', 'subjectAltName=DNS:h1.example', '-keyout', key, '-out', certificate], { stdio: 'ignore' });
+  execFileSync(
+    'openssl',
+    [...kind, '-addext', 'subjectAltName=DNS:h1.example,IP:127.0.0.1,IP:127.0.0.2', '-keyout', key, '-out', certificate],
+    { stdio: 'ignore' },
+  );
   const secureContext = createSecureContext({ ca: readFileSync(certificate) });
   for (const server of [portal, gateway, proxy]) server.secureContext = secureContext;
   await net.daemon('h1').stop();
@@ -67,7 +72,9 @@ async function startNginx() {
     ['listen [::]', '# listen [::]'],
     ['gateway-ca.pem', 'h1.pem'],
     ['/etc/nginx', net.dir],
+    ['/usr/share/caduceus', net.dir],
   ];
+  cpSync(`${net.build}/src/http/pages/gateway`, net.path('gateway'), { recursive: true });
   let config = readFileSync(new URL('../../packaging/nginx.conf', import.meta.url), 'utf8');
   for (const [from, to] of changes) {
     assert.ok(config.includes(from), `the example lacks ${from}`);
@@ -124,6 +131,7 @@ async function signInByProxy() {
     await new Phone(portal, from).ask('/api/v1/house/sign-in?name=ann', headers, 'not the passphrase');
   }
   assert.deepEqual(net.daemon('h1').errors.match(/(?<=WRONG passphrase of ann from ).*/g), ['192.0.2.7', addresses.liar]);
+  assert.match((await net.of('h1', 'hospital', 'status', '--lang', 'en')).warnings.join(), /have no security key.*: ann\./);
 }
 
 // Six connections a phone are open, and have not finished their handshakes, as on a slow network.
@@ -180,6 +188,50 @@ async function enrolWallets() {
   assert.ok((200 * aRound) / 5 < 500, '200 wallets with a round every 5 s take more than half of the rate limit');
 }
 
+async function verifyWallets() {
+  process.env.no_proxy = '*';
+  const verify = (server) => net.attempt('verify-wallet', `https://${at(server)}/wallet/#code`, '--ca', certificate, '--json');
+  for (const server of [gateway, proxy]) {
+    const { out, err } = await verify(server);
+    assert.equal(err, '');
+    assert.ok(JSON.parse(out).matches && JSON.parse(out).files > 20, out);
+  }
+  const [direct, packaged] = await many(2, (i) => new Phone([gateway, proxy][i], addresses.home).ask('/wallet/'));
+  for (const name of Object.keys(direct.headers).filter((one) => /policy|content-type|cache/.test(one))) {
+    assert.equal(packaged.headers[name], direct.headers[name], name);
+  }
+  cpSync(net.path('gateway/br/wallet/push.js'), net.path('gateway/br/wallet/offline.js'));
+  writeFileSync(net.path('gateway/identity/index.html'), ' ', { flag: 'a' });
+  writeFileSync(net.path('gateway/identity/wallet/manifest.json'), '{');
+  rmSync(net.path('gateway/gzip/wallet/push.js'));
+  const { out, err } = await verify(proxy);
+  assert.deepEqual(JSON.parse(out).different, ['/chain', '/wallet/manifest.json', '/wallet/offline.js', '/wallet/push.js']);
+  assert.notEqual(err, '');
+}
+
+// A mock takes the node's place, and answers everything with a script.
+async function distrustTheNode() {
+  const unwanted = { 'clear-site-data': '"*"', 'service-worker-allowed': '/', location: '/elsewhere', 'set-cookie': 'a=b' };
+  const mock = createServer({ cert: readFileSync(certificate), key: readFileSync(key) }, (_, response) => {
+    response.writeHead(200, { ...unwanted, 'content-type': 'text/javascript', 'content-security-policy': 'default-src *' }).end('mock');
+  });
+  await once(mock.listen(gateway.port, gateway.host).unref(), 'listening');
+  const phone = new Phone(proxy, addresses.home);
+  for (const path of ['/', '/wallet/', '/wallet/offline.js', '/wallet/other.js', '/other.js', '/chain', '/chain/med/1']) {
+    assert.notEqual(String((await phone.ask(path)).body), 'mock', path);
+  }
+  for (const path of ['/wallet/relay', '/wallet/hospital.json', '/chain.json', '/chain/genesis', '/chain/med/1']) {
+    const { headers, body } = await phone.ask(path, { accept: 'application/json' });
+    assert.deepEqual(
+      [String(body), headers['content-type'], headers['x-content-type-options']],
+      ['mock', 'application/octet-stream', 'nosniff'],
+    );
+    assert.match(headers['content-security-policy'], /^sandbox; default-src 'none'/);
+    for (const name of Object.keys(unwanted)) assert.equal(headers[name], undefined, name);
+  }
+  mock.close();
+}
+
 try {
   await net.up();
   await startGateway();
@@ -190,7 +242,9 @@ try {
   await step('200 phones at one address, directly', () => fillWaitingRoom(gateway));
   await step('200 phones at one address, through nginx', () => fillWaitingRoom(proxy));
   await step(`${walletCount} wallets at that address enrol and store their backups at once`, enrolWallets);
+  await step('verify-wallet finds every changed file', verifyWallets);
   await net.down();
+  await step('nginx takes no code from the node', distrustTheNode);
   console.log('ok');
 } finally {
   await Promise.all(wallets.map((one) => one.thread.terminate()));

@@ -457,7 +457,18 @@ async function newKeys() {
 async function atTheConsole() {
   const [passphrase, wrong] = ['a clerk looks at the feeds', []];
   writeFileSync(net.path('kim'), passphrase, { mode: 0o600 });
-  await net.call('hospital', 'clerk', '--dir', net.path('h2'), '--name', 'kim', '--new-passphrase-file', net.path('kim'));
+  await net.call(
+    'hospital',
+    'clerk',
+    '--dir',
+    net.path('h2'),
+    '--name',
+    'kim',
+    '--role',
+    'operator',
+    '--new-passphrase-file',
+    net.path('kim'),
+  );
   const browser = await openBrowser();
   try {
     const kim = await Person.open(browser, `http://127.0.0.1:${port + 1}`, wrong, { width: 1280 });

@@ -20,7 +20,7 @@ class House extends Devnet {
   }
   start(name, more) {
     if (name !== hospital) return super.start(name, more);
-    const pages = ['--pages', `127.0.0.1:${this.port + 48}`, '--pages-certificate', this.path('tls.pem'), '--pages-key', this.path('tls.key'), '--doctors', this.path('doctors')];
+    const pages = ['--pages', `127.0.0.1:${this.port + 48}`, '--pages-certificate', this.path('tls.pem'), '--pages-key', this.path('tls.key'), '--doctors', this.path('doctors'), ...(this.serveOptions[name] ?? [])];
     return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), ...pages, '--json', ...this.words], more);
   }
   // Whose folder lies there is a doctor of the house.
@@ -71,7 +71,7 @@ async function aClerk() {
   await ann.sees('the name or the passphrase is not right');
   await ann.look();
   await signsIn(ann, 'Ann');
-  await ann.sees('No emergency is waiting for review.');
+  await ann.sees('Invite a patient');
   await ann.look();
   const inAnotherTab = await ann.page.context().newPage();
   await inAnotherTab.goto(`${net.address}/#/doctors`);
@@ -132,6 +132,32 @@ async function aSecurityKey() {
   await he.link('Okafor').first().waitFor();
 }
 
+async function aRequiredKey() {
+  await somebody.page.context().close();
+  await net.daemon(hospital).stop();
+  net.serveOptions[hospital] = ['--security-keys', 'required'];
+  await net.start(hospital);
+  const ann = await comes();
+  const devtools = await ann.page.context().newCDPSession(ann.page);
+  await devtools.send('WebAuthn.enable');
+  const options = { protocol: 'ctap2', transport: 'usb', hasUserVerification: true, isUserVerified: false };
+  const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
+  await signsIn(ann, 'ann');
+  await ann.sees('The security key did not answer');
+  await ann.sees('In an emergency, do not wait');
+  await ann.look();
+  await devtools.send('WebAuthn.removeVirtualAuthenticator', { authenticatorId });
+  await devtools.send('WebAuthn.addVirtualAuthenticator', { options: { ...options, isUserVerified: true } });
+  await ann.press('Ask it again');
+  await ann.sees('Invite a patient');
+
+  // The session's last seconds.
+  await ann.page.route('**/house/session', (route) => route.fulfill({ json: { ends_in: 4000, warning: 'Your session ends' } }));
+  await ann.page.reload();
+  await ann.page.getByText('Your session ends').waitFor();
+  await ann.page.locator('#face[inert]').waitFor();
+}
+
 async function whatTheEngineerSees() {
   const warnings = async () => (await net.of(hospital, 'hospital', 'status')).warnings.filter((one) => one.includes('tls.pem'));
   expect((await warnings()).length === 0, 'a good certificate is warned of');
@@ -147,6 +173,7 @@ try {
   await step('a clerk signs in and out', aClerk);
   await step('a newcomer begins', aNewcomer);
   await step('a security key', aSecurityKey);
+  await step('a required security key', aRequiredKey);
   await step('what the engineer sees', whatTheEngineerSees);
   expect(wrong.length === 0, `what no page may do:\n${[...new Set(wrong)].join('\n')}`);
   await browser.close();

@@ -89,6 +89,7 @@ async function aMonthsWork() {
   await account('mei', '--role', 'privacy-officer', '--full-name', 'Mei Lin 林梅');
   await account('mei'); // a new passphrase changes neither role nor name
   await account('ann');
+  await account('omar', '--role', 'operator');
 }
 
 async function byCommands() {
@@ -203,47 +204,15 @@ async function exporting() {
   await mei.sees('Nothing matches');
 }
 
-// An operation that is added as one that reads has to be added here, too.
+// staff_roles_test.mjs has the rights of each role.
 async function theRole() {
   const [mei, ann] = [await signIn('mei'), await signIn('ann')];
-  const { paths } = await (await ann.page.request.get(`${ann.origin}/api/v1/openapi.json`)).json();
-  const allowed = [];
-  for (const [, name] of Object.keys(paths)
-    .join(' ')
-    .matchAll(/hospital\/(\S+)/g)) {
-    const status = async (person) => (await post(person, `hospital/${name}`, { 'no-such-option': 1 })).status();
-    assert.equal(await status(ann), 400, name);
-    if ((await status(mei)) !== 403) allowed.push(name);
-  }
-  assert.deepEqual(allowed.sort(), [
-    'audit',
-    'directory',
-    'disputes',
-    'doctors',
-    'emergencies',
-    'error-reports',
-    'feeds',
-    'finger-code',
-    'finger-touch',
-    'invitations',
-    'log',
-    'logged-doctors',
-    'members',
-    'namesakes',
-    'numbers',
-    'patients',
-    'records',
-    'refused-merges',
-    'review',
-    'shares',
-    'status',
-  ]);
   for (const operation of ['disputes', 'status']) {
     for (const person of [mei, ann]) assert.deepEqual((await (await post(person, `hospital/${operation}`)).json()).troubles, []);
   }
   assert.equal((await post(mei, 'files', Buffer.from('text'))).status(), 403);
   const [{ emergency }] = (await hospital('emergencies')).emergencies;
-  assert.match(await (await post(ann, 'hospital/review', { emergency, verdict: 'justified' })).text(), /only a privacy officer/);
+  assert.match(await (await post(ann, 'hospital/review', { emergency, verdict: 'justified' })).text(), /your role does not allow/);
   assert.match(await (await post(mei, 'hospital/review', { emergency, verdict: 'justified', reviewer: 'Ann' })).text(), /who is signed in/);
   for (const path of [
     ['today'],
@@ -286,7 +255,7 @@ async function inviting() {
 
 async function everyPage() {
   for (const screen of [{}, { width: 360, locale: 'zh-CN' }]) {
-    const ann = await signIn('ann', screen);
+    const ann = await signIn('omar', screen);
     for (const path of [
       'today',
       'emergencies',

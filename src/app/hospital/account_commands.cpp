@@ -109,7 +109,7 @@ Result<void> run_lost_key(const LostKeyOptions& options) {
     const std::string details = "name=" + person.filename().string();
     TRY_VOID(queue_staff_event(*hospital, staff_event({}, roles::StaffKind::change, "lost-key", roles::StaffOutcome::done, details)));
   }
-  TRY_VOID(waive_security_key(person, wall_clock()));
+  TRY_VOID(waive_security_key(person));
   const std::string said = options.say(is_required ? Phrase::security_key_waived : Phrase::house_keys_forgotten, {options.folder.string()});
   show(options.json, {{"folder", "", options.folder.string()}, {"removed", "", keys ? keys->size() : 0}, {"", "", said}});
   return {};

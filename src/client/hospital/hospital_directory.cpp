@@ -160,7 +160,7 @@ void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospita
 }
 
 void add_hospital_directory(std::vector<Operation<Desk>>& table) {
-  table.push_back(directory_operation("hospital directory --dir h1", desks_directory));
+  table.push_back(directory_operation("hospital directory --dir h1", desks_directory).open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "profile", "Publish or replace the hospital's name, address and telephone number",
                             "hospital profile --dir h1 --name \"Riverside General Hospital\" --telephone \"020 7946 0101\"", set_profile));
   table.push_back(operation(Effect::writes, "name-doctor", "Publish or replace a doctor's name and speciality",
