@@ -53,11 +53,10 @@ Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
 // Takes one message, and counts it under its sender.
 class Reception {
  public:
-  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders) : numbers_(node), intake_(node), block_(block) {
+  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders) : numbers_(node), intake_(node), block_(block), senders_(senders) {
     const v2::Message head = header_of(block.message);
-    is_allowed_ = senders.empty() || std::ranges::count(senders, block.client + "=" + head.sender()) > 0;
     // A refused claim must not count as a sign of life from the real sender.
-    if (is_allowed_ && head.sender() != "@") source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
+    if (is_allowed(head) && head.sender() != "@") source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
     item_ = clinical::joined({clinical::joined({head.type(), head.event()}, "^"), head.header()[10].code()}, " ");
   }
 
@@ -65,7 +64,6 @@ class Reception {
 
   Result<Verdict> take() {
     using enum Verdict::Kind;
-    if (!is_allowed_) return counted({invalid, "sender_other", "--mllp-sender does not allow this MSH-3 and MSH-4 for this certificate"});
     if (block_.is_too_large) return counted({invalid, "too_large", "a message may have 24 MiB"});
     const auto messages = v2::split_messages(block_.message);
     if (!messages) return counted({unreadable, "invalid", messages.error().message});
@@ -73,6 +71,7 @@ class Reception {
     const auto message = v2::parse_message(messages->front());
     if (!message) return counted({invalid, "invalid", message.error().message});
     if (message->type() == "ACK") return Verdict{};
+    if (!is_allowed(*message)) return counted({invalid, "sender_other", "--mllp-sender does not list this certificate with this sender"});
     if (message->is_test()) return counted({not_production, "not_production", "MSH-11 must be P"});
     if (!clinical::is_among(message->type(), {"ADT", "ORU", "MDM", "OUL", "PPR", "ORM", "OMP", "RDE", "RDS", "RAS", "VXU"}))
       return counted({unsupported_type, "unsupported_type", "send ADT, ORU, MDM, OUL, PPR, ORM, OMP, RDE, RDS, RAS or VXU"});
@@ -83,6 +82,10 @@ class Reception {
   }
 
  private:
+  [[nodiscard]] bool is_allowed(const v2::Message& message) const {
+    return senders_.empty() || std::ranges::count(senders_, block_.client + "=" + message.sender()) > 0;
+  }
+
   Result<Verdict> take_parts(const v2::Message& message, const std::vector<v2::PatientPart>& parts) {
     const std::string id = message_id(message) + "/";
     Verdict worst;
@@ -142,8 +145,8 @@ class Reception {
   NumbersClient numbers_;
   Intake intake_;
   const Block& block_;
+  std::span<const std::string> senders_;
   std::string item_;
-  bool is_allowed_ = false;
 };
 
 }  // namespace

@@ -202,7 +202,7 @@ void RecordDrafts::finish(const SharedText& shared_text) {
       allowed += copied_for_record;
       if (repeated_bytes_ > allowed) {
         Failure why("these entries refer to large resources that every record would copy: send those without attachments, or fewer entries at once");
-        why.reason = name(Reject::too_long);
+        why.reason = "too_large";
         return rows_.fail(why);
       }
       if (sha256(std::get<Bytes>(record.content)) != one.before) rows_.put_record(key, one.patient, record, false);

@@ -1,6 +1,6 @@
 // Gives an open emergency the number of the case in the hospital's own systems.
 import { useEffect, useState } from "preact/hooks";
-import { Button, Dialog, Field, Form, Notice } from "../parts/index.ts";
+import { Button, Dialog, Form, Notice, TextField } from "../parts/index.ts";
 import { say } from "../words/handover.ts";
 import { call } from "./operations.ts";
 
@@ -28,7 +28,7 @@ function CaseNumberForm({ id }: { id: string }) {
   return (
     <Form send={say("case_number_save")} onSend={() => send(typed)}>
       {kept && <Notice tone="good">{say("case_number_kept", { number: kept })}</Notice>}
-      <Field label={say("case_number_field")} value={typed} onValue={setTyped} required />
+      <TextField mostBytes={64} label={say("case_number_field")} value={typed} onValue={setTyped} required />
     </Form>
   );
 }
