@@ -97,6 +97,7 @@ caduceus_library(hospital_client
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
+          hospital/order_client.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
@@ -108,6 +109,7 @@ caduceus_library(hospital_client
           hospital/hospital_rules.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/portal_note.cpp
+          hospital/order_client.cpp hospital/order_commands.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation scan_client directory_client records nlohmann_json::nlohmann_json

@@ -22,6 +22,7 @@
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/hospital_invite.h"
 #include "client/hospital/hospital_status.h"
+#include "client/hospital/staff_accounts.h"
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/hospital_backing.h"
@@ -370,6 +371,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);
   record_options.backups = options.capacity.backups();
+  record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   const std::jthread staff_log = forward_staff_log(options.directory, network, secrets);

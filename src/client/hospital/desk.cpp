@@ -126,6 +126,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_feed_counts(of_node);
   add_error_work_list(of_node);
   add_readmission(of_node);
+  add_orders(of_node);
   add_members(of_node);
   add_shares(of_node);
   add_consortium_rules(of_node);

@@ -6,6 +6,7 @@
 #include "client/hospital/hospital_directory.h"
 #include "client/hospital/kept_licences.h"
 #include "client/hospital/lost_periods.h"
+#include "client/hospital/order_client.h"
 #include "client/hospital/record_search.h"
 #include "core/chain/revocation.h"
 #include "host/runtime/system.h"
@@ -86,7 +87,8 @@ struct RenewOutput {
 struct ResetPinOutput {
   std::string doctor;
   bool reset = true;
-  CADUCEUS_KEYS(ResetPinOutput, doctor, reset);
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(ResetPinOutput, doctor, reset, order);
 };
 
 struct RevocationList {
@@ -270,8 +272,12 @@ Result<Reported<RenewOutput>> renew_licences(Desk& desk, const RenewInput& input
 Result<Reported<ResetPinOutput>> reset_pin(Desk& desk, const DoctorInput& input) {
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   TRY(const Identity doctor, doctor_named(kept, input.doctor, desk.language()));
+  Reported report(ResetPinOutput{to_string(doctor), desk.actor().acts_alone()});
+  if (!report.output.reset) {
+    TRY(report.output.order, place_order(desk, roles::ResetPinKey{doctor}, report));
+    return report;
+  }
   TRY_VOID(desk.ask<roles::Done>(roles::ResetPinKey{doctor}));
-  Reported report(ResetPinOutput{to_string(doctor)});
   report.say(desk.say(Phrase::may_choose_pin, {plain_name(doctor)}));
   return report;
 }

@@ -15,6 +15,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/newcomer.h"
+#include "core/roles/profession.h"
 #include "core/roles/record_origin.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
@@ -156,16 +157,29 @@ Result<void> keep_code(const HospitalFolder& folder, const InNetwork& known, con
   return {};
 }
 
+Result<roles::MedicalRecordNumbers> typed_numbers(const NumbersClient& node, const InviteInput& input) {
+  roles::MedicalRecordNumbers numbers;
+  for (const std::string& text : input.numbers) {
+    TRY(auto number, node.number_in(text));
+    numbers.items.push_back(std::move(number));
+  }
+  return numbers;
+}
+
+Result<Omittable<OrderRow>> order_code(Desk& desk, const InviteInput& input, roles::KeepDeskCode code, Report& report) {
+  roles::InvitePatient change{code.newcomer, code.patient, code.reason, code.expires, code.appointment};
+  if (!input.person.known_as.value.empty()) change.name = input.person;
+  TRY(change.numbers, typed_numbers({desk.records(), desk.self()}, input));
+  return place_order(desk, std::move(change), report, std::move(code.key));
+}
+
 Result<void> reserve_numbers(const InNetwork& known, const MemberSecrets& hospital, const InviteInput& input,
                              const roles::PatientName& person, const roles::KeepDeskCode& code) {
   if (input.numbers.empty()) return {};
   RecordsClient records(known.network, hospital.credentials());
   const NumbersClient node(records, hospital.known.identity);
   roles::ReserveNumbers order{code.newcomer, code.patient, {person.known_as.value}, person.born, {}, code.expires};
-  for (const std::string& text : input.numbers) {
-    TRY(auto number, node.number_in(text));
-    order.numbers.items.push_back(std::move(number));
-  }
+  TRY(order.numbers, typed_numbers(node, input));
   TRY_VOID(node.ask(order).and_then(changed_patient));
   return {};
 }
@@ -255,7 +269,8 @@ std::string in_words(const Session& session, const roles::PatientName& name) {
 
 struct RegisteredPatientName {
   std::string patient, known_as, born;
-  CADUCEUS_KEYS(RegisteredPatientName, patient, known_as, born);
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(RegisteredPatientName, patient, known_as, born, order);
 };
 
 Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput& input) {
@@ -264,9 +279,14 @@ Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput
   if (const auto is_good = roles::check(input.name, wall_clock()); !is_good) {
     return desk.refused(Phrase::the_patients_name, is_good.error());
   }
-  TRY_VOID(desk.ask<roles::Done>(roles::NamePatient{*patient, input.name}));
   Reported report(RegisteredPatientName{to_string(*patient), input.name.known_as.value, input.name.born.value});
-  report.say(desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)}));
+  const roles::NamePatient change{*patient, input.name};
+  if (desk.actor().acts_alone()) {
+    TRY_VOID(desk.ask<roles::Done>(change));
+  } else {
+    TRY(report.output.order, place_order(desk, change, report));
+  }
+  if (!report.output.order) report.say(desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)}));
   return report;
 }
 
@@ -274,11 +294,13 @@ struct ReadmitInput {
   std::string patient;
   std::string before;
   std::string reason;
+  bool is_confirmed = false;
 
   void declare(const Command& command) {
     command.add_option("--patient", patient, "The patient's current id, as on their card").required();
     command.add_option("--before", before, "The previous id or its prefix, if the patient has enrolled again");
     command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").required();
+    command.add_flag("--yes", is_confirmed, "Confirm that both ids are one person's, although the name or date of birth differs");
   }
 };
 
@@ -300,6 +322,18 @@ Result<Identity> known_patient(Desk& desk, const std::string& text) {
   return desk.fail(Phrase::desk_several_patients, {text});
 }
 
+Result<void> check_same_entry(Desk& desk, const Identity& before, const Identity& patient) {
+  TRY(const bool has_register, desk.records().has_protocol_3(desk.self()));
+  if (!has_register) return {};
+  const Speaker speaker(desk.language());
+  TRY(const auto from, register_entry(desk.records(), desk.self(), to_string(before), speaker));
+  TRY(const auto to, register_entry(desk.records(), desk.self(), to_string(patient), speaker));
+  // An id without an entry takes over the old one.
+  if (to.name == roles::PatientName{} || (from.name.born == to.name.born && roles::is_same_person(from.name, to.name))) return {};
+  return failure("the records are registered under {0}, but the new id under {1}: check both ids, and add --yes if they are one person's",
+                 {from.name.known_as.value.empty() ? plain_name(before) : in_words(desk, from.name), in_words(desk, to.name)});
+}
+
 struct ReadmittedPatient {
   std::string patient, before;
   bool readmitted = false;
@@ -315,6 +349,7 @@ Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& inpu
   // Without --before she keeps her name, which the hospital knows.
   TRY(const Identity before, known_patient(desk, is_new ? input.before : input.patient));
   const Identity patient = is_new ? *named : before;
+  if (is_new && !input.is_confirmed) TRY_VOID(check_same_entry(desk, before, patient));
   TRY_VOID(desk.ask<roles::Done>(roles::Readmit{patient, before, std::move(reason)}));
   Reported report(ReadmittedPatient{to_string(patient), to_string(before), true});
   report.say(desk.say(Phrase::desk_readmitted, {plain_name(patient)}))
@@ -357,6 +392,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   if (!is_patient && !is_doctor && (name.empty() || out.empty()))
     return failure("a miner or a hospital needs --name, and --out for its token file");
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
+  if (name.starts_with('.')) return speaker.fail(Phrase::bad_clerks_name, {name});
   if (roles::origin_of({Role::doctor, {name}, version}) != roles::RecordOrigin::doctor) return speaker.fail(Phrase::signer_name_reserved);
   if (!is_doctor && (doctor.is_given() || !doctor.profession.empty())) return speaker.fail(Phrase::display_name_of_doctors);
   TRY_VOID(doctor.check(speaker));
@@ -374,7 +410,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
 }
 
 Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
-                                        const Speaker& speaker) {
+                                        const Speaker& speaker, Desk* account) {
   const Identity& self = hospital.known.identity;
   TRY_VOID(input.check(folder, speaker));
   TRY(const auto known, find_network(folder, self));
@@ -391,6 +427,7 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
 
   invitation.records.value = known->records;
   invitation.net = known->genesis.network();
+  Reported<MadeInvitation> ordered;
   if (is_doctor) {
     TRY(invitation.licence, give_licence(folder.licences(), hospital, given.identity, input.days, speaker));
   } else {
@@ -400,13 +437,19 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
                              {input.reason},
                              given.expires,
                              invited.appointment};
-    TRY_VOID(reserve_numbers(*known, hospital, input, invited.name, code));
-    TRY_VOID(register_invited(folder, *known, hospital, input, std::move(code), speaker));
+    if (account != nullptr) {
+      TRY(ordered.output.order, order_code(*account, input, std::move(code), ordered));
+    } else {
+      TRY_VOID(reserve_numbers(*known, hospital, input, invited.name, code));
+      TRY_VOID(register_invited(folder, *known, hospital, input, std::move(code), speaker));
+    }
   }
   const std::string text = invitation_text(invitation);
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, as_bytes(text + "\n"), IfExists::fail));
   auto report = report_of(input, given.identity, given.expires, text, speaker);
   say_invited_patient(invited, self, speaker, report);
+  report.output.order = std::move(ordered.output.order);
+  std::ranges::move(ordered.shown, std::back_inserter(report.shown));
   if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, speaker.language(), report.troubles);
   if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
     const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign
@@ -421,10 +464,35 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
 namespace {
 
 Result<Reported<MadeInvitation>> invite_at_desk(Desk& desk, const InviteInput& input) {
-  return invite(desk.folder(), desk.member(), input, Speaker(desk.language()));
+  const Speaker speaker(desk.language());
+  const bool is_account = !desk.actor().account.value.empty();
+  if (!is_account || input.role != "doctor") return invite(desk.folder(), desk.member(), input, speaker, is_account ? &desk : nullptr);
+  TRY_VOID(input.check(desk.folder(), speaker));
+  roles::InviteDoctor change{{Role::doctor, {input.name}, input.version}, input.days, input.doctor.profile};
+  if (const auto is_name = decode<Identity>(encode(change.doctor)); !is_name)
+    return failure("{0}: {1}", {input.name, Failure::of(is_name.error())});
+  if (const auto* const key = std::ranges::find(roles::profession_keys, input.doctor.profession); key != roles::profession_keys.end())
+    change.profession = static_cast<roles::Profession>(key - roles::profession_keys.begin());
+  Reported<MadeInvitation> report;
+  TRY(report.output.order, place_order(desk, change, report));
+  if (!report.output.order) return invite(desk.folder(), desk.member(), input, speaker);
+  report.output.identity = to_string(change.doctor);
+  report.output.expires = report.output.order->expires;
+  return report;
 }
 
 }  // namespace
+
+Result<Reported<MadeInvitation>> invite_approved_doctor(const Desk& desk, const roles::InviteDoctor& order) {
+  InviteInput input;
+  input.role = "doctor";
+  input.name = order.doctor.name.value;
+  input.version = order.doctor.version;
+  input.days = order.days;
+  input.doctor.profile = order.profile;
+  if (order.profession) input.doctor.profession = roles::profession_keys.at(static_cast<std::size_t>(*order.profession));
+  return invite(desk.folder(), desk.member(), input, Speaker(desk.language()));
+}
 
 Operation<Desk> invite_operation() {
   return operation(Effect::writes, "invite", "Create an invitation for a patient or a doctor",
@@ -466,8 +534,7 @@ void add_invitations(std::vector<Operation<Desk>>& table) {
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::writes, "readmit", "Readmit a patient who has lost their keys and come to the front desk",
-                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit)
-                      .open_to(LeastRole::clerk));
+                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
 }
 
 }  // namespace caduceus

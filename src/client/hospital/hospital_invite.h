@@ -5,6 +5,7 @@
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_directory.h"
 #include "client/hospital/invitation_lists.h"
+#include "client/hospital/order_client.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/representatives.h"
 #include "client/operation/operation.h"
@@ -35,16 +36,18 @@ struct MadeInvitation {
   Omittable<std::string> invitation, link;
   std::vector<NamesakeRow> namesakes;
   Omittable<RepresentativeOutput> representative{};
-  CADUCEUS_KEYS(MadeInvitation, token, identity, expires, invitation, link, namesakes, representative);
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(MadeInvitation, token, identity, expires, invitation, link, namesakes, representative, order);
 };
 
 // Gets an enrolment token from the authority, or after the hand-over from the hospital's own node, which gives miners and
 // new hospitals theirs, too. A doctor gets his licence with it, whose copy is kept among the others; a
 // patient's name is kept in the node's tables, whether the node runs or not. A hospital that is in no network yet gives
 // the token alone, for caduceus enrol. Errors: as the authority or the node refuses it; --out is there already; a name that cannot be
-// kept.
+// kept. With the desk of an `account`, a patient's code goes through the table of orders.
 [[nodiscard]] Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
-                                                      const Speaker& speaker);
+                                                      const Speaker& speaker, Desk* account = nullptr);
+[[nodiscard]] Result<Reported<MadeInvitation>> invite_approved_doctor(const Desk& desk, const roles::InviteDoctor& order);
 
 // The same as an operation.
 [[nodiscard]] Operation<Desk> invite_operation();

@@ -1,5 +1,6 @@
 #include "client/hospital/invitation_lists.h"
 
+#include "client/hospital/order_client.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
 #include "host/runtime/system.h"
@@ -25,7 +26,9 @@ struct UnusedInvitationRow {
   std::string known_as;  // a patient's, if the invitation gave one
   Time expires;
   bool expired = false;
-  CADUCEUS_KEYS(UnusedInvitationRow, identity, known_as, expires, expired);
+  std::string by{};  // the account that made it, while it is valid
+  bool waits = false;  // for approval
+  CADUCEUS_KEYS(UnusedInvitationRow, identity, known_as, expires, expired, by, waits);
 };
 struct UnusedInvitations {
   std::vector<UnusedInvitationRow> invitations;  // the newest first
@@ -40,17 +43,39 @@ Result<Reported<HospitalNamesakes>> show_namesakes(Desk& desk, const NamesakesIn
   return report;
 }
 
+// Listing the orders also ends the invitations of removed accounts.
+Result<std::map<Identity, roles::Order>> orders_by_newcomer(Desk& desk) {
+  std::map<Identity, roles::Order> found;
+  if (!desk.records().has_protocol_4(desk.self()).value_or(false)) return found;
+  for (const roles::OrderList list : {roles::OrderList::pending, roles::OrderList::codes}) {
+    TRY(const auto orders, all_orders(desk, {list}));
+    for (const auto& [order, title] : orders) {
+      if (const auto* const invitation = std::get_if<roles::InvitePatient>(&order.change)) {
+        found.insert_or_assign(invitation->newcomer, order);
+      } else if (list == roles::OrderList::codes) {
+        found.insert_or_assign(order.subject, order);
+      }
+    }
+  }
+  return found;
+}
+
 Result<Reported<UnusedInvitations>> show_invitations(Desk& desk, const NoInput& /*input*/) {
+  TRY(const auto orders, orders_by_newcomer(desk));
   TRY(auto pending, ConsoleClient(desk).list(roles::ListInvitations()));
   std::ranges::sort(pending, std::greater(), &roles::PendingInvitation::expires);
   Reported<UnusedInvitations> report;
   std::vector<std::vector<std::string>> lines;
   for (const roles::PendingInvitation& one : pending) {
-    const UnusedInvitationRow row{to_string(one.newcomer), one.name ? one.name->known_as.value : "", one.expires,
-                                  one.expires <= wall_clock()};
+    UnusedInvitationRow row{to_string(one.newcomer), one.name ? one.name->known_as.value : "", one.expires, one.expires <= wall_clock()};
+    if (const auto order = orders.find(one.newcomer); order != orders.end()) {
+      row.by = order->second.by.person();
+      row.waits = order->second.state == roles::OrderState::pending;
+    }
     report.output.invitations.push_back(row);
     lines.push_back({row.identity, one_line(row.known_as),
                      desk.say(row.expired ? Phrase::unused_expired : Phrase::unused_until, {to_text(row.expires)})});
+    if (!row.by.empty()) lines.back().back() += "  " + one_line(row.by);
   }
   report.say_in_columns(lines);
   if (lines.empty()) report.say(desk.say(Phrase::unused_none));

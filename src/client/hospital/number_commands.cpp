@@ -1,6 +1,7 @@
 // caduceus hospital numbers, bind-number, unbind-number, refused-merges and dismiss-merge.
 #include <algorithm>
 
+#include "client/hospital/order_client.h"
 #include "client/hospital/patient_numbers.h"
 #include "core/base/shown_text.h"
 #include "core/base/wording.h"
@@ -22,7 +23,8 @@ struct NumberedPatientRow {
 struct HospitalNumbers {
   std::vector<std::string> systems;  // the first spelling of each
   std::vector<NumberedPatientRow> patients;
-  CADUCEUS_KEYS(HospitalNumbers, systems, patients);
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(HospitalNumbers, systems, patients, order);
 };
 
 NumbersClient numbers_at(Desk& desk) { return {desk.records(), desk.self()}; }
@@ -106,6 +108,20 @@ Result<Reported<HospitalNumbers>> list_numbers(Desk& desk, const ListNumbersInpu
   return report_numbers(desk, all);
 }
 
+Result<Reported<HospitalNumbers>> change_numbers(Desk& desk, const auto& change) {
+  Report lines;
+  Omittable<OrderRow> order;
+  if (desk.actor().acts_alone()) {
+    TRY_VOID(numbers_at(desk).ask(change).and_then(changed_patient));
+  } else {
+    TRY(order, place_order(desk, change, lines));
+  }
+  TRY(Reported<HospitalNumbers> report, report_found_numbers(desk, {change.patient, {}}));
+  std::ranges::move(lines.shown, std::back_inserter(report.shown));
+  report.output.order = std::move(order);
+  return report;
+}
+
 struct BindNumberInput {
   std::string patient, number;
 
@@ -119,8 +135,7 @@ struct BindNumberInput {
 Result<Reported<HospitalNumbers>> bind_number_at_desk(Desk& desk, const BindNumberInput& input) {
   TRY(const Identity patient, whole_patient_id(desk, input.patient));
   TRY(const auto number, numbers_at(desk).number_in(input.number));
-  TRY_VOID(numbers_at(desk).bind(patient, number));
-  return report_found_numbers(desk, {patient, {}});
+  return change_numbers(desk, roles::BindNumber{patient, number});
 }
 
 struct UnbindNumberInput {
@@ -142,8 +157,7 @@ Result<Reported<HospitalNumbers>> unbind_number_at_desk(Desk& desk, const Unbind
   if (!input.is_all) {
     TRY(order.number, numbers_at(desk).number_in(input.number));
   }
-  TRY_VOID(numbers_at(desk).ask(order).and_then(changed_patient));
-  return report_found_numbers(desk, {order.patient, {}});
+  return change_numbers(desk, order);
 }
 
 struct RefusedMergeRow {

@@ -36,7 +36,7 @@ template <class Request>
 [[nodiscard]] Result<std::vector<std::pair<roles::Order, Text<0, 256>>>> all_orders(Desk& desk, roles::ListOrders question);
 
 // Hands a clerk's change to the node. Returns nothing if it was made at once, and else the order, which it adds to the
-// report's lines. An actor who acts alone sends the change itself, which nodes of every release take.
+// report's lines. The operator's commands send the change itself, which nodes of every release take.
 [[nodiscard]] Result<Omittable<OrderRow>> place_order(Desk& desk, roles::OrderedChange change, Report& report, SecretKey code = {});
 
 }  // namespace caduceus

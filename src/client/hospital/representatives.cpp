@@ -1,5 +1,6 @@
 #include "client/hospital/representatives.h"
 
+#include "client/hospital/order_client.h"
 #include "client/hospital/record_search.h"
 #include "host/runtime/system.h"
 
@@ -22,7 +23,8 @@ struct RepresentInput {
 struct RecordedRepresentative {
   std::string patient;
   std::optional<RepresentativeOutput> representative;
-  CADUCEUS_KEYS(RecordedRepresentative, patient, representative);
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(RecordedRepresentative, patient, representative, order);
 };
 
 Result<Reported<RecordedRepresentative>> represent(Desk& desk, const RepresentInput& input) {
@@ -31,9 +33,16 @@ Result<Reported<RecordedRepresentative>> represent(Desk& desk, const RepresentIn
   TRY(const roles::NamePatient entry, register_entry(desk.records(), desk.self(), input.patient, speaker));
   TRY(const auto appointment, input.representative.appointment(entry.name.born.value, wall_clock(), speaker));
   const roles::SetRepresentative order{entry.patient, appointment, input.is_mistake};
-  TRY(const auto recorded, ask_front_desk<roles::Representation>(desk.records(), desk.self(), order));
-  const auto shown = representative_output(recorded, wall_clock());
-  Reported report(RecordedRepresentative{to_string(entry.patient), shown});
+  Reported report(RecordedRepresentative{to_string(entry.patient), {}});
+  auto& shown = report.output.representative;
+  if (desk.actor().acts_alone()) {
+    TRY(const auto recorded, ask_front_desk<roles::Representation>(desk.records(), desk.self(), order));
+    shown = representative_output(recorded, wall_clock());
+  } else {
+    TRY(report.output.order, place_order(desk, order, report));
+    if (report.output.order) return report;
+    if (appointment) shown = representative_output(*appointment, desk.self());
+  }
   report.say(shown ? in_words(desk.language(), *shown) : desk.say(Phrase::acting_nobody));
   return report;
 }

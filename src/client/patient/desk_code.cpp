@@ -40,6 +40,7 @@ InvitationPreview shown_preview(const Identity& hospital, const KnownPreview& kn
     shown.name = one_line(preview.name->known_as.value);
     shown.born = one_line(preview.name->born.value);
   }
+  shown.waits = known && known->waits();
   shown.returning = preview.is_returning;
   if (preview.appointment) shown.representative = representative_output(*preview.appointment, hospital);
   return shown;
@@ -143,6 +144,7 @@ Result<Reported<InvitationPreview>> peek_invitation(std::string_view text, const
 
 Result<void> check_unspent(const StartInvitation& invitation, const Speaker& speaker) {
   const KnownPreview preview = fetch_preview(invitation, speaker).value_or(std::nullopt);
+  if (preview && preview->waits()) return speaker.refuse(Phrase::the_invitation, Reject::order_pending);
   if (!preview || preview->state == roles::CodeState::unused) return {};
   return speaker.refuse(Phrase::the_invitation, refusal_of_spent(preview->state));
 }

@@ -12,8 +12,9 @@ struct InvitationPreview {
   std::string hospital, hospital_name, telephone;
   std::string name, born;
   bool returning = false;
+  bool waits = false;  // for approval
   std::optional<RepresentativeOutput> representative;
-  CADUCEUS_KEYS(InvitationPreview, state, hospital, hospital_name, telephone, name, born, returning, representative);
+  CADUCEUS_KEYS(InvitationPreview, state, hospital, hospital_name, telephone, name, born, returning, waits, representative);
 };
 // Asks the hospital without any keys, and spends nothing. Errors: no patient's code; the hospital does not answer.
 [[nodiscard]] Result<Reported<InvitationPreview>> peek_invitation(std::string_view text, const Speaker& speaker);

@@ -30,6 +30,8 @@ struct CodePreview {
   static auto fields(auto& self, auto visit) {
     return visit(self.state, self.hospital, self.user, self.name, self.is_returning, self.appointment);
   }
+  // A code whose order is pending names no user. Released wallets would refuse a further member.
+  [[nodiscard]] bool waits() const { return user == Bytes32{}; }
 };
 
 // Says whether two register entries agree, in the name and in the birth date if both have one.

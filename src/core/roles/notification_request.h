@@ -6,9 +6,9 @@
 
 namespace caduceus::roles {
 
-// All that a notification says. The last two are the patient's own wish, and no depositor's.
-enum class NotificationKind : Byte { request, record, emergency, answer, test, code, card };
-constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::card; }
+// All that a notification says. `test` and `code` are the patient's own wish, and no depositor's.
+enum class NotificationKind : Byte { request, record, emergency, answer, test, code, card, order };
+constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::order; }
 
 using P256Point = ByteArray<65>;  // uncompressed
 

@@ -52,17 +52,24 @@ struct Order {
   Time made{}, expires{};
   OrderState state = OrderState::pending;
   bool needs_approval = true;  // an invitation that needs none is kept only to end with its account
+  bool may_wait = false;  // it takes effect at `due` without approval
+  bool is_restored = false;  // it comes from a backup
+  std::optional<Identity> namesake{};  // a linked patient whose results the number may take
   std::optional<PatientName> known_as{};  // when the order was made
   Bytes32 basis{};  // order_basis() at that time
   std::optional<std::uint64_t> notice{};  // the number of the patient's notice
+  std::optional<RecordPlace> notice_place{};
   std::optional<Time> due{};  // when a re-admission works without approval, or an approved erasure becomes final
   std::optional<Time> objected{};
   std::optional<StaffActor> decided_by{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.id, self.by, self.change, self.subject, self.made, self.expires, self.state, self.needs_approval, self.known_as,
-                 self.basis, self.notice, self.due, self.objected, self.decided_by);
+    return visit(self.id, self.by, self.change, self.subject, self.made, self.expires, self.state, self.needs_approval, self.may_wait,
+                 self.is_restored, self.namesake, self.known_as, self.basis, self.notice, self.notice_place, self.due, self.objected,
+                 self.decided_by);
   }
+  // Returns who gets the notice, and can object.
+  [[nodiscard]] const Identity& told() const { return namesake ? *namesake : subject; }
   [[nodiscard]] bool is_open() const { return state <= OrderState::approved; }
   [[nodiscard]] bool may_be_approved_by(const StaffActor& actor) const {
     return actor.acts_alone() || (actor.role == StaffRole::clerk && actor.account != by.account);

@@ -25,6 +25,8 @@ constexpr auto notification_texts = std::to_array<NotificationText>({
     {"test", "Notifications are working"_t, "This is the test that you asked for."_t},
     {"code", "Confirm your e-mail address"_t, "Enter this code in Caduceus: {0}. If you did not ask for it, ignore this message."_t},
     {"card", "Check your emergency card"_t, "Your last change of card or fingerprint was not completed. Open Caduceus to finish it."_t},
+    {"order", "A change to your records was requested"_t,
+     "A hospital's front desk has requested it. If you did not ask for it, open Caduceus now and object."_t},
 });
 
 const NotificationText& text_of(const roles::QueuedNotification& one) {

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/newcomer.h"
 #include "core/sup/custody.h"
+#include "host/records/record_orders.h"
 
 namespace caduceus {
 
@@ -273,6 +274,7 @@ void EnrolmentFront::on_frame(PeerId peer, Bytes frame) {
 }
 
 void EnrolmentFront::on(PeerId peer, const roles::AskCodePreview& ask) {
+  if (const auto kept = context_.step().get(roles::desk_codes, ask.locator)) settle_orders(context_, kept->newcomer);
   const roles::WriteSet step = context_.step();
   const auto code = step.get(roles::desk_codes, ask.locator);
   if (!code) return answer(peer, Refusal::of(Reject::token_unknown));
@@ -282,6 +284,7 @@ void EnrolmentFront::on(PeerId peer, const roles::AskCodePreview& ask) {
 
 void EnrolmentFront::on(PeerId peer, const roles::AskKeys& ask) {
   const Bytes32 name = token_name(ask.token);
+  settle_orders(context_, ask.registration.identity);
   const auto token = roles::token_for(context_.step(), name, ask.registration.identity);
   if (!token) return answer(peer, Refusal::of(token.error()));
   if (const auto code = roles::desk_code_of_newcomer(context_.step(), token->newcomer)) {

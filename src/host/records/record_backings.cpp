@@ -4,6 +4,7 @@
 
 #include "core/chain/sup_signing.h"
 #include "core/crypto/vault.h"
+#include "core/roles/hospital/invitations.h"
 
 namespace caduceus {
 
@@ -13,6 +14,7 @@ void RecordBackings::on(RecordCall call, const roles::BeginBacking& begin) {
   if (terms.doctor != call.caller || terms.hospital != context_.self()) return context_.refuse(call, Reject::caller_other);
   const Licence& licence = begin.licence.licence;
   if (licence.doctor != call.caller) return context_.refuse(call, Reject::request_licence);
+  if (roles::was_cancelled_since(context_.step(), call.caller, licence.issued)) return context_.refuse(call, Reject::invitation_cancelled);
   const Time now = context_.now();
   if (distance(now, terms.ts3) > life) return context_.refuse(call, Reject::request_time);
   roles::WriteSet step = context_.step();  // is dropped: only a completed request counts

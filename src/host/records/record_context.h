@@ -19,6 +19,7 @@
 #include "core/med/node.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/staff_actor.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 #include "core/sup/rules.h"
@@ -234,6 +235,13 @@ class RecordContext {
   void refuse(const RecordCall& call, Reject reason) { answer(call, Refusal::of(reason)); }
   [[nodiscard]] const AnswerCounts& answer_counts() const { return answer_counts_; }
 
+  // Says whether a member of staff still has the account under which they acted.
+  using AccountCheck = std::function<bool(const roles::StaffActor&)>;
+  void check_accounts_by(AccountCheck check) { account_check_ = std::move(check); }
+  [[nodiscard]] bool is_current_account(const roles::StaffActor& actor) const {
+    return actor.account.value.empty() || !account_check_ || account_check_(actor);
+  }
+
   // A doctor's or hospital's registered key. Reject::account_unknown.
   [[nodiscard]] Checked<VerificationKey> key_of(const Identity& identity);
   [[nodiscard]] Checked<roles::Party> party_of(const Identity& identity);
@@ -283,6 +291,7 @@ class RecordContext {
   LongValueReader long_values_{runtime_, records_};
   SealedTables tables_;
   std::function<void(const roles::WriteSet&)> watcher_;
+  AccountCheck account_check_;
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;
   KeyedQueue turns_;

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "host/records/record_orders.h"
 
 namespace caduceus {
 namespace {
@@ -58,8 +59,11 @@ void RecordFrontDesk::on(const RecordCall& call, roles::AskFrontDesk request) {
 }
 
 void RecordFrontDesk::on(RecordCall call, roles::Meet meet) {
+  settle_orders(context_, call.caller);
   const auto code = roles::desk_code_of_newcomer(context_.step(), call.caller);
-  if (!code || code->used_by == call.caller) return visits_.on(std::move(call), std::move(meet));
+  // After a restore, only the journal knows that the code was used.
+  const bool has_moved = code && code->is_cancelled && context_.step().get(roles::replaced_patients, code->patient) == call.caller;
+  if (!code || code->used_by == call.caller || has_moved) return visits_.on(std::move(call), std::move(meet));
   spend(call, roles::desk_code_locator(code->key), meet.hello, [this, meet](const RecordCall& mine) { visits_.on(mine, meet); });
 }
 
@@ -84,6 +88,7 @@ void RecordFrontDesk::serve(const RecordCall& call, const roles::AskNames& ask) 
 void RecordFrontDesk::spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then) {
   const auto code = context_.step().get(roles::desk_codes, locator);
   if (!code) return context_.refuse(call, Reject::token_unknown);
+  settle_orders(context_, code->newcomer);
   context_.run_exclusive(call, about_patient(code->patient),
                          [this, locator, hello, then](const RecordCall& mine) { spend_in_turn(mine, locator, hello, std::nullopt, then); });
 }

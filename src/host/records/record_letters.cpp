@@ -424,7 +424,7 @@ void RecordLetters::leave(const Identity& patient, Written written) {
   }
   const PeerId to = peer_of(at);
   if (!connected_.contains(to)) return;  // connected() sends them again.
-  const bool has_protocol_3 = connected_.at(to);
+  const std::uint32_t protocol = connected_.at(to);
   for (auto& [notice, letter] : written.letters) {
     if (!letter) {
       arrived(patient, {&notice, 1}, {});
@@ -432,7 +432,9 @@ void RecordLetters::leave(const Identity& patient, Written written) {
     }
     sent_.insert_or_assign(++last_request_, Sent{to, patient, notice});
     roles::Deposit deposit{*std::move(letter)};
-    if (has_protocol_3) deposit.notification.value = context_.step().get(roles::announced_notices, notice);
+    auto& kind = deposit.notification.value;
+    if (protocol >= 3) kind = context_.step().get(roles::announced_notices, notice);
+    if (protocol == 3 && kind > roles::NotificationKind::code) kind = roles::NotificationKind::record;
     context_.transport().send(to, frame_of(Channel::request, roles::NumberedRequest{last_request_, std::move(deposit)}));
   }
 }
@@ -453,8 +455,8 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   arrived(patient, done, std::move(step));
 }
 
-void RecordLetters::connected(PeerId hospital, bool has_protocol_3) {
-  if (!connected_.emplace(hospital, has_protocol_3).second) return;
+void RecordLetters::connected(PeerId hospital, std::uint32_t protocol) {
+  if (!connected_.emplace(hospital, protocol).second) return;
   for (auto& [patient, line] : lines_) {
     if (line.relay == hospitals_[hospital.value() - 1]) line.pause = 0;
   }

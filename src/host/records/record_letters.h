@@ -29,7 +29,7 @@ class RecordLetters {
   // long as a pairing.
   void send(roles::LogEntry entry);
   // Sends what waits for this hospital, which has answered the protocol probe.
-  void connected(PeerId hospital, bool has_protocol_3);
+  void connected(PeerId hospital, std::uint32_t protocol);
   void disconnected(PeerId hospital) { connected_.erase(hospital); }
   // Hears what another hospital answers to a Deposit that was sent there.
   void on_response(PeerId from, const roles::NumberedResponse& response);
@@ -88,7 +88,7 @@ class RecordLetters {
 
   RecordContext& context_;
   const std::vector<Identity>& hospitals_;
-  std::map<PeerId, bool> connected_;  // whether each has protocol 3
+  std::map<PeerId, std::uint32_t> connected_;  // with the protocol of each; 0 before protocol 3
   roles::MailLimits limits_;
   Bytes swept_;  // mailboxes before this place are without what is too old
   std::map<Identity, Line> lines_;

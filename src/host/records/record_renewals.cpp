@@ -1,6 +1,7 @@
 #include "host/records/record_renewals.h"
 
 #include "core/roles/hospital/hospital_renewals.h"
+#include "core/roles/hospital/invitations.h"
 
 namespace caduceus {
 
@@ -9,6 +10,7 @@ void serve_renewal(RecordContext& context, const RecordCall& call, const roles::
   if (context.chains().sup().is_revoked(context.self(), licence.doctor)) return context.refuse(call, Reject::doctor_revoked);
   roles::WriteSet step = context.step();
   step.put(roles::offered_licences, {licence.doctor, licence.device}, offer.licence);
+  roles::note_invited_again(step, licence.doctor);
   context.write(step, [&context, call] { context.answer(call, roles::Done{}); });
 }
 

@@ -42,6 +42,7 @@ Result<std::unique_ptr<RecordServer>> RecordServer::open(Runtime& runtime, const
                                                          std::vector<Identity> hospitals, store::Store& store, store::BlobStore& blobs,
                                                          ChainAccess& chains, const Options& options) {
   TRY(auto context, RecordContext::open(runtime, genesis, std::move(keys), store, blobs, chains));
+  context->check_accounts_by(options.is_current_account);
   return std::unique_ptr<RecordServer>(new RecordServer(std::move(context), std::move(hospitals), options));
 }
 
@@ -94,6 +95,7 @@ void RecordServer::start(Transport& transport) {
   directories_.start();
   endings_.start();
   front_desk_.start();
+  orders_.start();
   admin_.start();
   admin_.watch_erasures();
   letters_.start();
@@ -223,7 +225,8 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
   };
   // The operator has to look after a restored node, and other hospitals only bring something.
   const bool depends_on_rights = call.caller.role != Role::hospital || std::holds_alternative<roles::AskToHandOver>(request) ||
-                                 std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::EraseRecord>(request);
+                                 std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::EraseRecord>(request) ||
+                                 std::holds_alternative<roles::AskOrders>(request);
   return depends_on_rights ? endings_.when_applied(call, go_on) : go_on();
 }
 
@@ -231,6 +234,8 @@ void RecordServer::serve(RecordCall call, Decoded decoded) {
   roles::RecordRequest& request = decoded.request->request;
   const auto is_current = roles::check_not_replaced(context_->step(), call.caller, request, context_->now());
   if (!is_current) return context_->refuse(call, is_current.error());
+  if (std::holds_alternative<roles::AskNetwork>(request)) settle_orders(*context_, call.caller);  // a newcomer's first request
+  if (roles::is_uninvited(context_->step(), call.caller)) return context_->refuse(call, Reject::invitation_cancelled);
   if (front_desk_.shuts_out(call.caller, request)) return context_->refuse(call, Reject::representation_ended);
   if (!has_room_for(request)) return context_->refuse(call, Reject::hospital_busy);
   if (!decoded.access) return dispatch(std::move(call), std::move(request));
@@ -262,6 +267,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::AskFrontDesk& one) { front_desk_.on(call, std::move(one)); },
                  [&](const roles::AskNumbers& one) { front_desk_.on(call, one); },
+                 [&](roles::AskOrders& one) { orders_.on(call, std::move(one)); },
                  [&](roles::Meet& one) { front_desk_.on(std::move(call), std::move(one)); },
                  [&](const roles::ConfirmMeeting& one) { visits_.on(std::move(call), one); },
                  [&](const roles::StoreKeyslot& one) { visits_.on(std::move(call), one); },
@@ -341,7 +347,8 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 void RecordServer::hear(PeerId from, const Bytes& frame) {
   const auto response = decode<roles::NumberedResponse>(ByteView(frame).subspan(1));
   if (!response) return ban(from, std::string(explain(response.error())));
-  if (response->number == greeting_probe) letters_.connected(from, std::holds_alternative<roles::ProtocolNumber>(response->response));
+  const auto* const protocol = std::get_if<roles::ProtocolNumber>(&response->response);
+  if (response->number == greeting_probe) letters_.connected(from, protocol != nullptr ? protocol->number : 0);
   letters_.on_response(from, *response);
   front_.on_response(from, *response);
   level_.on_response(from, *response);

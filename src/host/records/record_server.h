@@ -20,6 +20,7 @@
 #include "host/records/record_history.h"
 #include "host/records/record_intake.h"
 #include "host/records/record_notifications.h"
+#include "host/records/record_orders.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
@@ -41,6 +42,7 @@ class RecordServer final : public TransportEvents {
     SuccessorTokens::Options successors{};
     ServiceSigners::Enrol enrol_signer{};  // without it the hospital takes no documents from patients
     roles::BackupLimits backups{};
+    RecordContext::AccountCheck is_current_account{};  // without it no account is ever removed
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
@@ -113,6 +115,7 @@ class RecordServer final : public TransportEvents {
   RecordStreams streams_;
   RecordVisits visits_;
   RecordFrontDesk front_desk_{*context_, endings_, visits_};
+  RecordOrders orders_{*context_, endings_, visits_, letters_};
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
   RecordHistory history_;

@@ -5,7 +5,9 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -25,7 +27,6 @@ struct ConsoleProgress {
 };
 
 constexpr Table<Byte, ConsoleProgress> console_progress{hospital_table::console_progress};
-constexpr Table<Identity, Time> pending_invitations{hospital_table::pending_invitations};
 
 class ConsoleService {
  public:
@@ -153,7 +154,7 @@ class ConsoleService {
   ConsolePage<Identity> on(const ListAuditedDoctors& list) { return audited_doctors(step_, list); }
   ReviewOutcome on(const ReviewEmergency& order) { return review_emergency(step_, order, ++progress_.revision, now_); }
   [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const {
-    return progress_.revision + error_report_revision(step_) + number_revision(step_);
+    return progress_.revision + error_report_revision(step_) + number_revision(step_) + order_revision(step_);
   }
 
   [[nodiscard]] ConsolePage<ListErrorReports::Row> on(const ListErrorReports& list) const { return list_error_reports(step_, list); }
@@ -171,6 +172,7 @@ class ConsoleService {
 
   Done on(const PendingInvitation& invitation) {
     step_.put(pending_invitations, invitation.newcomer, invitation.expires);
+    note_invited_again(step_, invitation.newcomer);
     ++progress_.revision;
     return {};
   }

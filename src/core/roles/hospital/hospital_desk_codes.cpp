@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -61,18 +62,27 @@ bool is_in_register(const WriteSet& step, const Identity& patient) {
   return (step.get(names_of_patients, patient) || step.has_under(visits, encode(patient))) && !step.get(replaced_patients, patient);
 }
 
+bool has_link_or_records(const WriteSet& step, const Identity& patient) {
+  const Bytes key = encode(patient);
+  return step.has_under(visits, key) || step.has_under(inherited_by_patient, key) || step.has_under(replaced_patients, key);
+}
+
+Checked<void> appoint_for_newcomer(WriteSet& step, const Identity& hospital, const Identity& newcomer, const Appointment& appointment,
+                                   Time now) {
+  if (appointment.until.value_or(now + 1) <= now) return reject(Reject::representation_none);
+  // The newcomer's keys are the representative's from the start, so no grant can be dated to before that.
+  const auto& [who, until, ends_at_majority] = appointment;
+  step.put(representations, newcomer, Representation{hospital, now, {{std::pair(Time(0), who)}}, until, ends_at_majority});
+  return {};
+}
+
 Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const KeepDeskCode& order, Time now) {
   const Bytes32 locator = desk_code_locator(order.key);
   if (step.get(desk_codes, locator)) return {};
   const DeskCode code{order.key.copy(), order.newcomer, order.patient, order.reason, order.expires};
   if (code.is_returning() && !is_in_register(step, code.patient)) return reject(Reject::patient_unregistered);
   if (code.is_returning() && (code.reason.value.empty() || code.reason.value == own_order)) return reject(Reject::readmission);
-  if (order.appointment) {
-    if (order.appointment->until.value_or(now + 1) <= now) return reject(Reject::representation_none);
-    // The newcomer's keys are the representative's from the start, so no grant can be dated to before that.
-    const auto& [who, until, ends_at_majority] = *order.appointment;
-    step.put(representations, code.newcomer, Representation{hospital, now, {{std::pair(Time(0), who)}}, until, ends_at_majority});
-  }
+  if (order.appointment) TRY_VOID(appoint_for_newcomer(step, hospital, code.newcomer, *order.appointment, now));
   forget_old_codes(step, locator, now);
   cancel_desk_code(step, code.patient);
   step.put(desk_codes, locator, code);
@@ -106,6 +116,7 @@ CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, co
     preview.state = code.used_by ? CodeState::used : CodeState::expired;
     return preview;
   }
+  if (check_order_of_code(step, code, code.newcomer, now) == reject(Reject::order_pending)) preview.user = {};
   preview.name = step.get(names_of_patients, code.patient);
   preview.is_returning = code.is_returning();
   preview.appointment = appointment_in_force(step, code.newcomer, now);
@@ -120,6 +131,7 @@ Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const Desk
   // A new patient who has enrolled in time may finish later.
   const bool is_late = code.expires <= now && (code.is_returning() || user != code.newcomer);
   if (is_late || code.is_cancelled) return reject(Reject::token_expired);
+  TRY_VOID(check_order_of_code(step, code, user, now));
   const bool is_renewed = user == code.patient && appointment_in_force(step, code.newcomer, now);
   if (has_representation_ended(step, user, now) && !is_renewed) return reject(Reject::representation_ended);
   if (user != code.patient) TRY_VOID(check_other_user(step, code, user, hello));

@@ -27,10 +27,15 @@ inline constexpr Table<Bytes32, DeskCode> desk_codes{hospital_table::desk_codes}
 
 // Says whether the patient has a name or a link here, and has not been replaced.
 [[nodiscard]] bool is_in_register(const WriteSet& step, const Identity& patient);
+// Says whether the identity has begun to link, has records that wait for it, or was replaced.
+[[nodiscard]] bool has_link_or_records(const WriteSet& step, const Identity& patient);
 
 // Keeps a code in place of an unused one for the same patient, and forgets a few old ones.
 // Errors: Reject::patient_unregistered; readmission without a reason; representation_none for an appointment that is over.
 [[nodiscard]] Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const KeepDeskCode& order, Time now);
+// Records the representative who comes with a newcomer's code. Errors: Reject::representation_none if the term is over.
+[[nodiscard]] Checked<void> appoint_for_newcomer(WriteSet& step, const Identity& hospital, const Identity& newcomer,
+                                                 const Appointment& appointment, Time now);
 // Cancels the unused code for this patient, if there is one.
 void cancel_desk_code(WriteSet& step, const Identity& patient);
 // Returns the code with which an empty app enrols under this identity.
@@ -42,7 +47,7 @@ void cancel_desk_code(WriteSet& step, const Identity& patient);
 
 // Checks that the user may spend the code, and returns the re-admission that has to be ordered with it. `hello` is that
 // of the user's key agreement. Errors: Reject::token_used, token_expired; code_other_person; representation_ended;
-// agreement_pinned if the user needs a code for a registered patient.
+// order_pending; agreement_pinned if the user needs a code for a registered patient.
 [[nodiscard]] Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
                                                               const std::optional<Hello>& hello, Time now);
 // Marks the code as used, and gives the user the name, numbers and representative that came with it. A repeat changes

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/invitations.h"
 #include "core/sup/endings.h"
 
 namespace caduceus::roles {
@@ -60,7 +61,7 @@ struct ErasuresRejected {
   static auto fields(auto& self, auto visit) { return visit(self.first, self.end); }
 };
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected>;
+                            ChoiceMade, ErasuresRejected, InvitationCancelled>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

@@ -1,5 +1,6 @@
 #include "core/roles/hospital/hospital_enrolment.h"
 
+#include "core/roles/hospital/invitations.h"
 #include "core/sup/custody.h"
 
 namespace caduceus::roles {
@@ -66,6 +67,7 @@ Checked<KeptToken> token_for(const WriteSet& step, const Bytes32& name, const Id
   auto token = step.get(kept_tokens, name);
   if (!token) return reject(Reject::token_unknown);
   if (token->newcomer != newcomer) return reject(Reject::token_identity);
+  if (was_cancelled_since(step, newcomer, Time(token->expires.value() - token_life))) return reject(Reject::invitation_cancelled);
   return *std::move(token);
 }
 

@@ -30,7 +30,7 @@ constexpr std::uint64_t token_afterlife = 90 * std::uint64_t{86'400'000};
 
 // Keeps a token, and forgets a few that are of no use any more. Returns when it expires.
 Time keep_token(WriteSet& step, const KeepToken& order, const Identity& account, Time now);
-// Errors: Reject::token_unknown, token_identity.
+// Errors: Reject::token_unknown, token_identity, invitation_cancelled.
 [[nodiscard]] Checked<KeptToken> token_for(const WriteSet& step, const Bytes32& name, const Identity& newcomer);
 
 // Says whether the front's word for the admission is committed, and the holders may be asked. Errors: Reject::token_used,

@@ -154,9 +154,9 @@ class PatientChannels {
   }
 
  private:
-  // The stored row has no pace for cards, so they share that of answers.
+  // The stored row has no pace for cards and orders, so they share that of answers.
   NotificationPace& pace(NotificationKind kind) {
-    return row_.paces.at(static_cast<std::size_t>(kind == NotificationKind::card ? NotificationKind::answer : kind));
+    return row_.paces.at(static_cast<std::size_t>(kind >= NotificationKind::card ? NotificationKind::answer : kind));
   }
 
   void settle_requests(NotificationState outcome) {

@@ -14,6 +14,7 @@ namespace {
 
 constexpr Table<RefusedMerge::Id, RefusedMerge> refused_merges{hospital_table::refused_merges};
 constexpr Table<Byte, ConsoleCursor> next_swept_merge{hospital_table::next_swept_merge};
+constexpr Table<Bytes32, Byte> unbound_numbers{hospital_table::unbound_numbers};  // by number_digest() of the value
 constexpr std::size_t holders_forgotten_at_once = 1000;
 
 // The table is asked first, since decoding a visit takes as long as a pairing.
@@ -158,6 +159,10 @@ class NumberService {
   NumberChange on(const UnbindNumber& order) {
     HeldNumbers held = table_.held_by(order.patient);
     const auto is_meant = [&](const MedicalRecordNumber& one) { return !order.number || one == table_.respelt(*order.number); };
+    const MedicalRecordNumbers before = held.all();
+    for (const MedicalRecordNumber& one : before.items) {
+      if (held.has_joined() && is_meant(one)) step_.put(unbound_numbers, number_digest(step_, encode(one.value)), Byte{0});
+    }
     if (std::erase_if(held.numbers.items, is_meant) + std::erase_if(held.former.items, is_meant) == 0) return {NumberOutcome::not_bound};
     store_numbers(step_, order.patient, held);
     if (held.all().items.empty()) forget_number_holders(step_, {order.patient});
@@ -187,7 +192,9 @@ class NumberService {
     std::vector<Identity> holders = table_.joined_after(0, holders_forgotten_at_once);
     if (holders.empty()) holders = table_.expired_at(Time(UINT64_MAX), holders_forgotten_at_once);
     forget_number_holders(step_, holders);
-    return holders.empty() && !step_.has_under(refused_merges, {});
+    ConsoleCursor more;
+    for (const auto& row : read_page(step_, unbound_numbers, {}, {}, more)) step_.erase(unbound_numbers, row.first);
+    return holders.empty() && more.value.empty() && !step_.has_under(refused_merges, {});
   }
 
  private:
@@ -291,6 +298,14 @@ NumberMatch match_person(const WriteSet& step, const clinical::Person& seen) {
 
 NumberChange bind_number(WriteSet& step, const Identity& patient, const MedicalRecordNumber& number, Time now) {
   return NumberService(step, now).on(BindNumber{patient, number});
+}
+
+NumberChange reserve_numbers(WriteSet& step, const ReserveNumbers& order, Time now) { return NumberService(step, now).on(order); }
+
+NumberChange unbind_number(WriteSet& step, const UnbindNumber& order, Time now) { return NumberService(step, now).on(order); }
+
+bool was_unbound(const WriteSet& step, const MedicalRecordNumber& number) {
+  return step.get(unbound_numbers, number_digest(step, encode(number.value))).has_value();
 }
 
 Bytes answer_numbers(WriteSet& step, const NumberQuestion& question, Time now, Rng& rng) {

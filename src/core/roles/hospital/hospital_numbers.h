@@ -13,6 +13,10 @@ namespace caduceus::roles {
 [[nodiscard]] NumberMatch match_person(const WriteSet& step, const clinical::Person& seen);
 
 [[nodiscard]] NumberChange bind_number(WriteSet& step, const Identity& patient, const MedicalRecordNumber& number, Time now);
+[[nodiscard]] NumberChange reserve_numbers(WriteSet& step, const ReserveNumbers& order, Time now);
+[[nodiscard]] NumberChange unbind_number(WriteSet& step, const UnbindNumber& order, Time now);
+// Says whether a number with this value was ever taken from a member.
+[[nodiscard]] bool was_unbound(const WriteSet& step, const MedicalRecordNumber& number);
 
 // Returns the encoded answer. The caller writes the step before it sends that.
 [[nodiscard]] Bytes answer_numbers(WriteSet& step, const NumberQuestion& question, Time now, Rng& rng);

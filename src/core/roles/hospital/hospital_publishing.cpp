@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/service_records.h"
 
 namespace caduceus::roles {
@@ -139,6 +140,7 @@ void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
   const std::uint32_t since_restore = by_time - std::min(by_time, step.get(batches_before_restore, Byte{2}).value_or(by_time));
   step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over + since_restore, by_time));
   step.put(batches_before_restore, Byte{2}, by_time);
+  cancel_restored_orders(step, now);
   set_restored(step, true);
 }
 

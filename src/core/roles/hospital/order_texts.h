@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/order_request.h"
+#include "core/roles/tables.h"
 
 namespace caduceus::roles {
 
@@ -14,6 +15,6 @@ enum class OrderKind : Byte { readmission, invitation, identity, bind_number, un
 
 // The patient's notice has both languages.
 constexpr std::string_view order_notice_title = "The front desk has requested a change / 服务台申请了一项变更";
-[[nodiscard]] std::string order_notice(const Order& order);
+[[nodiscard]] std::string order_notice(const WriteSet& step, const Order& order);
 
 }  // namespace caduceus::roles
