@@ -66,6 +66,10 @@ Result<roles::JoinedPage> NumbersClient::joined_since(std::uint64_t cursor, std:
   return ask(roles::ListJoined{cursor, static_cast<std::uint16_t>(std::min(most, roles::JoinedPage::most))});
 }
 
+Result<roles::NumberedPatient> NumbersClient::bind(const Identity& patient, const roles::MedicalRecordNumber& number) const {
+  return ask(roles::BindNumber{patient, number}).and_then(changed_patient);
+}
+
 Result<std::vector<std::string>> NumbersClient::systems() const {
   TRY(const roles::RecordResponse response, node_.exchange(roles::AskRegister{}));
   const auto* const known = std::get_if<roles::Register>(&response);

@@ -28,6 +28,9 @@ class NumbersClient {
   // moves to the end of the list.
   [[nodiscard]] Result<roles::JoinedPage> joined_since(std::uint64_t cursor, std::size_t most = roles::JoinedPage::most) const;
 
+  // Binds a number to a registered patient. Failure: its system is not declared, or it is another patient's.
+  [[nodiscard]] Result<roles::NumberedPatient> bind(const Identity& patient, const roles::MedicalRecordNumber& number) const;
+
   // Returns the hospital's declarations, as clinical::declared_system() takes them.
   [[nodiscard]] Result<std::vector<std::string>> systems() const;
   // Reads "SYSTEM|VALUE", or a value of the first declared system.

@@ -120,6 +120,7 @@ void RecordFrontDesk::serve(const RecordCall& call, const roles::SetRepresentati
 
 void RecordFrontDesk::serve(const RecordCall& call, const roles::AskOwnEntry& ask) {
   if (call.caller.role != Role::patient) return context_.refuse(call, Reject::caller_other);
+  settle_orders(context_, call.caller);  // this request follows a link, which the staff log should show at once
   if (!ask.held) return answer_own_entry(call);
   const auto signer = context_.key_of(ask.held->hospital);
   if (!signer) return context_.refuse(call, signer.error());

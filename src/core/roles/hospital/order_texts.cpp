@@ -74,18 +74,15 @@ class ChangeDescription {
   std::string text_;
 };
 
-// A namesake may be another person, and learns no detail. A record's title would outlast its erasure.
+// A record's title would outlast its erasure.
 std::string change_for_patient(const WriteSet& step, const Order& order, Language language) {
-  constexpr Wording second_entry =
-      "Give a medical record number to another entry, which has your date of birth and may be mistaken for yours."_t;
-  if (order.namesake) return std::string(second_entry.in(language));
   const auto* const erasure = std::get_if<EraseRecord>(&order.change);
   const auto record = erasure != nullptr ? step.get(held_records, erasure->htxm) : std::nullopt;
-  if (!record) return describe_change(order.change, language);
+  if (!record) return describe_to_patient(order, language);
   const std::array values{std::to_string(record->place.batch) + "." + std::to_string(record->place.index),
                           clinical::day_at(static_cast<clinical::Seconds>(record->terms.written.value() / 1000))};
   constexpr Wording which = "It is record {0} of {1}, which doctors cannot read meanwhile. Further records may be affected."_t;
-  return describe_change(order.change, language) + "\n" + fill_places(which.in(language), values);
+  return describe_to_patient(order, language) + "\n" + fill_places(which.in(language), values);
 }
 
 }  // namespace
@@ -107,6 +104,13 @@ std::string describe_change(const OrderedChange& change, Language language) {
   ChangeDescription description(language);
   std::visit(description, change);
   return description.text();
+}
+
+std::string describe_to_patient(const Order& order, Language language) {
+  constexpr Wording second_entry =
+      "Give a medical record number to another entry, which has your date of birth and may be mistaken for yours."_t;
+  if (order.namesake) return std::string(second_entry.in(language));
+  return describe_change(order.change, language);
 }
 
 std::string order_notice(const WriteSet& step, const Order& order) {

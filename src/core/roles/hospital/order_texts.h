@@ -12,6 +12,8 @@ enum class OrderKind : Byte { readmission, invitation, identity, bind_number, un
 
 // Returns a few sentences that name everything in the change, but not the patient.
 [[nodiscard]] std::string describe_change(const OrderedChange& change, Language language);
+// A namesake may be another person, and learns no detail.
+[[nodiscard]] std::string describe_to_patient(const Order& order, Language language);
 
 // The patient's notice has both languages.
 constexpr std::string_view order_notice_title = "The front desk has requested a change / 服务台申请了一项变更";
