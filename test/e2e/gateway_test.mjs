@@ -190,7 +190,7 @@ async function enrolWallets() {
 
 async function verifyWallets() {
   process.env.no_proxy = '*';
-  const verify = (server) => net.attempt('verify-wallet', `https://${at(server)}/wallet/#code`, '--ca', certificate, '--json');
+  const verify = (server) => net.attempt('verify-wallet', `https://${at(server)}/wallet/#code`, '--ca', certificate);
   for (const server of [gateway, proxy]) {
     const { out, err } = await verify(server);
     assert.equal(err, '');
