@@ -2,6 +2,7 @@
 include(ExternalProject)
 set(browser ${CMAKE_BINARY_DIR}/browser)
 set(WALLET_MODULE ${browser}/wallet.wasm)
+set(WALLET_LATER_MODULE ${browser}/later.wasm)
 # The module is the same with and without sanitizers, so their presets take the one that preset release builds.
 set(CADUCEUS_WALLET_BUILD ${browser} CACHE PATH "the folder in which the wallet's module is built")
 file(MAKE_DIRECTORY ${browser})
@@ -10,8 +11,9 @@ ExternalProject_Add(wallet_module
   CMAKE_ARGS --toolchain ${CMAKE_SOURCE_DIR}/src/browser/toolchain.cmake --no-warn-unused-cli -DCMAKE_C_FLAGS= -DCMAKE_CXX_FLAGS= -DCMAKE_EXE_LINKER_FLAGS=
              -DCADUCEUS_TOGETHER=${CADUCEUS_TOGETHER}
   BUILD_COMMAND ${CMAKE_COMMAND} --build . --target wallet
-        COMMAND ${CMAKE_COMMAND} -E copy_if_different ${CADUCEUS_WALLET_BUILD}/wallet.wasm ${CADUCEUS_WALLET_BUILD}/licences.txt ${browser}
-  BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "" STEP_TARGETS configure)
+        COMMAND ${CMAKE_COMMAND} -E copy_if_different ${CADUCEUS_WALLET_BUILD}/wallet.wasm ${CADUCEUS_WALLET_BUILD}/later.wasm
+                ${CADUCEUS_WALLET_BUILD}/licences.txt ${browser}
+  BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} ${WALLET_LATER_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "" STEP_TARGETS configure)
 
 # Its words lie beside it, a file a language.
 add_executable(write_words src/browser/write_words.cpp)

@@ -123,20 +123,28 @@ async function fhirDefinitions(out) {
   return `{"schema":${await readFile(schema)},"tables":${await readFile(tables)}}`;
 }
 
+// Returns the module's two parts. A custom section of the first is named after the hash of the second, so one hash covers both.
+async function partsOf(module) {
+  const [first, later] = await Promise.all([readFile(module), readFile(path.join(path.dirname(module), "later.wasm"))]);
+  const name = Buffer.from(sha256(later));
+  return { module, later, first: Buffer.concat([first, Buffer.of(0, name.length + 1, name.length), name]) };
+}
+
 // Adds to its face what makes the wallet an application of a phone. All its pages are kept for times without a network.
-async function buildWallet(module, values, definitions) {
+async function buildWallet({ module, first, later }, values, definitions) {
   const WALLET_MODULE = `wallet-${values.WALLET_HASH.slice(0, 16)}.wasm`;
+  const LATER_MODULE = `later_module-${sha256(later).slice(0, 16)}.wasm`;
   const beside = (name) => readFile(path.join(path.dirname(module), name));
   const [en, zh] = await Promise.all(["words-en.txt", "words-zh.txt"].map(beside));
   const WALLET_WORDS = { en: `en-${sha256(en).slice(0, 16)}.txt`, zh: `zh-${sha256(zh).slice(0, 16)}.txt` };
-  const worker = await workerOf("worker", { WALLET_MODULE, WALLET_WORDS });
+  const worker = await workerOf("worker", { WALLET_MODULE, LATER_MODULE, WALLET_WORDS });
   const WALLET_WORKER = `worker-${sha256(worker).slice(0, 16)}.js`;
   const texts = await textsOfWallet();
   const namesIn = (language) => texts[language].map((part, i) => `${i > 0 ? "later_" : ""}${language}-${sha256(part).slice(0, 16)}.json`);
   const WALLET_TEXTS = { en: namesIn("en"), zh: namesIn("zh") };
   const FHIR_DEFINITIONS = `fhir-${sha256(definitions).slice(0, 16)}.json`;
   const { files, forOffline } = await buildFace("wallet", { ...values, FHIR_DEFINITIONS, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
-  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...forOffline];
+  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, LATER_MODULE, WALLET_WORKER, ...forOffline];
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }, { src: "icon.png", type: "image/png", sizes: "512x512", purpose: "any maskable" }];
   const manifest = { name: "Caduceus", scope: "./", display: "standalone", theme_color: "#0d6354", icons };
   files.set("manifest.json", JSON.stringify({ ...manifest, start_url: "./" }));
@@ -147,18 +155,19 @@ async function buildWallet(module, values, definitions) {
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
   files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh).set(FHIR_DEFINITIONS, definitions);
   for (const language of ["en", "zh"]) WALLET_TEXTS[language].forEach((name, i) => files.set(name, texts[language][i]));
-  return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
+  return { files: files.set(WALLET_MODULE, first).set(LATER_MODULE, later).set(WALLET_WORKER, worker) };
 }
 
 async function main(out, module) {
-  const values = { WALLET_HASH: sha256(await readFile(module)) };
+  const parts = await partsOf(module);
+  const values = { WALLET_HASH: sha256(parts.first) };
   await mkdir(out, { recursive: true });
   const folders = (await readdir(path.join(here, "src"))).sort();
   const assets = [];
   for (const face of folders.filter((name) => existsSync(path.join(here, "src", name, "main.tsx")))) {
     await rm(path.join(out, face), { recursive: true, force: true }); // older scripts have other names
     await mkdir(path.join(out, face), { recursive: true });
-    const { files } = face === "wallet" ? await buildWallet(module, values, await fhirDefinitions(out)) : await buildFace(face, values);
+    const { files } = face === "wallet" ? await buildWallet(parts, values, await fhirDefinitions(out)) : await buildFace(face, values);
     for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
       await writeFile(path.join(out, face, name), contents);
       const type = binaryTypes[path.extname(name).slice(1)] ?? `${types[path.extname(name).slice(1)]}; charset=utf-8`;

@@ -13,6 +13,7 @@ find_program(CMAKE_C_COMPILER_LAUNCHER ccache)
 find_program(WASM_OPT wasm-opt REQUIRED)
 find_program(WASM_DIS wasm-dis REQUIRED)
 find_program(WASM_AS wasm-as REQUIRED)
+find_program(WASM_SPLIT wasm-split REQUIRED)
 find_program(NODE node REQUIRED)
 include_directories(${root}/src ${root})
 # Preset dev turns this off: each source is then compiled alone, and the module is neither optimised as a whole nor shrunk.
@@ -106,18 +107,28 @@ wallet_unit(linked client
   browser/ current_reading fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
-  # Function names would be most of the file that wasm-opt reads.
-  target_link_options(linked PRIVATE LINKER:--strip-all,--keep-section=target_features)
-  add_custom_command(OUTPUT wallet.wasm
+  target_link_options(linked PRIVATE LINKER:--strip-debug,--keep-section=name,--keep-section=target_features)
+  add_custom_command(OUTPUT wallet_unordered.wasm later_unordered.wasm
     COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
-            -o small.wasm
+            --print-function-map -o small.wasm > function_names.txt
     COMMAND ${WASM_DIS} small.wasm -o small.wat
-    COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs small.wat ordered.wat
-    COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ordered.wat -o wallet.wasm
-    DEPENDS linked order_functions.mjs VERBATIM)
+    COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/later_functions.mjs small.wat function_names.txt later_functions.txt
+    COMMAND ${WASM_SPLIT} small.wasm --split-funcs=@later_functions.txt -o1 wallet_unordered.wasm -o2 later_unordered.wasm
+    DEPENDS linked later_functions.mjs VERBATIM)
+  foreach(part wallet later)
+    add_custom_command(OUTPUT ${part}.wasm
+      COMMAND ${WASM_DIS} ${part}_unordered.wasm -o ${part}_unordered.wat
+      COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs ${part}_unordered.wat ${part}.wat
+      COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ${part}.wat -o ${part}.wasm
+      DEPENDS ${CMAKE_CURRENT_BINARY_DIR}/${part}_unordered.wasm order_functions.mjs VERBATIM)
+  endforeach()
 else()
-  add_custom_command(OUTPUT wallet.wasm COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:linked> wallet.wasm DEPENDS linked VERBATIM)
+  file(CONFIGURE OUTPUT empty.wat CONTENT "(module)")
+  add_custom_command(OUTPUT wallet.wasm later.wasm
+    COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:linked> wallet.wasm
+    COMMAND ${WASM_AS} empty.wat -o later.wasm
+    DEPENDS linked VERBATIM)
 endif()
-add_custom_target(wallet DEPENDS wallet.wasm)
+add_custom_target(wallet DEPENDS wallet.wasm later.wasm)
 
 add_subdirectory(${root}/test/browser test)

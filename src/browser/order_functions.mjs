@@ -62,6 +62,6 @@ function byLikeness(functions) {
 const module = readFileSync(process.argv[2], 'utf8');
 const [from, to] = [module.indexOf('\n (func '), module.lastIndexOf('\n )') + '\n )'.length];
 const functions = module.slice(from, to).split(/(?=\n \(func )/).map(parsed);
-const first = new Set(mostCalled(functions, shortIndices - module.match(/^ \(import /gm).length));
+const first = new Set(mostCalled(functions, Math.max(0, shortIndices - module.match(/^ \(import /gm).length)));
 const ordered = [...first, ...byLikeness(functions.filter((one) => !first.has(one)))];
 writeFileSync(process.argv[3], module.slice(0, from) + ordered.map(({ text }) => text).join('') + module.slice(to));

@@ -30,7 +30,7 @@ Assets read_assets() {
   for (const nlohmann::json& one : assets.index) {
     const auto text = [&](const char* key) -> std::string_view { return one.at(key).get_ref<const std::string&>(); };
     const auto bytes = [&](const char* key) { return all.substr(line + 1 + one.at(key)[0].get<std::size_t>(), one.at(key)[1]); };
-    if (text("type") == "application/wasm") assets.module_hash = text("tag");
+    if (text("type") == "application/wasm" && text("path").starts_with("/wallet-")) assets.module_hash = text("tag");
     assets.by_place.emplace(std::pair(text("face"), text("path")),
                             PageAsset{text("type"), text("tag"), bytes("plain"), bytes("gzip"), bytes("brotli")});
   }

@@ -11,7 +11,8 @@ export async function loadWalletCode(build) {
   const esbuild = createRequire(source)('esbuild');
   const made = await esbuild.build({ entryPoints: [fileURLToPath(source)], bundle: true, format: 'esm', write: false });
   const read = (name) => readFileSync(join(build, 'browser', name));
-  return { script: made.outputFiles[0].text, module: await WebAssembly.compile(read('wallet.wasm')), words: read('words-en.txt') };
+  const [module, later] = await Promise.all(['wallet.wasm', 'later.wasm'].map((name) => WebAssembly.compile(read(name))));
+  return { script: made.outputFiles[0].text, module, later, words: read('words-en.txt') };
 }
 
 export class Wallet {
@@ -58,7 +59,7 @@ if (!isMainThread) {
   globalThis.crypto ??= (await import('node:crypto')).webcrypto;
   const { instantiate } = await import(`data:text/javascript,${encodeURIComponent(workerData.script)}`);
   const ignore = () => {};
-  const call = instantiate(workerData.module, { read: ignore, append: ignore, rewrite: ignore }, ignore);
+  const call = instantiate(workerData.module, () => workerData.later, { read: ignore, append: ignore, rewrite: ignore }, ignore);
   call('words', workerData.words, Buffer.alloc(0), false);
   parentPort.on('message', ({ name, input, passphrase }) => {
     parentPort.postMessage({ outcome: call(name, Buffer.from(input), Buffer.from(passphrase), false) });

@@ -5,6 +5,7 @@ import { Fault, type Outcome } from "./messages.ts";
 
 interface Exports {
   memory: WebAssembly.Memory;
+  table: WebAssembly.Table;
   _initialize(): void;
   call(nameSize: number, inputSize: number, passphraseSize: number, language: number): void;
 }
@@ -26,7 +27,7 @@ function post(to: string, frame: Uint8Array<ArrayBuffer>, patience: number): Uin
 }
 
 // Returns the module's one function. After that has thrown, the instance is of no use.
-export function instantiate(module: WebAssembly.Module, log: Log, tell: (progress: string) => void) {
+export function instantiate(module: WebAssembly.Module, later: () => WebAssembly.Module, log: Log, tell: (progress: string) => void) {
   const ready: Uint8Array[] = []; // for the module to take
   let pieces: Blob[] = []; // the browser keeps them, on its disk if need be
   let answer = "";
@@ -73,7 +74,14 @@ export function instantiate(module: WebAssembly.Module, log: Log, tell: (progres
     fd_seek: noFile,
     fd_write: noFile,
   };
-  const exports = new WebAssembly.Instance(module, { worker, wasi_snapshot_preview1 }).exports as unknown as Exports;
+  // A placeholder is named after its slot in the table. Instantiating the later part replaces them all.
+  function callLater(slot: number, ...values: unknown[]): unknown {
+    new WebAssembly.Instance(later(), { primary });
+    return exports.table.get(slot)(...values);
+  }
+  const placeholder = new Proxy({}, { get: (_, slot) => callLater.bind(null, Number(slot)) });
+  const primary = new WebAssembly.Instance(module, { worker, wasi_snapshot_preview1, placeholder }).exports;
+  const exports = primary as unknown as Exports;
   exports._initialize();
 
   return (name: string, input: Uint8Array, passphrase: Uint8Array, isChinese: boolean): Outcome => {

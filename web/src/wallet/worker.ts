@@ -1,5 +1,6 @@
 // The worker that has one person's keys: it answers the page's calls, one after the other. When the module stops, as without memory
 // or storage, the next call gets a new instance, which has what the log has.
+import { laterModule, preloadLaterModule } from "./later_module.ts";
 import { Log, type LogFile } from "./log.ts";
 import { type Call, Fault, type Outcome, type Told } from "./messages.ts";
 import { instantiate } from "./module.ts";
@@ -41,6 +42,7 @@ function replaceAndClose(file: OpenFile, bytes: Uint8Array): void {
 const compiled = WebAssembly.compileStreaming(fetch(WALLET_MODULE)).catch((error: Error) => {
   throw new Fault(error instanceof WebAssembly.CompileError ? "no_simd" : "no_module");
 });
+const preloaded = compiled.then(preloadLaterModule, () => {});
 const files: OpenFile[] = [];
 
 // Files that the browser has removed take writes as before, and keep none.
@@ -94,8 +96,9 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
     replaceAndClose(await openFile(folder, name), bytesOf(input));
     return done;
   }
+  if (name === "open") await preloaded; // offline, not every browser gives a blocking request to the service worker
   const isNew = !instance;
-  instance ??= instantiate(module, new Log(...log), (progress) => tell({ progress }));
+  instance ??= instantiate(module, laterModule, new Log(...log), (progress) => tell({ progress }));
   if (isNew || spoken !== words) instance("words", (spoken = words), bytesOf(), isChinese);
   if (isNew && opens) instance("open", bytesOf(), opens, isChinese);
   const secret = bytesOf(passphrase);

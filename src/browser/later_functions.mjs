@@ -1,0 +1,21 @@
+// node later_functions.mjs MODULE.wat NAMES OUT: lists, for wasm-split, the functions that only interpret records. A new
+// patient has no records, so the first screens do not wait for that code. Any list gives a correct wallet: a call into the later
+// part loads it (web/src/wallet/later_module.ts).
+import { readFileSync, writeFileSync } from "node:fs";
+
+const entryPoints =
+  /^\d+:caduceus::(clinical::(entries_of|chart_of|view_of|propose|record_heading|ChartPresenter::shown)|fhir::[^:]*::Document::finish)\\28/;
+
+const [module, functionMap] = process.argv.slice(2, 4).map((file) => readFileSync(file, "utf8"));
+const [header, ...bodies] = module.split("\n (func ");
+const names = functionMap.trim().split("\n").slice(-bodies.length); // imports come first
+const numbersIn = (text, pattern) => Array.from(text.matchAll(pattern), ([, number]) => Number(number));
+
+const first = new Set();
+const reached = new Set(numbersIn(header.match(/^ \((elem|export) .*/gm).join(), /\$(\d+)/g));
+for (const one of reached) {
+  if (entryPoints.test(names[one])) continue;
+  first.add(one);
+  for (const callee of numbersIn(bodies[one], /call \$(\d+)/g)) reached.add(callee);
+}
+writeFileSync(process.argv[4], [...bodies.keys()].filter((one) => !first.has(one)).join("\n"));
