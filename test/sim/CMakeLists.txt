@@ -1,5 +1,5 @@
 # The simulator: whole clusters on simulated time, network and disks. caduceus-lab runs it; nothing of it is in `caduceus`.
-caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp med_cluster.cpp med_node.cpp roles_cheats.cpp
+caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp both_upgrade.cpp med_cluster.cpp med_node.cpp roles_cheats.cpp
   roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
@@ -17,6 +17,7 @@ caduceus_check(sim.sup.few_seeds COMMAND ${lab} sim sup --seeds 20)
 caduceus_check(sim.twins.few_scenarios COMMAND ${lab} sim twins --rounds 2)
 caduceus_check(sim.med.few_seeds COMMAND ${lab} sim med --seeds 3)
 caduceus_check(sim.both.few_seeds COMMAND ${lab} sim both --seeds 3)
+caduceus_check(sim.both.upgrade COMMAND ${lab} sim both --upgrade --seeds 3)
 caduceus_check(sim.roles.few_seeds COMMAND ${lab} sim roles --seeds 3)
 caduceus_check(sim.roles.custody.few_seeds COMMAND ${lab} sim roles --custody)
 caduceus_check(sim.consent.few_seeds COMMAND ${lab} sim consent --seeds 30)
@@ -51,6 +52,7 @@ many_seeds(sup.disasters sup --seeds 100 --faults loss,delay,partition,crash,tor
 many_seeds(med.seeds med --seeds 200)
 many_seeds(both.seeds both --seeds 60)
 many_seeds(both.comes_back_from_a_thousand_blocks both --cut-off 1000 --faults none --seeds 2)
+many_seeds(both.upgrades both --upgrade --seeds 30)
 many_seeds(both.crashes both --seeds 100 --faults crash,partition)
 many_seeds(both.flood both --seeds 6 --minutes 3 --faults flood,lying,partition)
 many_seeds(roles.seeds roles --seeds 200)

@@ -50,8 +50,10 @@ BothReport BothCluster::run() {
   if (setup_.faults.delay) on_the_way.slow_one_in = kernel_.between(5, 50);
   sup_network_.set(on_the_way);
   med_network_.set(on_the_way);
+  if (setup_.upgrades) upgrade_ = std::make_unique<BothUpgrade>(setup_.seed, setup_.hospitals);
   for (auto& node : nodes_) node->start();
   links_.connect();
+  if (upgrade_) upgrade();
   mine_next();
   if (setup_.faults.flood) {
     flood_ = std::make_unique<Flood>(setup_.seed);
@@ -274,7 +276,7 @@ void BothCluster::banned(const med::Banned& banned) {
 
 bool BothCluster::is_done() const {
   const med::Chain& chain = nodes_[setup_.hospitals - 1U]->chain();
-  if (chain.anchor().height() <= anchored_then_) return false;
+  if (chain.anchor().height() <= anchored_then_ || (upgrade_ && accumulated_ != chain.anchor().height())) return false;
   const MblockHash& tip = chain.best().hash;
   return std::ranges::all_of(nodes_, [&](const auto& node) {
     return !node->is_running() || !node->is_honest() || (node->chain().best().hash == tip && node->chain().anchor().hash == tip);

@@ -10,6 +10,7 @@
 #include "test/med_world.h"
 #include "test/sim/both_attackers.h"
 #include "test/sim/both_node.h"
+#include "test/sim/both_upgrade.h"
 #include "test/sim/kernel.h"
 #include "test/sim/med_node.h"
 #include "test/sim/setup.h"
@@ -85,6 +86,9 @@ class BothCluster {
   void traced(std::size_t receiver, std::size_t kind);
 
   void submit_everywhere(const VerifiedTransaction& transaction);
+  void upgrade();
+  // Has a hospital vote on the earlier blocks, or checks its accumulator. `blocks` are the final ones.
+  void complete_accumulator(const BothNode& hospital, std::span<const MblockHash> blocks);
   void begin_flood();
   void pour();
   void need_help();
@@ -122,6 +126,8 @@ class BothCluster {
   bool is_healed_ = false;
   Tick healed_;
   Height anchored_then_;  // the newest anchor at any honest node when all was healed; more has to be anchored
+  std::unique_ptr<BothUpgrade> upgrade_;
+  Height accumulated_;  // the newest anchor that a checked accumulator had
   std::unique_ptr<Flood> flood_;
   Tick flood_until_;
   std::vector<Emergency> emergencies_;

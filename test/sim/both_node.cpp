@@ -67,6 +67,7 @@ void BothNode::start_sup() {
   const sup::PoolLimits limits{.slots = simulated_pool, .signer_slots = simulated_pool};
   sup::SupTerms terms{cluster_.net_,       *cluster_.committee_,    cluster_.rules_, mblock_hash(cluster_.genesis_),
                       cluster_.anchoring_, cluster_.timing_.observe};
+  if (cluster_.upgrade_) terms.seats.founders = cluster_.upgrade_->seats();
   sup_->ledger = std::make_unique<BothLedger>(cluster_, std::move(terms), sup_->states, limits, lies_);
   const auto place = static_cast<sup::Place>(number_);
   sup::Membership me{cluster_.net_,   *cluster_.committee_, *cluster_.keys_[place], place,

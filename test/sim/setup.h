@@ -220,6 +220,7 @@ struct BothSetup {
   BothFaults faults;
   BothPlant plant = BothPlant::none;
   std::optional<Contest> contest;
+  bool upgrades = false;  // both_upgrade.h
 };
 BothSetup draw_both_setup(std::uint64_t seed);
 

@@ -89,6 +89,7 @@ struct BothOptions {
   std::optional<std::size_t> miners;
   std::optional<std::uint64_t> minutes;
   std::uint64_t cut_off = 0;
+  bool upgrades = false;
   std::string faults;
   std::string plant;
 };
@@ -99,6 +100,7 @@ BothSetup setup_of(const BothOptions& options, std::uint64_t seed) {
   if (options.hospitals) setup.hospitals = *options.hospitals;
   if (options.miners) setup.miners = *options.miners;
   if (options.minutes) setup.minutes = *options.minutes;
+  setup.upgrades = options.upgrades;
   setup.cut_off = options.cut_off;
   if (!options.faults.empty()) setup.faults = both_faults_named(options.faults).value_or(BothFaults{});
   setup.plant = both_plant_named(options.plant).value_or(BothPlant::none);
@@ -142,6 +144,7 @@ std::string command_for(const BothOptions& options, std::uint64_t seed) {
   if (options.hospitals) command += " --hospitals " + std::to_string(*options.hospitals);
   if (options.miners) command += " --miners " + std::to_string(*options.miners);
   if (options.minutes) command += " --minutes " + std::to_string(*options.minutes);
+  if (options.upgrades) command += " --upgrade";
   if (options.cut_off > 0) command += " --cut-off " + std::to_string(options.cut_off);
   if (!options.faults.empty()) command += " --faults " + options.faults;
   if (!options.plant.empty()) command += " --plant " + options.plant;
@@ -194,6 +197,7 @@ void add_sim_both(CLI::App& sim, int& status) {
   both.add_option("--cut-off", options->cut_off, "a hospital and the last miner are alone until both sides have so many blocks")
       ->type_name("N")
       ->check(CLI::Range(1, 100'000));
+  both.add_flag("--upgrade", options->upgrades, "the hospitals move to protocol level 4, and vote on the earlier blocks");
   both.add_option("--faults", options->faults, "none, or some of loss,delay,partition,outage,eclipse,selfish,lying,flood,crash")
       ->type_name("LIST")
       ->check([](const std::string& words) { return both_faults_named(words) ? std::string() : "no such fault in: " + words; });

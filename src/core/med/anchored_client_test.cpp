@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "test/med_light.h"
+#include "test/sup_world.h"
 
 namespace caduceus::med {
 namespace {
@@ -89,6 +90,21 @@ TEST_F(anchored_client, a_path_proves_only_its_own_block_under_a_valid_certifica
   EXPECT_EQ(client.places(ask, {&htxm, 1}, {{{place, place}}}).error().reason, "reply_kind");
   htxm[0] ^= 1U;
   EXPECT_EQ(found(good), "record_proof_other");
+}
+
+TEST_F(anchored_client, a_path_under_an_ended_committee_proves_nothing) {
+  ASSERT_EQ(found(with_path()), "final");
+  EpochEnd end{{{}, Height(7000), {}, {SeatAction::leave, TestEpochs::hospital(1)}}, {}};
+  end.proof.block.roots = closing_roots();
+  end.proof.block.body = body_hash(encode(end.closing));
+  trust.committees = {{net, TestEpochs(net).genesis.newest().seats, trust.committees.newest().committee}, 3};
+  ASSERT_TRUE(trust.committees.add_verified(end));
+  EXPECT_EQ(found(with_path()), "final");
+  EXPECT_EQ(loaded, HeaderList::most) << "headers have proved it";
+
+  place.header = node.chain[5] = with_record(4, 2000);
+  EXPECT_EQ(found(with_path()), "mblock_below_root") << "its stolen keys certify another tree";
+  EXPECT_EQ(found({{{place}}, hospitals.anchor(net, node.chain[6003], Height(6003))}), "not shown");
 }
 
 TEST_F(anchored_client, a_gap_in_a_nodes_certificates_costs_only_the_headers_across_it) {

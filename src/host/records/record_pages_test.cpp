@@ -71,9 +71,9 @@ TEST_F(OwnPagesTest, AWalletThatLoadsPagesStillGetsItsMail) {
 TEST_F(OwnPagesTest, SeveralFeedsLeaveRoomForOtherMessages) {
   visit();
   order_after({});
-  roles::WriteSet step = hospital().context().step();
-  step.put(roles::mail_accounts, patient(), {1, roles::MailLimits{}.bytes / 8 * 7, 0});
-  hospital().context().write(step, [] {});
+  stop();
+  change_tables([&](roles::WriteSet& step) { step.put(roles::mail_accounts, patient(), {1, roles::MailLimits{}.bytes / 8 * 7, 0}); });
+  start();
   const auto kept = keep({text(1), text(2)});
   erase(kept[1]);
   EXPECT_TRUE(until([&] { return letters_of<roles::ErasureReceipt>().size() == 1; }));
