@@ -32,7 +32,7 @@ export function Agent() {
           <div class="actions">
             <Button
               onPress={async () => {
-                await call("sync", {});
+                await call("sync", { page: true });
                 await again();
               }}
             >

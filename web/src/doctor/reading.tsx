@@ -7,6 +7,7 @@ import { hospitalName } from "../names.ts";
 import { Button, Details, Messages, Notice, Progress } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { RecordTitle } from "./names.tsx";
+import { isRedrawDue } from "./redraw.ts";
 
 interface Kept {
   reading?: ReceivedRows;
@@ -36,16 +37,13 @@ function change(key: string, to: Partial<Kept>): void {
   for (const watcher of watchers) watcher();
 }
 
-const cheapToDraw = 1000; // records
-
 type NextPage = () => Promise<Partial<PageProgress & ReceivedRows>>;
 
-// Takes a page from each source in turn, until none has more. The chart is drawn again whenever its records have doubled,
-// so all drawings together cost as much as two.
+// Takes a page from each source in turn, until none has more.
 export async function loadPages(key: string, sources: readonly NextPage[]): Promise<void> {
   const states = sources.map((next) => ({ next, has_more: true, loaded: 0, waiting: 0 }));
   const sum = (count: "loaded" | "waiting") => states.reduce((total, one) => total + one[count], 0);
-  let drawn = 0;
+  let drawn = { loaded: 0, time: 0 };
   change(key, { isAsking: true });
   try {
     for (;;) {
@@ -58,8 +56,9 @@ export async function loadPages(key: string, sources: readonly NextPage[]): Prom
       const loaded = sum("loaded");
       heldReports.add(key);
       change(key, { pages: { loaded, total: loaded + sum("waiting") } });
-      if (loaded < 2 * drawn && loaded > cheapToDraw) continue;
-      drawn = loaded;
+      const now = { loaded, time: performance.now() };
+      if (!isRedrawDue(drawn, now)) continue;
+      drawn = now;
       hear({ news: 0 });
     }
   } finally {

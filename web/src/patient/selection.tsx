@@ -32,8 +32,10 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
     const without = records.filter((one) => one.proposed && !chosen.has(one.record)).map((one) => one.record);
     return { records: [...chosen].join(",") || "none", without: without.join(","), "without-updates": lacking.length > 0 };
   };
+  const caution = records.find((one) => one.caution)?.caution;
   const fields = (
     <>
+      {caution && <Notice tone="warning">{caution}</Notice>}
       <RecordPicker
         of={records}
         hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}

@@ -108,8 +108,13 @@ function Freshness({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
       return say(as_of === null ? "hospital_silent" : follows.length > 0 ? "hospital_follows" : "hospital_fixed", known);
     });
   const retrieve = async () => {
-    const { troubles } = await call("refresh", { known: scope.patient, documents: true });
-    if (troubles.length > 0) throw new Error(troubles.join("\n"));
+    const all = new Set<string>();
+    for (let hasMore = true; hasMore; ) {
+      const { report, troubles } = await call("refresh", { known: scope.patient, documents: true, page: true });
+      for (const one of troubles) all.add(one);
+      hasMore = report.has_more;
+    }
+    if (all.size > 0) throw new Error([...all].join("\n"));
   };
   const changed = scope.newRecords?.size ?? 0;
   return (
