@@ -93,12 +93,12 @@ TEST_F(anchored_client, a_path_proves_only_its_own_block_under_a_valid_certifica
 }
 
 TEST_F(anchored_client, a_path_under_an_ended_committee_proves_nothing) {
-  ASSERT_EQ(found(with_path()), "final");
   EpochEnd end{{{}, Height(7000), {}, {SeatAction::leave, TestEpochs::hospital(1)}}, {}};
   end.proof.block.roots = closing_roots();
   end.proof.block.body = body_hash(encode(end.closing));
-  trust.committees = {{net, TestEpochs(net).genesis.newest().seats, trust.committees.newest().committee}, 3};
-  ASSERT_TRUE(trust.committees.add_verified(end));
+  CommitteeChain committees({net, TestEpochs(net).genesis.newest().seats, trust.committees.newest().committee}, 3);
+  ASSERT_TRUE(committees.add_verified(end));
+  client = AnchoredClient({committees, miner.parameters, miner.genesis}, node.chain[6000]);
   EXPECT_EQ(found(with_path()), "final");
   EXPECT_EQ(loaded, HeaderList::most) << "headers have proved it";
 
