@@ -39,6 +39,8 @@ caduceus_check(sim.consent.an_earlier_version_stays_withheld_after_a_restore COM
 caduceus_check(sim.consent.a_lost_correction_can_be_taken_back COMMAND ${lab} sim consent --seed 131)
 caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 1084)
 caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden COMMAND ${lab} sim consent --seed 500940)
+caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim consent --seed 8300069)
+caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
 
 # Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
 function(many_seeds name)
