@@ -55,8 +55,8 @@ async function startConfigured() {
   const [certificate, key] = [net.path('web.pem'), net.path('web.key')];
   await run('openssl', [...'req -x509 -newkey ed25519 -nodes -subj /CN=h1 -days 60'.split(' '), '-out', certificate, '-keyout', key]);
   const settings = `\ufeff${source('packaging/hospital.conf').replace('7009', metricsPort)}
-notify-from = records@hospital.example
-smtp = smtp://127.0.0.1
+    notify-from = records@hospital.example
+    smtp = smtp://${instance}
     recovery-backups-gib = 128
     mine = yes
     cpu-share = 1
@@ -121,7 +121,7 @@ async function checkMetrics() {
 
   const text = await scrape();
   assert.deepEqual(seriesIn(text), seriesIn(before), 'patients and records add no series');
-  const labels = /^(h[1-4]|ok|refused|unavailable|member|fhir|lab..1|written|repeated|not_member|unresolved|smtp:..127.0.0.1|sent|failed)$/;
+  const labels = /^(h[1-4]|ok|refused|unavailable|member|fhir|lab..1|written|repeated|not_member|unresolved|smtp:[/\d.:]+|sent|failed)$/;
   for (const [, value] of text.matchAll(/(?<!version)="([^"]*)"/g)) assert.match(value, labels);
   const linted = await run('promtool', ['check', 'metrics'], { input: text });
   assert.equal(linted.status, 0, linted.err);

@@ -263,7 +263,7 @@ Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
-  if (!desk.actor().acts_alone()) return order_erasure(desk, {htxm, std::move(reason)});
+  if (desk.actor().channel == roles::StaffChannel::portal) return order_erasure(desk, {htxm, std::move(reason)});
   TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
   const auto* const refusal = std::get_if<Refusal>(&response);
   if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind)) return desk.fail(Phrase::erasure_unconfirmed);

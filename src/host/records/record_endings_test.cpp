@@ -2,6 +2,7 @@
 #include "host/records/record_endings.h"
 
 #include "core/roles/grant_messages.h"
+#include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/patient_file.h"
@@ -105,6 +106,24 @@ TEST_F(RecordEndingsTest, ARevocationAndAnErasureOutlastARestore) {
   EXPECT_EQ(reading(granted_), name_of(Reject::grant_revoked));
   EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).erased.items, std::vector{hashes_[1]});
   EXPECT_EQ(reading(other), "");
+}
+
+TEST_F(RecordEndingsTest, AHiddenRecordGoesToNobodyAlsoAfterAReadmission) {
+  stop();
+  change_tables([&](roles::WriteSet& step) { EXPECT_TRUE(roles::hide_record(step, hashes_[0])); });
+  start();
+  EXPECT_EQ(reading(granted_), name_of(Reject::record_erased));
+  EXPECT_EQ(reading(granted_, {1, 2}), "");
+  EXPECT_EQ(refusal(hospital().identity(), roles::AskToHandOver{hashes_[0], 0}), name_of(Reject::record_hidden));
+  get<roles::Done>(hospital().identity(), roles::Readmit{patient(), patient(), {"passport shown"}});
+  visit();
+  const auto history = get<roles::History>(patient(), roles::AskHistory{});
+  for (const auto& one : history.records.items) {
+    const bool is_hidden = one.htxm == hashes_[0];
+    EXPECT_EQ(refusal(patient(), roles::AskOwn{one.place, {}}), is_hidden ? name_of(Reject::record_hidden) : "");
+    EXPECT_EQ(get<roles::MailList>(patient(), roles::AskLetters{{std::vector(1, one.htxm)}}).envelopes.items.empty(), is_hidden);
+  }
+  EXPECT_EQ(history.records.items.size(), 3U);
 }
 
 TEST_F(RecordEndingsTest, WithoutSupAnEndingHoldsAtOnceAndIsNotAcknowledged) {

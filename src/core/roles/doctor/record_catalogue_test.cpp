@@ -127,6 +127,26 @@ TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) 
   EXPECT_EQ(shown(), "") << "taking the first version back takes the lost one, too";
 }
 
+TEST_F(ReaderRows, a_hidden_record_keeps_its_copy_and_returns_under_every_right) {
+  const RightKey key = give_and_read({1});
+  CatalogueItem hidden = item(1);
+  hidden.is_hidden = true;
+  list(key, {hidden});
+  prune(writes, now);
+  EXPECT_TRUE(basis().records.at(0).is_hidden);
+  EXPECT_FALSE(basis().records.at(0).supplier);
+  list(give({1}), {item(1)}, true);
+  EXPECT_FALSE(basis().records.at(0).is_hidden);
+  EXPECT_EQ(shown(), "1+");
+}
+
+TEST_F(ReaderRows, a_record_returns_when_a_restore_rejects_its_erasure) {
+  const RightKey key = give_and_read({1});
+  list(key, {item(1, ItemState::erased)});
+  list(key, {item(1)}, true);
+  EXPECT_EQ(shown(), "1");
+}
+
 TEST_F(ReaderRows, a_lost_record_stays_until_it_is_taken_back) {
   const RightKey key = give_and_read({1, 2, 3});
   EXPECT_TRUE(list(key, {item(1)}, true));

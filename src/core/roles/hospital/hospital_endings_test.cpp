@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/repeated_erasures.h"
 #include "test/custody_steps.h"
 #include "test/own_certificates.h"
 
@@ -85,6 +86,26 @@ TEST_F(EndingsJournalTest, ARestoreRepeatsThePatientsLastChoices) {
   EXPECT_TRUE(roles::has_choice(restored, patient, {1}));
   EXPECT_FALSE(roles::has_choice(restored, patient, {2}));
   EXPECT_FALSE(journal.next_entries(restored, rng));
+}
+
+TEST_F(EndingsJournalTest, ARejectionCoversBackdatedErasuresAndBindsLaterRestores) {
+  Byte last = 0;
+  const auto erase_at = [&](std::uint64_t time) { end(roles::RecordErased{{++last}, Time(time)}); };
+  const auto repeated_in = [&](roles::WriteSet& step) {
+    while (!journal.replay(step, state(), 1, steps.time, rng).is_all) {
+    }
+    std::string all;
+    for (Byte i = 1; i <= last; ++i) all += step.get(roles::erased_records, {hospital.identity, TransactionHash{i}}) ? 'e' : '-';
+    return all;
+  };
+  for (const std::uint64_t time : {10U, 30U, 5U}) erase_at(time);
+  roles::WriteSet first(backup), later(backup);
+  EXPECT_FALSE(journal.replay(later, state(), 9, steps.time, rng, false).is_all) << "its SUP is still catching up";
+  first.put(roles::erasure_cutoff, Byte{0}, Time(20));
+  EXPECT_EQ(repeated_in(first), "e--");
+  ASSERT_TRUE(say(1, journal.next_entries(first, rng).value()));
+  erase_at(40);
+  EXPECT_EQ(repeated_in(later), "e--e");
 }
 
 TEST_F(EndingsJournalTest, ARestoreReadsOnlyWhatCameAfterItsBackup) {
