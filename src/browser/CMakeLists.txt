@@ -69,7 +69,7 @@ wallet_unit(core chains
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts retired_vaults patient_devices replication shared_tables
     packed_terms record_queue
-    author_reads consents grant_audit shared_records sharing_choices
+    author_reads earlier_logs consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
@@ -97,7 +97,7 @@ wallet_unit(linked client
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
-    author_logs consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
+    author_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
     error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

@@ -44,7 +44,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/author_logs.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
+          patient/author_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
@@ -58,7 +58,7 @@ caduceus_library(patient_client
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/staff_activity.cpp
-          patient/author_logs.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
+          patient/author_logs.cpp patient/earlier_keys.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
           patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
@@ -72,7 +72,7 @@ caduceus_library(doctor_client
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_chart.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/page_input.h doctor/index_reader.h
-          doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/catalogue_client.h
+          doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/renamed_patients.h doctor/readable_records.h doctor/catalogue_client.h
           doctor/hospital_watch.h doctor/doctor_renewals.h doctor/stored_copies.h doctor/record_copies.h doctor/reason_input.h
           doctor/grant_givers.h doctor/chart_coverage.h doctor/chart_refresh.h
           doctor/care_team.h doctor/older_hospital_client.h
@@ -84,7 +84,7 @@ caduceus_library(doctor_client
           doctor/case_numbers.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/index_reader.cpp
-          doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
+          doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/renamed_patients.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/catalogue_client.cpp doctor/chart_coverage.cpp doctor/chart_refresh.cpp
           doctor/care_team.cpp doctor/older_hospital_client.cpp
           doctor/doctor_renewals.cpp doctor/stored_copies.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp

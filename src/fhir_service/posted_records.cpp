@@ -67,6 +67,8 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
   for_patient.patient.known = to_string(patient);
   auto chart = find_chart(session, for_patient);
   if (!chart) return tl::unexpected(refusal_of(chart.error()));
+  // The token was checked for this id.
+  if (chart->patient() != patient) return tl::unexpected(refusal_of(session.refused(Phrase::the_request, Reject::patient_moved).value()));
   // No person has chosen the patient here, so a name alone recognises nobody.
   const auto by_number = [&, recognise = recogniser(session, *chart)](const clinical::Person& seen) {
     const clinical::Match match = recognise(seen);

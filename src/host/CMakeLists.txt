@@ -150,7 +150,7 @@ caduceus_library(records
           records/record_vault.h records/record_calls.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h records/record_orders.h
-          records/record_lookups.h records/directory_exchange.h records/record_notifications.h
+          records/record_lookups.h records/record_new_keys.h records/directory_exchange.h records/record_notifications.h
           records/record_replicas.h
           records/blob_changes.h records/blob_guard.h records/long_value_mover.h records/long_value_reader.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
@@ -161,7 +161,7 @@ caduceus_library(records
           records/record_streams.cpp records/record_vault.cpp records/record_calls.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
           records/record_front_desk.cpp records/record_orders.cpp
-          records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
+          records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/record_replicas.cpp
           records/blob_changes.cpp records/blob_guard.cpp records/long_value_mover.cpp records/long_value_reader.cpp

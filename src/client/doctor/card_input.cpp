@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "client/doctor/care_team.h"
+#include "client/doctor/renamed_patients.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/person.h"
@@ -43,7 +44,7 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   std::vector<roles::Card> found;
   std::ranges::copy_if(all, std::back_inserter(found), [&](const roles::Card& card) {
     const auto name = shown_name(view, card.patient.identity);
-    return name && clinical::is_same_name(*name, text);
+    return name && clinical::is_same_name(*name, text) && !is_former_entry(view, card.patient.identity, session.now());
   });
   if (!found.empty()) return found;
   std::string id = trimmed_id(text);
@@ -76,6 +77,16 @@ void CardInput::declare(const Command& command) {
 }
 
 Result<roles::Card> CardInput::read(const DoctorSession& session) const {
+  TRY(const roles::Card given, given_card(session));
+  return present_card(session.step(), given);
+}
+
+Result<Identity> CardInput::read_identity(const DoctorSession& session) const {
+  TRY(const Identity given, given_identity(session));
+  return chart_name_of(session.step(), given, session.now());
+}
+
+Result<roles::Card> CardInput::given_card(const DoctorSession& session) const {
   if (!card.empty()) return load<roles::Card>(card, "a patient's card");
   if (known.empty()) return session.fail(Phrase::whose_card);
   const std::vector<roles::Card> found = cards_of(session, known);
@@ -84,13 +95,13 @@ Result<roles::Card> CardInput::read(const DoctorSession& session) const {
   return found.front();
 }
 
-Result<Identity> CardInput::read_identity(const DoctorSession& session) const {
+Result<Identity> CardInput::given_identity(const DoctorSession& session) const {
   if (!known.empty()) {
     TRY(const auto found, only_patient(session, known, cards_of(session, known)));
     return found ? *found : parse_identity(session, known);
   }
   if (!card.empty() && !std::filesystem::exists(card)) return parse_identity(session, card.string());
-  TRY(const roles::Card hers, read(session));
+  TRY(const roles::Card hers, given_card(session));
   return hers.patient.identity;
 }
 

@@ -17,6 +17,9 @@ struct CardInput {
   [[nodiscard]] Result<roles::Card> read(const DoctorSession& session) const;
   // Returns who she is. In an emergency what is printed on the card will do, "patient:4f…#1", or the name in it.
   [[nodiscard]] Result<Identity> read_identity(const DoctorSession& session) const;
+  // Both of those follow a patient to new keys. These do not, since an emergency may need the earlier index.
+  [[nodiscard]] Result<roles::Card> given_card(const DoctorSession& session) const;
+  [[nodiscard]] Result<Identity> given_identity(const DoctorSession& session) const;
 };
 
 }  // namespace caduceus

@@ -1,5 +1,6 @@
 #include "client/doctor/care_team.h"
 
+#include "client/doctor/renamed_patients.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/patient_names.h"
 
@@ -62,9 +63,11 @@ RecordsClient::Call ask_team_patients(const DoctorSession& session, const std::o
 Result<void> take_team_patients(DoctorSession& session, RecordsClient::Call call) {
   roles::WriteSet step = session.step();
   std::map<Identity, Time> before = team_patients_at(step, Time(0));
+  std::vector<Identity> added;
   for (std::size_t page = 0; page < most_team_pages; ++page) {
     TRY(const auto listed, team_answer<roles::TeamPatients>(call));
     for (const roles::TeamPatient& one : listed.patients.items) {
+      if (!before.contains(one.patient) && !step.has_under(roles::doctor_patients, encode(one.patient))) added.push_back(one.patient);
       if (before[one.patient] != one.until) step.put(roles::care_team_patients, one.patient, one.until);
       roles::take_stated_name(step, one.patient, {one.name, one.born});
       before.erase(one.patient);
@@ -79,7 +82,9 @@ Result<void> take_team_patients(DoctorSession& session, RecordsClient::Call call
   }
   if (step.writes().empty()) return {};
   roles::agent::count_change(step);
-  return session.write(step);
+  TRY_VOID(session.write(step));
+  if (session.step().has_under(roles::doctor_patients, {})) follow_new_keys(session, added);
+  return {};
 }
 
 std::map<Identity, Time> team_patients_at(const roles::WriteSet& view, Time now) {

@@ -15,6 +15,11 @@ bool is_named_as_file(const std::string& title) {
   return has_ending && std::ranges::all_of(title.substr(dot + 1), [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); });
 }
 
+std::optional<Phrase> gap_of_new_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right) {
+  if (right.listing.refusal && right.listing.refusal->reason.value == name(Reject::patient_moved)) return Phrase::list_moved;
+  return hospital.has_unmoved() ? std::optional(Phrase::list_unmoved) : std::nullopt;
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
@@ -71,8 +76,9 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   };
   const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
-    const auto newer =
-        view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{}).newer;
+    const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
+    if (const auto gap = gap_of_new_keys(one, right)) add(one.hospital, "no_answer", {}, *gap);
+    const auto newer = right.newer;
     const Phrase answered = newer ? Phrase::list_answered : Phrase::list_answered_at;
     if (one.state == roles::ListState::answered)
       add(one.hospital, "answered", one.as_of, one.is_all ? answered : Phrase::list_cut, newer.value_or(0));

@@ -7,6 +7,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/referrals.h"
+#include "client/doctor/renamed_patients.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/roles/consent_request.h"
@@ -149,10 +150,9 @@ Result<void> post_request(DoctorSession& session, const Identity& patient, const
   return session.refused(Phrase::the_request, Reject::patient_moved);
 }
 
-Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input) {
-  TRY_VOID(check_question(session, input));
-  TRY(const roles::Card card, input.patient.read(session));
+Result<Reported<SentRequest>> ask_by_card(DoctorSession& session, const AskInput& input, const roles::Card& card) {
   const Identity& patient = card.patient.identity;
+  const bool is_new = !session.step().has_under(roles::doctor_patients, encode(patient));
   TRY(const Identity hospital, input.hospital.empty() ? Result<Identity>(card.relay) : session.hospital_named(trimmed_id(input.hospital)));
   std::optional<roles::Party> colleague;
   if (!input.colleague.empty()) {
@@ -169,7 +169,9 @@ Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input)
   const auto id = write_request(session, change, input, card, hospital, colleague);
   if (!id) return session.refused(Phrase::the_card, id.error());
   TRY_VOID(session.write(change));
-  TRY_VOID(post_request(session, patient, *id, report));
+  const Result<void> posted = post_request(session, patient, *id, report);
+  if (!posted || is_new) follow_new_keys(session, {&patient, 1});
+  TRY_VOID(posted);
   report.output = {to_hex(*id), to_string(patient), {}};
   report.say(session.say(Phrase::asked), report.output.question).say(session.say(Phrase::patient), report.output.patient);
   if (colleague) {
@@ -182,6 +184,15 @@ Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input)
     report.output.answer.emplace(std::move(answer));
   }
   return report;
+}
+
+Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input) {
+  TRY_VOID(check_question(session, input));
+  TRY(const roles::Card card, input.patient.read(session));
+  auto sent = ask_by_card(session, input, card);
+  const roles::Card present = present_card(session.step(), card);
+  if (sent || present.patient.identity == card.patient.identity) return sent;
+  return ask_by_card(session, input, present);
 }
 
 }  // namespace

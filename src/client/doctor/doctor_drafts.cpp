@@ -4,6 +4,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/readable_records.h"
+#include "client/doctor/renamed_patients.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/doctor_tables.h"
 
@@ -45,6 +46,8 @@ Result<Reported<NoOutput>> save_draft(DoctorSession& session, const DraftInput& 
   TRY(const Identity patient, input.patient.read_identity(session));
   const DraftKey key{patient, {input.form}};
   roles::WriteSet step = session.step();
+  const NameHistory history = name_history_of(step, patient);
+  for (const Identity& earlier : history.earlier.items) step.erase(doctor_drafts, {earlier, key.second});
   input.text.empty() ? step.erase(doctor_drafts, key) : step.put(doctor_drafts, key, {Bytes(input.text.begin(), input.text.end())});
   TRY_VOID(session.write(step));
   return {};
@@ -53,11 +56,17 @@ Result<Reported<NoOutput>> save_draft(DoctorSession& session, const DraftInput& 
 Result<Reported<DraftRows>> list_drafts(DoctorSession& session, const OfflineInput& /*input*/) {
   TRY_VOID(check_may_read(session));
   Reported<DraftRows> report;
+  std::vector<Identity> patients;
   session.step().for_each_under(doctor_drafts, {}, [&](const DraftKey& key, const auto& text) {
-    report.output.drafts.push_back({to_string(key.first), key.second.value, std::string(as_text(text.value))});
-    report.say(to_string(key.first) + " " + key.second.value, one_line(as_text(text.value)));
+    patients.push_back(key.first);
+    report.output.drafts.push_back({{}, key.second.value, std::string(as_text(text.value))});
     return true;
   });
+  for (std::size_t i = 0; i < patients.size(); ++i) {
+    DraftRow& row = report.output.drafts[i];
+    row.patient = to_string(chart_name_of(session.step(), patients[i], session.now()));
+    report.say(row.patient + " " + row.form, one_line(row.text));
+  }
   if (report.output.drafts.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
 }

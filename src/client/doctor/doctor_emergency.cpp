@@ -205,7 +205,7 @@ ScanComparison comparison_of(const MatchingReport& matching) {
 Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& session, const OpenInput& input) {
   if (input.card.empty()) {
     if (input.scan.paths.empty()) return session.fail(Phrase::card_or_scan);
-    TRY(Identity patient, input.patient.read_identity(session));
+    TRY(Identity patient, input.patient.given_identity(session));
     TRY(threshold::Scan scan, input.scan.read(session, finger::Use::open));
     return std::pair(std::move(patient), std::move(scan));
   }

@@ -147,7 +147,7 @@ Result<Reported<FoundPatients>> find_patient(DoctorSession& session, const FindI
 }
 
 Result<Reported<PatientLocks>> show_locks(DoctorSession& session, const CardInput& input) {
-  TRY(const Identity patient, input.read_identity(session));
+  TRY(const Identity patient, input.given_identity(session));
   HospitalWatch watch(session.chains());
   TRY(const auto locks, locks_of_patient(session, watch, patient));
   Reported report(PatientLocks{to_string(patient), lock_keys(locks)});

@@ -7,6 +7,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/known_patient.h"
+#include "client/doctor/renamed_patients.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/patient_index.h"
@@ -53,6 +54,7 @@ Result<Reported<MetPatients>> list_patients(DoctorSession& session, const Offlin
   std::map<Identity, Time> all = team_patients_at(view, session.now());
   for (const Identity& patient : roles::met_among(view, {})) all.try_emplace(patient);
   for (const auto& [patient, until] : all) {
+    if (is_former_entry(view, patient, session.now())) continue;
     MetPatient& row = report.output.patients.emplace_back(met_patient(view, patient));
     if (until != Time(0)) row.team_until = until;
     rows.push_back(patient_columns(session, row));
@@ -84,7 +86,7 @@ Result<Reported<MetPatient>> meet_patient(DoctorSession& session, const MeetInpu
     step.put(roles::patient_labels, patient, {{name}, {}, false});
   TRY_VOID(session.write(step));
   if (!input.is_offline) ask_register(session, patient);
-  Reported report(met_patient(session.step(), patient));
+  Reported report(met_patient(session.step(), chart_name_of(session.step(), patient, session.now())));
   report.say_in_columns({patient_columns(session, report.output)});
   return report;
 }

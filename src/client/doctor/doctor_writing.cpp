@@ -7,6 +7,7 @@
 #include "client/doctor/catalogue_client.h"
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
+#include "client/doctor/renamed_patients.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/med/state.h"
@@ -156,7 +157,7 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
   return {};
 }
 
-// A patient who has replaced their keys keeps their hospital numbers, so the old identity has to give them up.
+// A hospital before 0.3.0 does not name a patient's earlier identity, which has to give up its numbers.
 void release_moved_numbers(DoctorSession& session, const Identity& patient, std::span<const clinical::Person> subjects) {
   std::set<Identity> others;
   for (const clinical::Person& one : subjects)
@@ -204,14 +205,15 @@ void ChartInput::declare(const Command& command) {
 }
 
 Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const std::optional<TransactionHash>& replaced) {
-  TRY(const roles::Card card, input.patient.read(session));
-  const Identity& patient = card.patient.identity;
+  TRY(const roles::Card scanned, input.patient.given_card(session));
   const std::string given = one_line(input.patient_name);
   if (given.size() > 256) return session.fail(Phrase::text_too_long, {"--patient-name", "256"});
   // take_slot() will ask both chains.
   session.chains().sup().client().connect_ahead();
   session.med().connect_ahead(session.self().hospital());
-  ask_register(session, patient);
+  ask_register(session, scanned.patient.identity);
+  const roles::Card card = present_card(session.step(), scanned);
+  const Identity& patient = card.patient.identity;
   roles::WriteSet view = session.step();  // which is not written
   if (const auto good = roles::meet(view, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
   if (replaced) roles::forget_facts(view, patient, *replaced);
@@ -285,7 +287,7 @@ std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& p
 
 Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient, std::span<const RecordSource> sources,
                                                 Repeats repeats) {
-  const auto salt = roles::digest_salt(session.chains().member().table_key(), patient);
+  const auto salt = roles::digest_salt(session.chains().member().table_key(), name_history_of(session.step(), patient).first);
   std::vector<PlannedRecord> read;
   read.reserve(sources.size());
   for (const RecordSource& source : sources) {

@@ -79,6 +79,7 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
       if (!entry) continue;
       linked.emplace_back().hospital = hospitals[i];
       linked.back().token = std::move(entry->token);
+      if (entry->place == roles::unmoved_place) linked.back().set_unmoved();
       continue;
     }
     last_found_ = first + i - hospitals.size();

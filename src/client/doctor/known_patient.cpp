@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "client/doctor/renamed_patients.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/number_request.h"
@@ -75,10 +76,19 @@ std::string patient_id(const Identity& patient) {
   return patient.name.value + (patient.version == 1 ? "" : "." + std::to_string(patient.version));
 }
 
-bool ask_register(DoctorSession& session, const std::optional<Identity>& patient) {
-  const auto answer = session.hospitals().exchange(session.self().hospital(), roles::AskRegister{patient});
-  const auto* const known = answer ? std::get_if<roles::Register>(&*answer) : nullptr;
-  if (known == nullptr) return answer.has_value();
+bool ask_register(DoctorSession& session, std::optional<Identity> patient) {
+  std::vector<RecordsClient::Call> calls;
+  calls.push_back({session.self().hospital(), roles::AskRegister{patient}});
+  if (patient) calls.push_back(ask_person_names(session, *patient));
+  session.hospitals().exchange_each(calls);
+  if (patient) {
+    take_person_names(session, *patient, calls.back());
+    const Identity present = name_history_of(session.step(), *patient).present;
+    if (std::exchange(*patient, present) != present && calls.front().response)
+      calls.front().response = session.hospitals().exchange(session.self().hospital(), roles::AskRegister{present});
+  }
+  const auto* const known = calls.front().answer<roles::Register>();
+  if (known == nullptr) return calls.front().response.has_value();
   roles::WriteSet step = session.step();
   if (step.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{}) != known->systems)
     step.put(roles::named_systems, Byte{0}, known->systems);
@@ -103,7 +113,7 @@ std::vector<Person> subjects_in(const std::filesystem::path& file, const std::st
 std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Person& person) {
   std::set<Identity> all;
   const auto add_if_met = [&](const Identity& who) {
-    if (view.has_under(roles::doctor_patients, encode(who))) all.insert(who);
+    if (view.has_under(roles::doctor_patients, encode(who))) all.insert(name_history_of(view, who).present);
   };
   std::ranges::for_each(roles::identities_named_by(person), add_if_met);
   const std::vector<std::string> systems = named_systems_in(view);
@@ -144,6 +154,8 @@ ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patie
   Person& person = known.person;
   person.id = patient_id(patient);
   person.identifiers.push_back({std::string(network_system), certificate_name(patient), {}});
+  const NameHistory history = name_history_of(view, patient);
+  for (const Identity& one : history.earlier.items) person.identifiers.push_back({std::string(network_system), certificate_name(one), {}});
   person.birth_date = view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value;
   if (const auto name = view.get(roles::patient_names, patient)) person.names.push_back(name->value);
   const roles::PatientNumbers numbers = view.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{});

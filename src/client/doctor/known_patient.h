@@ -15,7 +15,7 @@ namespace caduceus {
 
 // Asks the doctor's hospital for its identifier systems, and for the name and birth date in its register. If it does not answer,
 // what it said before counts. Returns whether it answered.
-bool ask_register(DoctorSession& session, const std::optional<Identity>& patient);
+bool ask_register(DoctorSession& session, std::optional<Identity> patient);
 // Does that for every patient whom these people name, so that a number which the hospital has unbound finds nobody.
 void ask_register_about(DoctorSession& session, std::span<const clinical::Person> people);
 

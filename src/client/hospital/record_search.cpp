@@ -183,6 +183,9 @@ Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, cons
 
 Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& input) {
   TRY(auto found, chosen_patients(desk, input));
+  // A person has one entry. A former identity is found by its id.
+  if (input.ids.empty() && input.patient.empty())
+    std::erase_if(found.rows.items, [](const roles::FoundPatient& one) { return one.replaced_by.has_value(); });
   std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
   Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "client/patient/author_logs.h"
+#include "client/patient/earlier_keys.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_history.h"
@@ -101,6 +102,7 @@ void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vec
     if (binding) calls.push_back({log.hospital, *std::move(binding)});
     if (!pat::visit_at(step, log.hospital)) continue;
     calls.push_back(author_log_call(step, log.hospital));
+    calls.push_back(earlier_log_call(step, log.hospital));
     calls.push_back({log.hospital, roles::AskHistory{pat::cursor_at(step, log.hospital).after}});
   }
   wallet.hospitals().exchange_each(calls);
@@ -114,6 +116,7 @@ void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vec
     const auto read = std::holds_alternative<roles::AskConsent>(call.request) ? take_author_log(wallet, call) : Result<void>();
     if (!read) troubles.push_back(short_name(call.hospital) + ": " + wallet.say(read.error()));
   }
+  if (const auto read = read_earlier_logs(wallet, calls); !read) troubles.push_back(wallet.say(read.error()));
 }
 
 Result<void> verify_signers(Wallet& wallet) {

@@ -3,6 +3,7 @@
 
 #include "client/patient/access_logs.h"
 #include "client/patient/devices.h"
+#include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -133,7 +134,8 @@ struct PatientAccessesOutput {
   std::vector<PatientEmergencyRow> emergencies;  // all of them, the newest first
   bool complete = false;
   Omittable<std::optional<Time>> as_of;  // only offline
-  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of);
+  Omittable<EarlierKeysOutput> earlier_keys{};
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys);
 };
 
 PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
@@ -194,7 +196,7 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
-  const bool is_complete = !input.is_offline && troubles.empty();
+  const bool is_complete = !input.is_offline && troubles.empty() && pat::earlier_keys_of(wallet.step()).are_settled();
 
   std::vector<pat::Access> shown = pat::accesses_of(wallet.step());
   // Another device may have released the record, or have shared it again.
@@ -223,6 +225,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
                                       reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
+  report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {
     report.output.as_of.emplace(say_freshness(wallet, look_first(wallet, true), report));
   } else {

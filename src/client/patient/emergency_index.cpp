@@ -2,6 +2,7 @@
 
 #include <thread>
 
+#include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_choices.h"
 #include "client/patient/index_order.h"
 #include "client/patient/record_readings.h"
@@ -432,6 +433,8 @@ Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
 }
 
 Result<void> publish_slot(Wallet& wallet) {
+  // The first keyslot ends the card of earlier keys, so its index has to name what is still under them.
+  if (!wallet.step().has_under(pat::old_entries, {})) look_for_earlier_keys(wallet);
   TRY(IndexRound round, IndexRound::begin(wallet));
   TRY_VOID(round.switch_slot());
   return submit_calls(wallet);

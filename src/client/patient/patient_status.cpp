@@ -1,6 +1,7 @@
 // caduceus patient status: what the wallet has, what waits for her, and what she should do now.
 
 #include "client/directory/directory_operation.h"
+#include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_grants.h"
@@ -143,9 +144,10 @@ struct PatientStatusOutput {
   bool enrol_again = false;
   Flattened<OwnEntryOutput> entry{};
   std::optional<Time> as_of{};
+  Omittable<EarlierKeysOutput> earlier_keys{};
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of);
+                own_name, enrol_again, entry, as_of, earlier_keys);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -188,6 +190,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing))
       .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
+  report.output.earlier_keys = say_earlier_keys(wallet, report);
   report.output.entry = say_own_entry(wallet, report);
   if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);

@@ -6,6 +6,7 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/devices.h"
+#include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/error_reports.h"
@@ -252,6 +253,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
   compare_with_hospitals(wallet, options, synced);
   refresh_own_entries(wallet, options.asks_all, mail);
+  if (mail) refresh_earlier_logs(wallet, options.asks_all);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   if (mail) send_revocations(wallet, synced.troubles);
@@ -330,8 +332,9 @@ struct PatientSyncOutput {
   std::size_t records_waiting = 0;
   bool loading = false;  // the next round will bring more
   Omittable<std::uint64_t> rows_read{}, commits{};
+  Omittable<EarlierKeysOutput> earlier_keys{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits);
+                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits, earlier_keys);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -390,6 +393,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   report.output.standing = wallet.last_round.standing;
   report.output.replica = pat::replica_cursor_of(wallet.step()).number;
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
+  report.output.earlier_keys = say_earlier_keys(wallet, report);
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();
   if (input.has_statistics) {

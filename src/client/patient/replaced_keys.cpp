@@ -2,7 +2,8 @@
 
 #include "client/patient/access_logs.h"
 #include "client/patient/access_report.h"
-#include "client/patient/emergency_choices.h"
+#include "client/patient/earlier_keys.h"
+#include "client/patient/older_replacement.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
@@ -10,7 +11,6 @@
 #include "client/patient/sharing_offers.h"
 #include "client/patient/wallet_names.h"
 #include "core/base/sort_by.h"
-#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/patient_succession.h"
 
@@ -55,17 +55,6 @@ Result<bool> give_order(Wallet& old, Wallet& wallet, const Identity& hospital) {
   if (refusal == nullptr) return true;
   if (refusal->reason.value == name(Reject::visit_unknown)) return false;
   return RecordsClient::unexpected(hospital, *refusal);
-}
-
-// The old name's index leads to no record any more, so no doctor is to be led to it.
-Result<void> end_card_and_lookup(Wallet& old, const Identity& hospital) {
-  roles::WriteSet step = old.step();
-  if (!step.get(pat::emergency_setups, pat::only)) return {};
-  threshold::Locks none;
-  pat::cancel_cards(step, none);
-  pat::choose_handles(step, {}, {}, wall_clock());
-  TRY_VOID(old.commit(step));
-  return tell_choices_to(old, hospital);
 }
 
 // Empties the backup that the old code opens. A refusal does not hold up the replacement, which makes those keys useless.
@@ -140,7 +129,7 @@ class KeyReplacer {
     return wallet_.commit(step);
   }
 
-  // This is the last chance to read the audit log. A failure is reported, but must not leave a thief in.
+  // Only the old wallet can check the audit log against its grants. A failure is reported, but must not leave a thief in.
   void read_history(const Identity& hospital) {
     if (Synced ignored; is_linked(hospital) && !std::exchange(has_compared_, true))
       compare_with_hospitals(old_, {.asks_all = true}, ignored);
@@ -153,9 +142,9 @@ class KeyReplacer {
   }
 
   Result<void> replace_at(const Identity& hospital) {
-    TRY_VOID(old_.hospitals().has_protocol_3(hospital));
+    TRY(const bool is_current, old_.hospitals().has_protocol_4(hospital));
     wallet_.tell(wallet_.say(Phrase::replace_at, {wallet_.display_name(hospital)}));
-    TRY_VOID(end_card_and_lookup(old_, hospital));
+    if (!is_current) TRY_VOID(end_card_and_lookup(old_, hospital));
     read_history(hospital);
     TRY_VOID(end_recovery_code(old_, hospital));
     TRY(const bool has_records, give_order(old_, wallet_, hospital));
@@ -216,6 +205,7 @@ Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   TRY_VOID(follow_departures(old, report.troubles));
   TRY_VOID(follow_departures(wallet, report.troubles));
   TRY(const pat::KeyReplacement state, KeyReplacer(old, wallet).run(report.troubles));
+  look_for_earlier_keys(wallet);
   if (const auto synced = sync(wallet); !synced) report.troubles.push_back(wallet.say(synced.error()));
   const std::vector<std::string> moved = short_names_of(state.moved.items), waiting = short_names_of(state.waiting.items);
   report.add({"hospitals", "", moved}).add({"waiting", "", waiting});

@@ -126,10 +126,12 @@
   X(erasures_since_backup, "Records erased after this backup, as of {0}: {1}")                                                                                                         \
   X(erasures_advice, "To choose which erasures are not repeated, run caduceus hospital reject-erasures before you start the node.")                                                    \
   X(erasures_unknown, "The node will repeat the erasures made after this backup. They could not be listed: {0}")                                                                       \
-  X(erasures_too_late, "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                       \
+  X(erasures_too_late,                                                                                                                                                                 \
+    "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                                          \
   X(erasures_bad_time, "give --after as a date or a time, such as 2026-11-30T12:00:00Z")                                                                                               \
   X(erasures_rejected_from, "erasures rejected from")                                                                                                                                  \
-  X(warn_notifications, "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}")                                          \
+  X(warn_notifications,                                                                                                                                                                \
+    "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}")                                                              \
   X(notify_bad_helo, "give --smtp-helo a full host name, such as node.hospital.example")                                                                                               \
   X(erasure_unconfirmed,                                                                                                                                                               \
     "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                             \
@@ -273,6 +275,9 @@
     "the old and new wallets have the same identity, or belong to different networks: first create a new wallet with an invitation from any hospital")                                                        \
   X(replace_enrols, "Creating new keys…")                                                                                                                                                                     \
   X(replace_at, "Signing out the other devices at {0}…")                                                                                                                                                      \
+  X(earlier_waiting, "Your records and history at {0} are still under your old keys. Ask its front desk for a code.")                                                                                         \
+  X(earlier_unknown, "{0} has not confirmed your new keys. Records and history there may be missing.")                                                                                                        \
+  X(earlier_in_force, "Your old keys and card still work at other hospitals. Go to the hospital where you first signed up.")                                                                                  \
   X(replace_unread, "The last entries of your earlier access history at {0} could not be read. Its front desk can show them to you.")                                                                         \
   X(replace_nothing, "No hospital knows the old keys, so there is nothing to move. Continue with this new wallet.")                                                                                           \
   X(replace_done,                                                                                                                                                                                             \

@@ -215,7 +215,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"scan_kind", "the patient has not set up this way of opening their records, or has cancelled it: use another one"},
     {"code_mistyped", "the code has a mistake, or is incomplete: compare it character by character, or scan it"},
     {"card_cancelled",
-     "the patient has cancelled this card: look for a newer one, also on their phone's lock screen, or use a fingerprint"},
+     "the patient has cancelled this card: look for a newer one, also on their phone's lock screen, or use a fingerprint. The patient may have new keys: look them up by name or number, or phone their hospital"},
     {"card_pending",
      "this card is not active yet: try again in a few minutes, or use a fingerprint, or the previous card unless it was reported lost"},
     {"lookup_limit", "you or your hospital have used up today's searches for patients: ask a colleague, or use the patient's card"},

@@ -5,7 +5,7 @@ caduceus_library(roles
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
-          desk_notice.h directory_excerpt.h front_desk.h number_request.h order_request.h representation.h staff_actor.h staff_activity.h
+          desk_notice.h new_keys_request.h directory_excerpt.h front_desk.h number_request.h order_request.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
@@ -24,7 +24,8 @@ caduceus_library(hospital_roles
           hospital/authorship.h hospital/catalogues.h hospital/coverage.h hospital/file_analysis.h
           hospital/catalogue_chain.h hospital/file_ranking.h hospital/patient_file.h hospital/stamp_cache.h
           hospital/protocol_3_readers.h hospital/rights.h hospital/team_grants.h
-          hospital/register_search.h hospital/search_index.h hospital/staff_log.h
+          hospital/register_search.h hospital/search_index.h
+          hospital/earlier_log.h hospital/retired_names.h hospital/retirement_notices.h hospital/staff_log.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
           hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
@@ -40,7 +41,8 @@ caduceus_library(hospital_roles
           hospital/authorship.cpp hospital/catalogues.cpp hospital/coverage.cpp hospital/file_analysis.cpp
           hospital/catalogue_chain.cpp hospital/file_ranking.cpp hospital/patient_file.cpp hospital/stamp_cache.cpp
           hospital/protocol_3_readers.cpp hospital/rights.cpp hospital/team_grants.cpp
-          hospital/register_search.cpp hospital/search_index.cpp hospital/staff_log.cpp
+          hospital/register_search.cpp hospital/search_index.cpp
+          hospital/earlier_log.cpp hospital/retired_names.cpp hospital/retirement_notices.cpp hospital/staff_log.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
           hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
@@ -61,7 +63,7 @@ caduceus_library(doctor_roles
   USES roles)
 
 caduceus_library(patient_roles
-  HEADERS patient/patient.h patient/patient_succession.h patient/patient_news.h
+  HEADERS patient/patient.h patient/patient_succession.h patient/earlier_logs.h patient/patient_news.h
           patient/emergency_scan.h patient/patient_tables.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
@@ -69,7 +71,7 @@ caduceus_library(patient_roles
           patient/patient_error_reports.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
-  SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
+  SOURCES patient/patient.cpp patient/patient_succession.cpp patient/earlier_logs.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/author_reads.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp

@@ -50,6 +50,8 @@ struct EmergencyList {
 
 // No record has this place, since batches count from 1. Its factor gives the token of a hospital's list.
 constexpr RecordPlace list_place = catalogue_place;
+// A hospital's index entry has this number instead if records there may be under the patient's earlier keys.
+constexpr RecordPlace unmoved_place{0, 2};
 // Returns τ_A, which is bound to the keyslot as any τ_j is (R20).
 [[nodiscard]] SecretKey list_token(const InitialFactors& visit, const Bytes32& slot);
 [[nodiscard]] Bytes32 list_proof(const SecretKey& token, const EmergencyRequest& request);

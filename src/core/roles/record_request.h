@@ -313,6 +313,11 @@ struct AskConsent {
   Blob<1, 1'100'000> question;
   static auto fields(auto& self, auto visit) { return visit(self.question); }
 };
+// A NewKeysQuestion (new_keys_request.h), which says who may send it. Answered by EncodedAnswer.
+struct AskNewKeys {
+  Blob<1, 32'768> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
 struct EncodedAnswer {
   static constexpr std::size_t most_bytes = 4U << 20U;
 
@@ -335,7 +340,7 @@ struct RecordRequestKinds {
                    AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                    AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                    ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders>;
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

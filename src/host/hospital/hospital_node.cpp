@@ -108,6 +108,12 @@ std::vector<Bytes32> LocalChains::keyslots_of(const Identity& account) const {
   return found;
 }
 
+bool LocalChains::has_final_keyslot(const Identity& account) const {
+  const med::Chain& chain = med_.node().node().chain();
+  const auto stored = chain.state(chain.anchor().hash).stored(med::emr_index_name, med::index_record_key(account.name.value));
+  return stored && as_record<med::IndexRecord>(*stored).slot;
+}
+
 std::optional<Slot> LocalChains::newest_slot(const Identity& signer, std::uint8_t device, Epoch from) const {
   const med::Chain& chain = med_.node().node().chain();
   const med::State& state = chain.state(chain.best().hash);

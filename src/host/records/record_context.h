@@ -69,6 +69,7 @@ class ChainAccess {
   // Returns H(Keyslot) that MED names under a patient's account: the one after the newest block here, and the one before it for as long as no
   // final block has the new one. A patient without an index has none.
   [[nodiscard]] virtual std::vector<Bytes32> keyslots_of(const Identity& account) const = 0;
+  [[nodiscard]] virtual bool has_final_keyslot(const Identity& account) const { return !keyslots_of(account).empty(); }
   // Says where a call under this one's account and number is, which may be another call.
   [[nodiscard]] virtual Fate fate_of_number(const Call& call) const = 0;
   // Does med::Mempool::missing_calls() on the best branch here.

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_professions.h"
@@ -164,6 +165,9 @@ Checked<std::vector<roles::UploadedRecord>> RecordDeliveries::uploads_of(const I
 }
 
 void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
+  // A record for an earlier name goes where that name's records went, unless it arrived before they did.
+  if (!roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
+    delivery.patient = roles::file_name_of(context_.step(), delivery.patient);
   const Identity patient = delivery.patient;
   if (const auto own = context_.check_own_doctor(call.caller); !own)
     return context_.refuse(call, own.error());  // a stranger does not queue

@@ -41,7 +41,7 @@ void RecordHistory::on(RecordCall call, const roles::AskRegister& ask) {
   const auto allowed = call.caller == context_.self() ? Checked<void>() : context_.check_own_doctor(call.caller);
   if (!allowed) return context_.refuse(call, allowed.error());
   const roles::WriteSet step = context_.step();
-  const bool has_moved = call.caller.role == Role::doctor && ask.patient && roles::is_shut_out(step, *ask.patient, context_.now());
+  const bool has_moved = call.caller.role == Role::doctor && ask.patient && step.get(roles::replaced_patients, *ask.patient);
   if (has_moved) return context_.refuse(call, Reject::patient_moved);
   roles::Register known{step.get(roles::identifier_systems, Byte{0}).value_or(roles::IdentifierSystems{}), {}};
   if (const auto name = ask.patient ? step.get(roles::names_of_patients, *ask.patient) : std::nullopt) {

@@ -9,7 +9,7 @@ namespace {
 
 void log_and_answer(RecordContext& context, RecordLetters& letters, const RecordCall& call, const EmergencyRequest& request) {
   roles::WriteSet step = context.step();
-  auto answer = roles::look_up(step, request, context.now());
+  auto answer = roles::look_up(step, request, context.now(), std::bind_front(&ChainAccess::has_final_keyslot, &context.chains()));
   if (!answer) return context.refuse(call, answer.error());
   context.write(step, [&context, &letters, call, done = *std::move(answer)] {
     for (const roles::LogEntry& entry : done.entries) letters.send(entry);

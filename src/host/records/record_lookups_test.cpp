@@ -102,7 +102,7 @@ TEST_F(record_lookups, later_claims_to_a_name_neither_hide_the_patient_nor_cost_
     for (std::size_t i = 0; i < claims; ++i)
       roles::take_choices(filling, {Role::patient, {std::to_string(i)}, 1}, {0, Time(1), own_handle, other_handle}, Time(11));
     counted.tables.apply(filling);
-    const roles::Candidates candidates = roles::look_up(step, lookup(lee_, own_handle).request, chains_.now).value().candidates;
+    const roles::Candidates candidates = roles::look_up(step, lookup(lee_, own_handle).request, chains_.now, {}).value().candidates;
     EXPECT_EQ(candidates.patients.items.front(), patient());
     EXPECT_FALSE(candidates.are_all);
     return counted.rows;

@@ -93,6 +93,7 @@ void RecordServer::start(Transport& transport) {
   context_->start(transport);
   level_.start();
   directories_.start();
+  new_keys_.start();
   endings_.start();
   front_desk_.start();
   orders_.start();
@@ -154,6 +155,7 @@ void RecordServer::on_down(PeerId peer) {
     letters_.disconnected(peer);
     level_.disconnected(peer);
     directories_.disconnected(peer);
+    new_keys_.disconnected(caller->second->identity);
   }
   callers_.erase(caller);
 }
@@ -311,6 +313,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
                  [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
+                 [&](const roles::AskNewKeys& one) { new_keys_.on(call, one); },
                  [&](const roles::AskSuccessor& one) { successors_.on(call, one); },
                  [&](roles::AskIssuer& one) { front_.on(std::move(call), std::move(one)); },
 
@@ -353,6 +356,7 @@ void RecordServer::hear(PeerId from, const Bytes& frame) {
   front_.on_response(from, *response);
   level_.on_response(from, *response);
   directories_.on_response(from, *response);
+  new_keys_.on_response(from, hospitals_.at(from.value() - 1), *response);
 }
 
 }  // namespace caduceus

@@ -19,6 +19,7 @@
 #include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
 #include "host/records/record_intake.h"
+#include "host/records/record_new_keys.h"
 #include "host/records/record_notifications.h"
 #include "host/records/record_orders.h"
 #include "host/records/record_publisher.h"
@@ -114,6 +115,7 @@ class RecordServer final : public TransportEvents {
   RecordNotifications notifications_;
   RecordStreams streams_;
   RecordVisits visits_;
+  RecordNewKeys new_keys_{*context_, endings_};
   RecordFrontDesk front_desk_{*context_, endings_, visits_};
   RecordOrders orders_{*context_, endings_, visits_, letters_};
   RecordDeliveries deliveries_;

@@ -230,6 +230,9 @@ Checked<void> RecordComparisons::check(const Identity& caller, Attempt& attempt)
   TRY(attempt.view, emergency_view(context_, caller, request));
   TRY_VOID(roles::check_opening(step, context_.self(), request, attempt.view));
   TRY(attempt.shares, context_.shares());
+  const auto ended =
+      roles::ended_access_of(step, request.scope.patient, std::bind_front(&ChainAccess::has_final_keyslot, &context_.chains()));
+  if (ended.card && threshold::lock_in(request.scope.nonce).kind == threshold::ScanKind::card) return reject(Reject::card_cancelled);
   TRY_VOID(roles::check_guess(step, attempt.begin, attempt.shares->custody.vault(), slots_.named(request.scope.patient)));
   return check_room(request);
 }

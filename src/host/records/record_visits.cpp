@@ -167,7 +167,8 @@ void RecordVisits::end_unknown_name(const RecordCall& call, const roles::Readmit
         const bool is_wanted = step.get(roles::wanted_records, order.patient) == order.before;
         const bool is_new = !step.get(roles::replaced_patients, order.before);
         if ((is_signed || call.is_registered) && is_wanted && is_new && roles::check_own_order(step, order, context_.now())) {
-          roles::replace_name(step, order.before, order.patient, context_.now());
+          roles::replace_name(step, order.before, order.patient, context_.now(), true);
+          if (signer) step.put(roles::med_accounts, order.before, *signer);
           roles::queue_ending(step, roles::NameReplaced{order.before, order.patient});
         }
         // This refusal tells the wallet that there are no records to move.

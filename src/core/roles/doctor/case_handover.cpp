@@ -50,6 +50,9 @@ Checked<HandedEmergency> hand_over(WriteSet& step, const DoctorSelf& self, const
     const CaseHospital* const linked = opened.find(hospital);
     handed.hospitals.items.emplace_back(hospital,
                                         linked != nullptr ? handover_token(linked->token, chain.original, to) : SecretKey(rng.bytes<32>()));
+    if (linked == nullptr || !linked->has_unmoved()) continue;
+    if (!handed.unmoved.value) handed.unmoved.value.emplace();
+    handed.unmoved.value->items.push_back(hospital);
   }
   const SealedHandover sealed{seal_to(to, colleague.sealing, handed_emergency_use, encode_secret(handed).expose(), rng)};
   send_letter(step, self, colleague, sealed, now, rng);
@@ -91,6 +94,7 @@ EmergencyCase begin_handed_case(WriteSet& step, const DoctorSelf& self, const Ha
   for (const auto& [hospital, token] : handed.hospitals.items) {
     hospitals.emplace_back().hospital = hospital;
     hospitals.back().token = token.copy();
+    if (handed.unmoved.value && std::ranges::count(handed.unmoved.value->items, hospital) > 0) hospitals.back().set_unmoved();
   }
   return opened;
 }

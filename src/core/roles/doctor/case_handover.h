@@ -16,9 +16,10 @@ struct HandedEmergency {
   CaseOrigin origin{};
   // All hospitals of the emergency, with τ′. Where the sender has no token it is random, so that hospital stays a gap.
   List<std::pair<Identity, SecretKey>, 1024> hospitals{};
+  Tail<List<Identity, 1024>> unmoved{};  // those with CaseHospital::has_unmoved(), if any
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.from, self.patient, self.patient_name, self.reason, self.origin, self.hospitals);
+    return visit(self.from, self.patient, self.patient_name, self.reason, self.origin, self.hospitals, self.unmoved);
   }
 };
 // The hand-overs that wait to be accepted, by handover_id().

@@ -34,8 +34,11 @@ struct CaseHospital {
   bool is_all = true;
   // Only earlier releases filled these.
   CaseList<RecordPlace> newer;
-  CaseList<RecordPlace> documents;
+  CaseList<RecordPlace> documents;  // now at most unmoved_place
 
+  // Says whether records there may be under the patient's earlier keys.
+  [[nodiscard]] bool has_unmoved() const { return documents.items == std::vector{unmoved_place}; }
+  void set_unmoved() { documents.items = {unmoved_place}; }
   static auto fields(auto& self, auto visit) {
     return visit(self.hospital, self.token, self.state, self.as_of, self.is_all, self.newer, self.documents);
   }

@@ -25,6 +25,7 @@
   X(101, named_systems, backed_up)                                                      \
   X(102, registered_births, backed_up)                                                  \
   X(124, registered_numbers, backed_up)                                                 \
+  X(125, name_histories, backed_up)                                                     \
   X(142, known_dismissal, backed_up)                                                    \
   X(170, sent_referrals, backed_up)                                                     \
   X(192, announced_requests, backed_up)                                                 \

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/repeated_erasures.h"
+#include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
 namespace {
@@ -51,6 +52,11 @@ struct EndingRepeater {
   void operator()(const ChoiceMade& ending) const {
     for (const Identity& name : {ending.patient, present_name(step, ending.patient)})
       static_cast<void>(keep_exclusion(step, name, ending.choice));
+  }
+
+  // The notice is read again, and brings the rest.
+  void operator()(const NameRetired& ending) const {
+    if (!retirement_of(step, ending.before)) retire_name(step, ending.before, {ending.successor, hospital.identity});
   }
 
   void operator()(const AgreementReplaced& ending) const {

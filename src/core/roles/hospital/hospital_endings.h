@@ -28,6 +28,8 @@ struct NameReplaced {
 
   static auto fields(auto& self, auto visit) { return visit(self.before, self.successor); }
 };
+// Another hospital has retired a name whose records are still here.
+struct NameRetired : NameReplaced {};
 // The patient was re-admitted under the same name.
 struct AgreementReplaced {
   Identity patient;
@@ -61,7 +63,7 @@ struct ErasuresRejected {
   static auto fields(auto& self, auto visit) { return visit(self.first, self.end); }
 };
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected, InvitationCancelled>;
+                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -34,13 +35,19 @@ Checked<void> count_lookup(WriteSet& step, const Identity& by, std::uint32_t mos
   return {};
 }
 
-Candidates candidates_for(const WriteSet& step, const Identity& sought) {
+Candidates candidates_for(const WriteSet& step, const Identity& sought, const HasKeyslot& has_keyslot) {
+  constexpr std::size_t most_read = 8 * Candidates::most;
   Candidates found;
+  std::vector<Identity>& all = found.patients.items;
   step.for_each_under(findable, encode(sought), [&](const Findable& one, Byte /*nothing*/) {
-    found.are_all = found.patients.items.size() < Candidates::most;
-    if (found.are_all) found.patients.items.push_back(one.patient);
-    return found.are_all;
+    all.push_back(one.patient);
+    return all.size() < most_read;
   });
+  found.are_all = all.size() < most_read;
+  std::erase_if(all, [&](const Identity& one) { return ended_access_of(step, one, has_keyslot).lookup; });
+  found.are_all = found.are_all && all.size() <= Candidates::most;
+  all.resize(std::min(all.size(), Candidates::most));
+  std::ranges::stable_partition(all, [&](const Identity& one) { return !retirement_of(step, one) && !step.get(replaced_patients, one); });
   return found;
 }
 
@@ -67,12 +74,12 @@ void take_choices(WriteSet& step, const Identity& patient, const EmergencyChoice
   step.put(emergency_choices, patient, after);
 }
 
-Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now) {
+Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now, const HasKeyslot& has_keyslot) {
   if (request.kind != EmergencyKind::open || !is_lookup(request.scope)) return reject(Reject::emergency_kind);
   if (auto before = step.get(answered_lookups, request.htxu)) return AnsweredLookup{*std::move(before), {}};
   TRY_VOID(count_lookup(step, request.licence.licence.doctor, most_lookups_of_doctor, now));
   TRY_VOID(count_lookup(step, request.licence.licence.hospital, most_lookups_of_backer, now));
-  AnsweredLookup answer{candidates_for(step, request.scope.patient), {}};
+  AnsweredLookup answer{candidates_for(step, request.scope.patient, has_keyslot), {}};
   for (const Identity& patient : answer.candidates.patients.items) {
     answer.entries.push_back(AccessLog(step).add(patient, request, now));
     announce(step, {patient, NewAccess{answer.entries.back().number}}, NotificationKind::emergency);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/access_log.h"
+#include "core/roles/hospital/retired_names.h"
 #include "core/roles/lookup.h"
 
 namespace caduceus::roles {
@@ -22,6 +23,6 @@ struct AnsweredLookup {
 // Counts and logs a lookup, whether or not it finds anybody. The same tx_ur gets the same answer again. The step is to be
 // durable before the answer leaves. REQUIRES: check_committed() and verify_opening() have passed.
 // Errors: Reject::emergency_kind, lookup_limit.
-[[nodiscard]] Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now);
+[[nodiscard]] Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now, const HasKeyslot& has_keyslot);
 
 }  // namespace caduceus::roles

@@ -1,6 +1,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_tables.h"
@@ -230,10 +231,11 @@ void end_notifications(WriteSet& step, const Identity& patient) {
   step.erase(notified_patients, patient);
 }
 
-void raise_notification(WriteSet& step, const Identity& depositor, const Identity& patient, NotificationKind kind, Time now) {
+void raise_notification(WriteSet& step, const Identity& depositor, Identity patient, NotificationKind kind, Time now) {
   const bool is_request = kind == NotificationKind::request;
   if (kind == NotificationKind::test || kind == NotificationKind::code || depositor.role != (is_request ? Role::doctor : Role::hospital))
     return;
+  if (kind == NotificationKind::emergency) patient = present_name(step, patient);
   if (!step.get(notified_patients, patient)) return;
   if (has_representation_ended(step, patient, now)) return end_notifications(step, patient);
   PatientChannels channels(step, patient);

@@ -21,7 +21,7 @@ void announce(WriteSet& step, const Notice& notice, NotificationKind kind);
 void end_notifications(WriteSet& step, const Identity& patient);
 
 // Queues the notifications of a deposit. Ignores a kind that is not this depositor's to give.
-void raise_notification(WriteSet& step, const Identity& depositor, const Identity& patient, NotificationKind kind, Time now);
+void raise_notification(WriteSet& step, const Identity& depositor, Identity patient, NotificationKind kind, Time now);
 [[nodiscard]] NotificationState notification_state(const WriteSet& step, const Identity& doctor, const Identity& patient);
 
 struct NotificationKey {

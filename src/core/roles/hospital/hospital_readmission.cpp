@@ -4,6 +4,7 @@
 
 #include "core/roles/desk_notice.h"
 #include "core/roles/hospital/console_page.h"
+#include "core/roles/hospital/earlier_log.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_endings.h"
@@ -16,6 +17,7 @@
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/retirement_notices.h"
 #include "core/roles/hospital/rights.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/hospital/team_grants.h"
@@ -137,6 +139,7 @@ void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, 
       counts.bytes += held->size;
     });
   } else if (had_place) {
+    if (held->patient != patient) step.put(former_places, {held->patient, held->place}, htxm);
     release_record(step, *held);
   }
   held->patient = patient;
@@ -193,6 +196,8 @@ Checked<void> check_own_order(const WriteSet& step, const Readmit& order, Time n
                       (there->reason.value != own_order || there->until + pause > now + readmission_life);
   const auto replaced = step.get(replaced_patients, order.before);
   const bool is_own = order.patient != order.before && order.reason.value == own_order && !step.get(replaced_patients, order.patient);
+  const std::vector<Identity> successors = successors_of(step, order.before);
+  if (retirement_of(step, order.patient) || (!successors.empty() && successors.back() != order.patient)) return reject(Reject::readmission);
   return is_own && !yields && replaced.value_or(order.patient) == order.patient ? Checked<void>() : reject(Reject::readmission);
 }
 
@@ -258,7 +263,9 @@ bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now) {
 }
 
 bool is_shut_out(const WriteSet& step, const Identity& patient, Time now) {
-  return step.get(replaced_patients, patient) && !awaits_new_visit(step, patient, now) && others_before(step, patient, now).empty();
+  if (!step.get(replaced_patients, patient) && !retirement_of(step, patient)) return false;
+  const auto is_by_desk = [&](const Identity& one) { return step.get(readmissions, one).value().reason.value != own_order; };
+  return !awaits_new_visit(step, patient, now) && std::ranges::none_of(others_before(step, patient, now), is_by_desk);
 }
 
 Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now) {
@@ -273,6 +280,9 @@ Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now) 
 Checked<Reply> take_meeting(WriteSet& step, const Meet& meet, std::optional<Responder> fresh) {
   const Identity& patient = meet.card.patient.identity;
   const auto pinned = step.get(visits, patient);
+  // A thief must not take away the hospital's right to retire the name by choosing another mailbox host.
+  if (pinned && pinned->card.relay == meet.hello.responder && meet.card.relay != pinned->card.relay)
+    step.put(home_cards, patient, pinned->card);
   if (!pinned || !pinned->agreement.is_active() || pinned->agreement.receive(meet.hello)) {
     return roles::meet(step, meet, std::move(fresh));
   }
@@ -327,7 +337,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     queue_ending(step, AgreementReplaced{patient, agreement_hash(visit_of(step, patient).value())});
     step.erase(ended_agreements, patient);
     erase_readmission(step, patient);
-    step.erase(replaced_patients, patient);
+    record_move(step, {patient, patient}, now);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
@@ -335,12 +345,15 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     if (loads_pages(step, one)) set_loads_pages(step, patient, true);
     end_grants(step, one);
     end_notifications(step, one);
-    if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
+    const bool is_own = step.get(readmissions, one).value().reason.value == own_order;
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
-    pass_entry_on(step, one, patient, step.get(readmissions, one).value().reason.value != own_order, now);
+    pass_entry_on(step, one, patient, !is_own, now);
     erase_readmission(step, one);
-    set_successor(step, one, patient);
     step.erase(wanted_records, patient);
+    if (step.get(replaced_patients, one) == patient) continue;
+    queue_ending(step, NameReplaced{one, patient});
+    // After a restore, the order is only the journal's.
+    record_move(step, {one, patient, is_own && !step.get(ended_agreements, one)}, now);
   }
   step.put(visits, patient, visit);
   bind_reserved_numbers(step, patient, now);
@@ -371,7 +384,7 @@ void end_agreement(WriteSet& step, const Identity& patient) {
   erase_readmission(step, patient);
 }
 
-void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now) {
+void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now, bool is_own) {
   constexpr Time never(UINT64_MAX / 2);
   if (step.get(replaced_patients, before) == successor) return;
   // The records that were on their way to the old name follow it.
@@ -382,7 +395,7 @@ void replace_name(WriteSet& step, const Identity& before, const Identity& succes
     end_agreement(step, one);
     if (one != successor) put_readmission(step, one, Readmission{successor, {std::string(own_order)}, never, {}});
   }
-  set_successor(step, before, successor);
+  record_move(step, {before, successor, is_own}, now);
   if (!owners.empty()) bring_waiting_records(step, successor, now);
 }
 

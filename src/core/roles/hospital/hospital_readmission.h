@@ -62,7 +62,7 @@ void give_desk_notice(WriteSet& step, const Identity& hospital, const Identity& 
 // Says whether her wallet is to begin its visit anew, as at a hospital that does not know her.
 [[nodiscard]] bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now);
 
-// Says whether a name was replaced, and the front desk has not ordered that it gets its records back.
+// Says whether a name was replaced or retired, and the front desk has not ordered that it gets its records back.
 [[nodiscard]] bool is_shut_out(const WriteSet& step, const Identity& patient, Time now);
 
 // Does what is_first_meeting() does, but takes the Hello of a re-admitted patient although another one is pinned.
@@ -91,6 +91,6 @@ void bring_waiting_records(WriteSet& step, const Identity& patient, Time now);
 void end_agreement(WriteSet& step, const Identity& patient);
 // Ends a name at once, whether or not it has ever been here. Its records wait for the successor's visit, however long
 // that takes. REQUIRES: the two names differ.
-void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now);
+void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now, bool is_own = false);
 
 }  // namespace caduceus::roles

@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
 namespace {
@@ -19,6 +20,14 @@ constexpr Table<Identity, SuccessorCount> successor_counts{hospital_table::succe
 std::uint32_t successors_today(const WriteSet& step, const Identity& of, Time now) {
   const auto counted = step.get(successor_counts, of);
   return counted && counted->day == now.value() / day_length ? counted->tokens : 0;
+}
+
+// A notice of the patient's own order may overtake the wallet, which has yet to do these here.
+bool is_part_of_own_order(const WriteSet& step, const Identity& caller, const RecordRequest& request) {
+  const auto retired = retirement_of(step, caller);
+  return retired && retired->is_own && !step.get(replaced_patients, caller) &&
+         (std::holds_alternative<AskAccesses>(request) || std::holds_alternative<AskVaultHolder>(request) ||
+          std::holds_alternative<CancelCode>(request));
 }
 
 }  // namespace
@@ -41,7 +50,7 @@ Checked<void> check_not_replaced(const WriteSet& step, const Identity& caller, c
   if (deposit != nullptr && caller.role == Role::doctor && is_shut_out(step, deposit->envelope.to, now))
     return reject(Reject::patient_moved);
   if (caller.role != Role::patient || std::holds_alternative<Readmit>(request)) return {};
-  return is_shut_out(step, caller, now) ? reject(Reject::name_replaced) : Checked<void>();
+  return is_shut_out(step, caller, now) && !is_part_of_own_order(step, caller, request) ? reject(Reject::name_replaced) : Checked<void>();
 }
 
 }  // namespace caduceus::roles

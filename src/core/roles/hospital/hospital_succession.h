@@ -16,7 +16,7 @@ constexpr std::uint32_t daily_successors_of_hospital = 200;
 // Counts a token. The successor inherits the patient's count, so that a chain of successors ends, too.
 void count_successor(WriteSet& step, const Identity& hospital, const Identity& patient, const Identity& successor, Time now);
 
-// Errors: Reject::name_replaced for any request of a replaced name, except Readmit, which has its own
+// Errors: Reject::name_replaced for any request of a replaced or retired name, except Readmit, which has its own
 // rules; patient_moved for a doctor's message to such a name, which nobody would ever read.
 [[nodiscard]] Checked<void> check_not_replaced(const WriteSet& step, const Identity& caller, const RecordRequest& request, Time now);
 

@@ -50,6 +50,13 @@
   X(70, staff_entries, backed_up)              \
   X(71, staff_lists, backed_up)                \
   X(72, case_numbers, backed_up)               \
+  X(60, retirements, backed_up)                \
+  X(61, predecessors, backed_up)               \
+  X(62, name_moves, backed_up)                 \
+  X(63, last_name_move, backed_up)             \
+  X(64, heard_name_moves, backed_up)           \
+  X(65, former_places, backed_up)              \
+  X(66, home_cards, backed_up)                 \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \

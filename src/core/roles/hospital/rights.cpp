@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
 namespace {
@@ -29,7 +30,8 @@ Checked<void> check_basis(const WriteSet& step, const KnownRight& right, const R
   if (emergency == nullptr) return check_author(step, view.hospital, view.licence);
   if (view.now >= right.until) return reject(Reject::emergency_expired);
   const bool has_slot = emergency->slot && std::ranges::count(view.keyslots(right.patient), *emergency->slot) > 0;
-  if (!has_slot || step.get(replaced_patients, right.patient)) return reject(Reject::emergency_marks);
+  if (step.get(replaced_patients, right.patient)) return reject(Reject::patient_moved);
+  if (!has_slot) return reject(Reject::emergency_marks);
   return {};
 }
 
@@ -69,7 +71,7 @@ std::vector<PatientRight> rights_of_reader(const WriteSet& step, const Identity&
 Checked<void> check_in_force(const WriteSet& step, const Policy& policy, Time now) {
   if (now >= policy.expires) return reject(Reject::grant_expired);
   if (is_revoked(step, {policy.patient, policy_hash(policy)})) return reject(Reject::grant_revoked);
-  if (step.get(replaced_patients, policy.patient)) return reject(Reject::name_replaced);
+  if (step.get(replaced_patients, policy.patient) || retirement_of(step, policy.patient)) return reject(Reject::name_replaced);
   if (has_representation_ended(step, policy.patient, now)) return reject(Reject::representation_ended);
   return {};
 }

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
 
@@ -23,7 +24,8 @@ Checked<CatalogueStamp> StampCache::stamp_of(WriteSet& step, const PatientRight&
 
 void StampCache::note(const WriteSet& step) {
   // These are all that check_in_force() and a catalogue depend on. Their keys begin with the patient.
-  constexpr std::array deciding{known_rights.id, grant_memories.id, replaced_patients.id, representations.id, file_versions.id};
+  constexpr std::array deciding{known_rights.id, grant_memories.id,  replaced_patients.id,
+                                retirements.id,  representations.id, file_versions.id};
   for (const auto& [row, value] : step.writes()) {
     if (std::ranges::count(deciding, row.first) == 0) continue;
     Reader key(row.second);

@@ -31,7 +31,7 @@ bool add_keyslots(const WriteSet& step, std::vector<Bytes32>& keyslots) {
 std::set<TransactionHash> earlier_requests(const WriteSet& step) {
   std::set<TransactionHash> all;
   for (const EarlierAccess& one : earlier_accesses_of(step)) {
-    if (one.access.is_on_sup && one.access.htxu) all.insert(*one.access.htxu);
+    if (one.access.htxu && (one.access.is_on_sup || one.access.concern == AccessConcern::none)) all.insert(*one.access.htxu);
   }
   return all;
 }

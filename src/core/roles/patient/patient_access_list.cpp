@@ -7,6 +7,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/lookup.h"
 #include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/patient_succession.h"
 
@@ -37,6 +38,8 @@ Access claimed_access(const WriteSet& step, const GrantAudit& audit, const Logge
     // A grant that is unknown here may be another device's, until the request has been verified.
     if (step.get(grants, request->policy.id) || step.get(verified_requests, entry_hash(entry)).has_value())
       access.concern = audit.concern_of(*request, entry.time);
+    if (!step.get(grants, request->policy.id) && predates_readmission(step, request->policy, entry.time))
+      access.concern = AccessConcern::none;
     return access;
   }
   const LoggedEmergencyRequest& request = signed_entry.emergency();
@@ -148,17 +151,13 @@ std::vector<Access> accesses_of(const WriteSet& step) {
   const GrantAudit audit(step, entries);
   // Each holder of a quorum (§13), and each hospital that lists its records, logs the one opening. An entry with a concern always stands alone.
   std::set<std::pair<TransactionHash, Identity>> openings;
-  for (const LoggedAccess& entry : entries) {
-    Access one = access_of(step, audit, entry);
+  const auto add_logged = [&](Access one) {
     if (one.htxu) in_log.insert(*one.htxu);
     const bool is_plain_opening = one.emergency == EmergencyKind::open && one.concern == AccessConcern::none;
-    if (is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
-    add(std::move(one));
-  }
-  for (EarlierAccess& one : earlier_accesses_of(step)) {
-    if (one.access.htxu) in_log.insert(*one.access.htxu);
-    add(std::move(one.access));
-  }
+    if (!is_plain_opening || openings.emplace(*one.htxu, one.doctor).second) add(std::move(one));
+  };
+  for (const LoggedAccess& entry : entries) add_logged(access_of(step, audit, entry));
+  for (EarlierAccess& one : earlier_accesses_of(step)) add_logged(std::move(one.access));
   for (const ReportedAccess& one : unlogged_reports(step)) add(access_of(step, one));
   for (const AuthorRead& one : author_reads_of(step)) add(access_of(step, one));
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {

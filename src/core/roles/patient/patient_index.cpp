@@ -6,6 +6,7 @@
 #include "core/crypto/hash.h"
 #include "core/med/mempool.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/lost_records.h"
@@ -182,25 +183,32 @@ std::optional<SecretKey> wanted_token(const WriteSet& step, const Vault& vault, 
   return list_token(visit->factors(), vault.slot.hash());
 }
 
-Bytes32 name_of_entry(const std::optional<SecretKey>& token) {
-  return token ? mac(*token, {as_bytes("entry")}) : hash({as_bytes("no entry")});
+// Without a token the entry only names the gap.
+std::optional<IndexEntry> wanted_entry(const WriteSet& step, const Vault& vault, const Identity& hospital) {
+  auto token = wanted_token(step, vault, hospital);
+  const bool is_gap = std::ranges::count(earlier_keys_of(step).gaps, hospital) > 0 && !is_excluded(step, hospital, subject_of(hospital));
+  if (!token && !is_gap) return std::nullopt;
+  return IndexEntry{{}, {}, hospital, is_gap ? unmoved_place : list_place, token ? *std::move(token) : SecretKey(Bytes32{})};
+}
+
+Bytes32 name_of_entry(const std::optional<IndexEntry>& entry) {
+  return entry ? mac(entry->token, {as_bytes(entry->place == list_place ? "entry" : "unmoved")}) : hash({as_bytes("no entry")});
 }
 
 void add_hospital_entry(CallMaker& maker, const Vault& vault, const Identity& hospital, const std::optional<SealedEntry>& stored) {
   WriteSet& step = maker.step;
-  auto token = wanted_token(step, vault, hospital);
-  const Bytes32 wanted = name_of_entry(token);
-  if (token) remember_token_slot(step, vault.slot.hash());
+  const auto entry = wanted_entry(step, vault, hospital);
+  const Bytes32 wanted = name_of_entry(entry);
+  if (entry) remember_token_slot(step, vault.slot.hash());
   auto there = stored ? open_entry(vault.key, maker.account.index_key(), *stored) : reject(Reject::record_unknown);
-  if (stored ? there && name_of_entry(std::move(there->token)) == wanted : !token) {
+  if (stored ? there && name_of_entry(*std::move(there)) == wanted : !entry) {
     step.put(hospital_entries, hospital, wanted);
     return;
   }
   const EntryId id = hospital_entry_id(vault.key, hospital);
   med::IndexOperation operation = med::DeleteEntry{id};
-  if (token) {
-    const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
-    operation = med::PutEntry{seal_entry(vault.key, maker.account.index_key(), id, stored ? stored->version + 1 : 1, entry, maker.rng)};
+  if (entry) {
+    operation = med::PutEntry{seal_entry(vault.key, maker.account.index_key(), id, stored ? stored->version + 1 : 1, *entry, maker.rng)};
   }
   maker.append(operation);
   step.put(hospital_entries, hospital, Bytes32{});
@@ -285,6 +293,7 @@ std::vector<HeldRecord> indexable_records(const WriteSet& step) {
   const std::set<TransactionHash> replaced = replaced_records(step);
   std::vector<HeldRecord> all = records_of(step);
   std::erase_if(all, [&](const HeldRecord& one) { return !one.on_med || !one.on_med->is_final || replaced.contains(one.htxm()); });
+  if (step.has_under(earlier_logs, {})) std::erase_if(all, [&](const HeldRecord& one) { return awaits_exclusions(step, one); });
   return all;
 }
 
@@ -373,14 +382,15 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
 std::vector<Identity> hospital_entries_due(const WriteSet& step) {
   const auto vault = vault_of(step);
   if (!vault) return {};
-  std::set<Identity> all;
+  const std::vector<Identity> gaps = earlier_keys_of(step).gaps;
+  std::set<Identity> all(gaps.begin(), gaps.end());
   for (const Identity& hospital : visited(step)) all.insert(hospital);
   for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
   // MED would refuse a second call of the same version, and every call after it. A backup has the calls.
   const std::vector<EntryId> changing = entries_in_calls(step);
   std::vector<Identity> due;
   for (const Identity& hospital : all) {
-    const bool is_right = step.get(hospital_entries, hospital) == name_of_entry(wanted_token(step, *vault, hospital));
+    const bool is_right = step.get(hospital_entries, hospital) == name_of_entry(wanted_entry(step, *vault, hospital));
     if (!is_right && std::ranges::count(changing, hospital_entry_id(vault->key, hospital)) == 0) due.push_back(hospital);
   }
   return due;

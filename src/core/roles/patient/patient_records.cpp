@@ -4,6 +4,8 @@
 #include <numeric>
 
 #include "core/base/sort_by.h"
+#include "core/roles/desk_notice.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
@@ -62,6 +64,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
     step.erase(held_records, *before);
   }
   if (there) return reject(Reject::record_place);
+  if (is_desk_notice(notice.terms.doctor) && notice.title.value == readmission_title) note_readmission(step, from, notice.terms.written);
   if (notice.emr) step.put(record_bytes, htxm, *std::exchange(notice.emr, std::nullopt));
   step.put(batch_sizes, batch, notice.batch_size);
   step.put(records_by_hash, htxm, name);

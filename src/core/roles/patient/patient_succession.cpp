@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
@@ -106,7 +107,13 @@ std::vector<EarlierAccess> earlier_accesses_of(const WriteSet& step) {
     all.push_back(std::move(one));
     return true;
   });
+  add_earlier_entries(step, all);
   for (EarlierAccess& one : all) {
+    const auto found = one.access.htxu ? step.get(found_emergencies, *one.access.htxu) : std::nullopt;
+    if (found && found->record.terms.doctor == one.access.doctor) {
+      one.access.is_on_sup = true;
+      one.access.reason = found->record.terms.reason;
+    }
     one.access.purpose = one.purpose.value;
     one.access.is_disputed = one.access.htxu && step.get(disputes, *one.access.htxu);
     for (const auto& [hospital, htxm] : one.records.items) {

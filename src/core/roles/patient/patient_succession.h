@@ -9,7 +9,7 @@ namespace caduceus::roles::patient {
 
 constexpr bool is_known(AccessConcern concern) { return concern <= AccessConcern::after_take_back; }
 
-// An Access under an earlier identity, as that wallet had verified it. The new keys cannot read those audit logs.
+// An Access under an earlier identity, as that wallet had verified it, or as a hospital's log has it (earlier_logs.h).
 struct EarlierAccess {
   Access access{};  // its records and purpose are stored in the next two members
   List<std::pair<Identity, TransactionHash>, 4096> records{};  // with their hospitals

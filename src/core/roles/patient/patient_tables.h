@@ -49,6 +49,8 @@
   X(71, log_letters, backed_up, per_device)                                                   \
   X(72, log_heads, backed_up, per_device)                                                     \
   X(250, author_reads, backed_up, per_device)                                                 \
+  X(166, earlier_logs, backed_up, per_device)                                                 \
+  X(167, earlier_log_entries, backed_up, per_device)                                          \
   X(73, found_emergencies, backed_up, per_device)                                             \
   X(74, scanned_up_to, backed_up, per_device)                                                 \
   X(77, vaults, backed_up, per_device, 3)                                                     \

@@ -1,0 +1,33 @@
+// Keeps one entry for a patient who has new keys (docs/protocol.md §4, "What carries over"). Two names become one patient only
+// if the doctor's own hospital has moved the one to the other.
+#pragma once
+
+#include "client/doctor/doctor_session.h"
+#include "core/roles/doctor/doctor_tables.h"
+#include "core/roles/new_keys_request.h"
+
+namespace caduceus {
+
+struct NameHistory {
+  Identity present{};
+  Identity first{};  // under which the doctor first wrote, so that a repeated record is still recognised
+  List<Identity, roles::most_earlier_names> earlier{};
+  bool is_retired = false;  // and the doctor knows its successor
+
+  static auto fields(auto& self, auto visit) { return visit(self.present, self.first, self.earlier, self.is_retired); }
+};
+[[nodiscard]] NameHistory name_history_of(const roles::WriteSet& view, const Identity& patient);
+
+[[nodiscard]] roles::Card present_card(const roles::WriteSet& view, const roles::Card& card);
+// Returns the name under which the patient's chart is. An earlier name keeps its own while a grant or emergency under it is in force.
+[[nodiscard]] Identity chart_name_of(const roles::WriteSet& view, const Identity& patient, Time now);
+// Says whether lists leave this name out, since its successor is there and it has nothing of its own.
+[[nodiscard]] bool is_former_entry(const roles::WriteSet& view, const Identity& patient, Time now);
+
+[[nodiscard]] RecordsClient::Call ask_person_names(const DoctorSession& session, const Identity& patient);
+// Takes the answer, if there is one. What fails is done when the hospital is next asked.
+void take_person_names(DoctorSession& session, const Identity& patient, const RecordsClient::Call& call);
+// Does both for several patients.
+void follow_new_keys(DoctorSession& session, std::span<const Identity> patients);
+
+}  // namespace caduceus

@@ -1,0 +1,123 @@
+#include "client/patient/earlier_keys.h"
+
+#include "client/patient/access_logs.h"
+#include "core/roles/patient/emergency_scan.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+pat::HeldEarlierLog earlier_log_at(const roles::WriteSet& step, const Identity& hospital) {
+  return step.get(pat::earlier_logs, hospital).value_or(pat::HeldEarlierLog{});
+}
+
+Result<roles::EarlierLog> earlier_page_in(const RecordsClient::Call& call) {
+  if (!call.response) return tl::unexpected(call.response.error());
+  return RecordsClient::decoded<roles::EarlierLog>(call.hospital, *call.response);
+}
+
+Result<void> keep_earlier_page(Wallet& wallet, const Identity& hospital, const roles::EarlierLog& page) {
+  roles::WriteSet step = wallet.step();
+  std::map<Identity, std::optional<VerificationKey>> keys;
+  for (const roles::EarlierLogEntry& one : page.entries.items) {
+    const Licence* const licence = pat::licence_in(one.logged.entry);
+    if (licence == nullptr) return wallet.refused(Phrase::log_refused, Reject::access_log);
+    for (const Identity& signer : {hospital, licence->doctor}) {
+      if (!keys.try_emplace(signer).second) continue;
+      TRY(const auto party, wallet.find_party(signer));
+      if (party) keys[signer] = party->key;
+    }
+    const auto taken =
+        pat::take_earlier_entry(step, wallet.self().ppub, keys[hospital].value_or(VerificationKey{}), one, keys[licence->doctor]);
+    if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
+  }
+  step.put(pat::earlier_logs, hospital, {page.standing, earlier_log_at(step, hospital).readmitted, wall_clock(), page.is_all});
+  return wallet.commit(step);
+}
+
+Result<void> take_earlier_log(Wallet& wallet, RecordsClient::Call& call) {
+  constexpr int most_pages = 256;  // The rest follows the next time.
+  for (int i = 0; i < most_pages && !call.is_unsupported; ++i) {
+    TRY(const roles::EarlierLog page, earlier_page_in(call));
+    TRY_VOID(keep_earlier_page(wallet, call.hospital, page));
+    if (page.is_all) break;
+    call.response = wallet.hospitals().exchange(call.hospital, earlier_log_call(wallet.step(), call.hospital).request);
+  }
+  return {};
+}
+
+std::vector<RecordsClient::Call> ask_for_earlier_logs(Wallet& wallet, const std::vector<Identity>& hospitals) {
+  std::vector<RecordsClient::Call> calls;
+  calls.reserve(hospitals.size());
+  for (const Identity& one : hospitals) calls.push_back(earlier_log_call(wallet.step(), one));
+  wallet.hospitals().exchange_each(calls);
+  return calls;
+}
+
+}  // namespace
+
+RecordsClient::Call earlier_log_call(const roles::WriteSet& step, const Identity& hospital) {
+  return {hospital,
+          roles::AskNewKeys{{encode(roles::NewKeysQuestion(roles::AskEarlierLog{earlier_log_at(step, hospital).standing.names}))}}};
+}
+
+Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Call> asked) {
+  bool has_earlier = wallet.step().has_under(pat::earlier_logs, {});
+  Result<void> outcome;
+  for (const RecordsClient::Call& call : asked) {
+    if (!std::holds_alternative<roles::AskNewKeys>(call.request) || call.is_unsupported) continue;
+    const auto page = earlier_page_in(call);
+    if (!page) outcome = tl::unexpected(page.error());
+    if (page && std::ranges::any_of(page->standing.names.items, &roles::EarlierName::is_moved)) has_earlier = true;
+  }
+  if (!has_earlier) return outcome;
+  std::vector<RecordsClient::Call> calls = ask_for_earlier_logs(wallet, wallet.chains().hospitals());
+  roles::WriteSet step = wallet.step();
+  wallet.step().for_each_under(pat::earlier_logs, {}, [&](const Identity& hospital, pat::HeldEarlierLog log) {
+    log.asked = wall_clock();
+    log.has_left = true;
+    step.put(pat::earlier_logs, hospital, log);
+    return true;
+  });
+  for (const RecordsClient::Call& call : calls) {
+    const pat::HeldEarlierLog log = earlier_log_at(step, call.hospital);
+    step.put(pat::earlier_logs, call.hospital, {log.standing, log.readmitted, wall_clock(), log.is_read, call.is_unsupported});
+  }
+  TRY_VOID(wallet.commit(step));
+  for (RecordsClient::Call& call : calls) {
+    if (auto taken = take_earlier_log(wallet, call); outcome) outcome = std::move(taken);
+  }
+  if (pat::seeks_requests(wallet.step())) TRY_VOID(scan_emergencies(wallet));
+  return outcome;
+}
+
+void look_for_earlier_keys(Wallet& wallet) {
+  static_cast<void>(read_earlier_logs(wallet, ask_for_earlier_logs(wallet, pat::visited(wallet.step()))));
+}
+
+void refresh_earlier_logs(Wallet& wallet, bool is_forced) {
+  const roles::WriteSet step = wallet.step();
+  if (!step.has_under(pat::earlier_logs, {})) return;
+  const std::uint64_t pause = pat::earlier_keys_of(step).are_settled() ? 600'000 : 60'000;  // ms
+  step.for_each_under(pat::earlier_logs, {}, [&](const Identity& /*hospital*/, const pat::HeldEarlierLog& log) {
+    // The other members may not have had the notice when they were first asked.
+    const bool is_recent = distance(log.readmitted, log.asked) < 20'000;
+    is_forced = is_forced || distance(log.asked, wall_clock()) >= (is_recent ? 2000 : pause);
+    return true;
+  });
+  if (is_forced) static_cast<void>(read_earlier_logs(wallet));
+}
+
+Omittable<EarlierKeysOutput> say_earlier_keys(const Wallet& wallet, Report& report) {
+  const pat::EarlierKeys keys = pat::earlier_keys_of(wallet.step());
+  Omittable<EarlierKeysOutput> output;
+  if (!keys.exist) return output;
+  output.emplace().retired = keys.are_retired;
+  for (const Identity& one : keys.waiting) report.say(wallet.say(Phrase::earlier_waiting, {output->waiting.emplace_back(short_name(one))}));
+  for (const Identity& one : keys.unknown) report.say(wallet.say(Phrase::earlier_unknown, {output->unknown.emplace_back(short_name(one))}));
+  if (!keys.are_retired) report.say(wallet.say(Phrase::earlier_in_force));
+  return output;
+}
+
+}  // namespace caduceus

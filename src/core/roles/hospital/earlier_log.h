@@ -1,0 +1,14 @@
+// Gives a patient the audit log of their earlier names (docs/protocol.md §4, "What carries over").
+#pragma once
+
+#include "core/roles/hospital/retired_names.h"
+
+namespace caduceus::roles {
+
+// Has the numbers that records had under an earlier name.
+inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> former_places{hospital_table::former_places};
+
+// Returns the next page. Its entries are not signed yet.
+[[nodiscard]] EarlierLog earlier_log_of(WriteSet& step, const Identity& self, const Identity& patient, const AskEarlierLog& ask);
+
+}  // namespace caduceus::roles

@@ -1,0 +1,50 @@
+// Keeps what the members have said about the patient's earlier keys: their audit logs, and where records are still under
+// them (docs/protocol.md §4, "What carries over"). Both tables are empty for a patient who never had other keys.
+#pragma once
+
+#include "core/roles/new_keys_request.h"
+#include "core/roles/patient/patient_succession.h"
+
+namespace caduceus::roles::patient {
+
+struct HeldEarlierLog {
+  EarlierStanding standing{};
+  Time readmitted{};  // by the hospital's newest notice
+  Time asked{};
+  bool is_read = false;  // to its end
+  bool is_older = false;  // the hospital's release cannot answer
+  bool has_left = false;
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.standing, self.readmitted, self.asked, self.is_read, self.is_older, self.has_left);
+  }
+};
+inline constexpr Table<Identity, HeldEarlierLog> earlier_logs{patient_table::earlier_logs};  // by hospital
+
+// Takes note of a front desk's notice of this time.
+void note_readmission(WriteSet& step, const Identity& hospital, Time ordered);
+// Says whether the grant of a logged read may be that of a wallet which was lost before a re-admission.
+[[nodiscard]] bool predates_readmission(const WriteSet& step, const Policy& policy, Time read);
+// Says whether a record may have an exclusion that only its hospital knows so far.
+[[nodiscard]] bool awaits_exclusions(const WriteSet& step, const HeldRecord& record);
+
+// Returns null if the entry is of no doctor's request.
+[[nodiscard]] const Licence* licence_in(const LogEntry& entry);
+// `doctor` is the key on SUP, if there is one. Errors: access_log, signature_….
+[[nodiscard]] Checked<void> take_earlier_entry(WriteSet& step, const G1& ppub, const VerificationKey& hospital, const EarlierLogEntry& one,
+                                               const std::optional<VerificationKey>& doctor);
+// Completes what an earlier wallet has passed on with the entries that were taken.
+void add_earlier_entries(const WriteSet& step, std::vector<EarlierAccess>& all);
+
+struct EarlierKeys {
+  bool exist = false;
+  bool are_retired = true;
+  std::vector<Identity> waiting{};  // have records under them
+  std::vector<Identity> unknown{};  // may have
+  std::vector<Identity> gaps{};  // those of both that an emergency is told of
+
+  [[nodiscard]] bool are_settled() const { return waiting.empty() && unknown.empty(); }
+};
+[[nodiscard]] EarlierKeys earlier_keys_of(const WriteSet& step);
+
+}  // namespace caduceus::roles::patient
