@@ -32,9 +32,13 @@ test("closed handles are opened again, and only missing files count as removed",
   const folder = { getFileHandle: async () => (trouble ? fail(trouble) : { createSyncAccessHandle }) };
   browser.storage = { getDirectory: async () => ({ getDirectoryHandle: async () => folder }) };
   const empty = "data:application/wasm;base64,AGFzbQEAAAA=";
-  Object.assign(globalThis, { WALLET_MODULE: empty, WALLET_WORDS: { en: empty }, onmessage: null, postMessage: (told) => told });
+  Object.assign(globalThis, { WALLET_MODULE: empty, WALLET_WORDS: { en: empty }, LATER_MODULE: empty, onmessage: null });
   await load("wallet/worker.ts");
-  const faultOfWrite = async () => (await globalThis.onmessage({ data: { folder: "one", name: "forget", isChinese: false } })).fault;
+  const faultOfWrite = () =>
+    new Promise((done) => {
+      globalThis.postMessage = (told) => done(told.fault);
+      globalThis.onmessage({ data: { folder: "one", name: "forget", isChinese: false } });
+    });
   assert.equal(await faultOfWrite(), undefined);
   ++connection;
   trouble = "UnknownError";

@@ -201,7 +201,9 @@ bool is_duplicate(const WriteSet& step, const Letter& letter) {
   if (const auto* const noted = std::get_if<NotedRecord>(&letter.content))
     return step.get(record_notes, noted->htxm) == noted->note && is_record_at(step, letter.from, noted->htxm);
   const auto* const notice = std::get_if<RecordNotice>(&letter.content);
-  return notice != nullptr && step.get(records_by_hash, hash_of(notice->terms)) == RecordName{letter.from, notice->place};
+  if (notice == nullptr) return false;
+  const auto held = step.get(held_records, RecordName{letter.from, notice->place});
+  return held && !held->erased && held->htxm() == hash_of(notice->terms);
 }
 
 Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now, Rng& rng) {
