@@ -217,5 +217,23 @@ TEST_F(FeedWritesTest, TenTimesTheStrangersTakeNoMoreRoundTrips) {
   EXPECT_EQ(trips_for(5), trips_for(50));
 }
 
+TEST_F(FeedWritesTest, CopiesLeavePhotosOutAndAreLimited) {
+  const std::string large = "[{'contentType':'image/jpeg','data':'" + std::string(800'000, 'A') + "'}]";
+  const std::string lee = "{'resourceType':'Practitioner','id':'p','name':[{'text':'Dr Lee'}],";
+  clinical::Texts allergies(300);
+  for (std::size_t i = 0; i < allergies.size(); ++i) {
+    allergies[i] = "{'resourceType':'AllergyIntolerance','code':{'text':'substance " + std::to_string(i) +
+                   "'},'recorder':{'reference':'Practitioner/p'},'patient':" + to_nora + "}";
+  }
+  ASSERT_EQ(send("PUT", "Practitioner/p", lee + "'address':[{'text':'" + std::string(200'000, 'A') + "'}]}"), "201 written");
+  EXPECT_THAT(transact(allergies), testing::StartsWith("4"));
+  EXPECT_THAT(journal_of("ehr"), testing::Contains(testing::StartsWith("too_large")));
+  EXPECT_THAT(current(), ElementsAre());
+  ASSERT_EQ(send("PUT", "Practitioner/p", lee + "'photo':" + large + "}"), "200 written");
+  EXPECT_THAT(transact(allergies), testing::StartsWith("200"));
+  EXPECT_EQ(current().size(), allergies.size());
+  EXPECT_THAT(current(), testing::Each(testing::AllOf(testing::HasSubstr("Dr Lee"), testing::SizeIs(testing::Lt(2000U)))));
+}
+
 }  // namespace
 }  // namespace caduceus

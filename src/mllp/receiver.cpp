@@ -53,10 +53,12 @@ Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
 // Takes one message, and counts it under its sender.
 class Reception {
  public:
-  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders) : numbers_(node), intake_(node), block_(block), senders_(senders) {
+  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders)
+      : numbers_(node), intake_(node), block_(block), senders_(senders) {
     const v2::Message head = header_of(block.message);
     // A refused claim must not count as a sign of life from the real sender.
-    if (is_allowed(head) && head.sender() != "@") source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
+    if (is_allowed(head) && head.sender() != "@")
+      source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
     item_ = clinical::joined({clinical::joined({head.type(), head.event()}, "^"), head.header()[10].code()}, " ");
   }
 

@@ -196,5 +196,16 @@ TEST_F(MllpReceiverTest, ASuccessorWithoutEntriesLeavesTheRecordThatHasThem) {
   EXPECT_THAT(current(), ElementsAre(HasSubstr("[WITHDRAWN]")));
 }
 
+TEST_F(MllpReceiverTest, ACertificateSpeaksOnlyForItsOwnSenders) {
+  const std::vector<std::string> senders{"ehr=EHR@H1", "lab=LAB@H1"};
+  const std::string allergy = message("ADT^A08", "AL1|1||Latex");
+  for (const char* client : {"lab", "printer", ""})
+    EXPECT_THAT(receive(node, {allergy, false, client}, senders).value(), HasSubstr("sender_other"));
+  const std::string batch = "BHS|MSH|^~\\&|LAB|H1|||||ADT^A08|1|P|2.5.1\r" + allergy;
+  EXPECT_THAT(receive(node, {batch, false, "lab"}, senders).value(), HasSubstr("sender_other"));
+  EXPECT_THAT(counts_of("hl7v2:EHR@H1"), ElementsAre());
+  EXPECT_THAT(receive(node, {allergy, false, "ehr"}, senders).value(), HasSubstr("|stored"));
+}
+
 }  // namespace
 }  // namespace caduceus::mllp

@@ -234,15 +234,17 @@ async function certificates() {
   await assert.rejects(hospital('serve', '--mllp', String(at.port), ...tls, '--mllp-client-ca', key('ca')), /PEM/);
   copyFileSync(pem('ca'), pem('trusted'));
   await restart([...tls, '--mllp-client-ca', pem('trusted')]);
-  const answered = async (name, maxVersion) => {
+  const answers = (name, maxVersion) => {
     const own = name ? { cert: readFileSync(pem(name)), key: readFileSync(key(name)) } : {};
-    return (await exchange(framed(transfer()), connectTls({ ...at, ...own, maxVersion, ca: readFileSync(pem('ca')) }))).length;
+    return exchange(framed(transfer()), connectTls({ ...at, ...own, maxVersion, ca: readFileSync(pem('ca')) }));
   };
-  const all = (version) => Promise.all(['lab', 'printer', 'outsider', ''].map((name) => answered(name, version)));
+  const all = (version) => Promise.all(['lab', 'printer', 'outsider', ''].map(async (name) => (await answers(name, version)).length));
   for (const version of ['TLSv1.2', 'TLSv1.3']) assert.deepEqual(await all(version), [1, 1, 0, 0]);
   assert.deepEqual(await exchange(framed(transfer())), []);
   copyFileSync(pem('lab'), pem('trusted'));
   assert.deepEqual(await all('TLSv1.3'), [1, 0, 0, 0]);
+  await restart([...tls, '--mllp-client-ca', pem('ca'), '--mllp-sender', `lab=${transfer().split('|').slice(2, 4).join('@')}`]);
+  assert.deepEqual([await answers('lab'), await answers('printer')], [['AA nothing_clinical'], ['AE sender_other']]);
 }
 
 // Each sender repeats a message until it is acknowledged, and never afterwards, so a lost one stays lost.

@@ -78,6 +78,7 @@ async function aMonthsWork() {
     const emergency = (...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
     await emergency('find', '--id-number', '4801311234', '--reason', reason);
     const opened = await emergency('open', '--card', net.path('emergency-card'), '--reason', reason);
+    await net.of(doctor, 'doctor', 'emergency', 'case-number', '--case', opened.case, '--number', `ED-${reason}`);
     await emergency('read', '--case', opened.case, '--all', '--out', net.path(`read-by-${doctor}`));
   }
   const { htxu } = (await patient('accesses')).accesses.find((one) => one.kind === 'read' && one.doctor.includes('dr-lee'));
@@ -102,6 +103,10 @@ async function byCommands() {
   assert.deepEqual(
     ofEmployer.map((one) => [one.doctor, one.records_elsewhere]),
     [[emergencies[0].doctor, emergencies[0].records_here]],
+  );
+  assert.deepEqual(
+    [...emergencies, ...ofEmployer].map((one) => one.case_numbers),
+    [[], ['ED-stroke'], ['ED-unconscious']],
   );
   assert.deepEqual((await net.of('h2', 'hospital', 'emergencies')).emergencies, []);
 

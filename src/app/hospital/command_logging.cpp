@@ -12,15 +12,17 @@ Result<void> run_logged_command(const std::string& action, const LoggedOptions& 
   const std::filesystem::path hospital = options.value_of("dir");
   if (hospital.empty() || !options.value_of("check").empty()) return work();
   roles::StaffEvent event = staff_event({}, roles::StaffKind::change, action, roles::StaffOutcome::started, options.details());
-  const auto log = [&]() -> Result<void> {
+  const auto log = [&] {
     const auto self = load_member(MemberFolder(hospital).known());
-    if (!self || self->identity.role != Role::hospital) return {};  // as before a restore
-    return queue_staff_event(hospital, event);
+    if (!self || self->identity.role != Role::hospital) return;  // as before a restore
+    // A full disk must not keep the operator from removing an account or saving the data.
+    if (const auto queued = queue_staff_event(hospital, event); !queued)
+      std::cerr << "ALARM: the staff log lacks " + action + " " + event.details.value + ": " + queued.error().message + "\n";
   };
-  TRY_VOID(log());
+  log();
   Result<void> done = work();
   event.outcome = done ? roles::StaffOutcome::done : roles::StaffOutcome::failed;
-  if (const auto logged = log(); !logged) std::cerr << "staff log: " << logged.error().message << '\n';
+  log();
   return done;
 }
 

@@ -29,7 +29,8 @@ struct FollowOptions : SessionOptions<Desk> {
 Result<bool> print_log_lines(const Desk& desk, const auto& list, roles::LogHead& last) {
   std::span entries(list.entries.items);
   if (last.number > 0) {
-    if (entries.empty() || entry_hash(entries.front()) != last.hash) return desk.fail(Phrase::cursor_invalid, {std::to_string(last.number)});
+    if (entries.empty() || entry_hash(entries.front()) != last.hash)
+      return desk.fail(Phrase::cursor_invalid, {std::to_string(last.number)});
     entries = entries.subspan(1);
   }
   if (entries.empty() && !list.is_all) return desk.fail(Phrase::log_chain_broken, {std::to_string(last.number)});

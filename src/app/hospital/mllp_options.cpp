@@ -18,7 +18,11 @@ void MllpOptions::declare(const Command& command) {
   command.add_option("--mllp-key", key, "The MLLP listener's private key (PEM), if it is in a separate file").needs(chain);
   chain.needs(command.add_option("--mllp-client-ca", client_ca, "The certificates (PEM) of the systems that may send, or of their CA")
                   .needs(chain));
-  command.add_option("--mllp-sender", senders, "A certificate's common name and a sender (MSH-3@MSH-4) that it may use, as NAME=LAB@H1; repeat for each. Others are then refused").needs(chain);
+  command
+      .add_option(
+          "--mllp-sender", senders,
+          "A certificate's common name and a sender (MSH-3@MSH-4) that it may use, as NAME=LAB@H1; repeat for each. Others are then refused")
+      .needs(chain);
 }
 
 Result<HttpPlace> MllpOptions::listens_at() const {
@@ -37,8 +41,8 @@ Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network
   TRY(const HttpPlace at, listens_at());
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {
-    one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()),
-           self = hospital.known.identity, allowed = senders](const mllp::Block& block) { return mllp::receive({*node, self}, block, allowed); };
+    one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()), self = hospital.known.identity,
+           allowed = senders](const mllp::Block& block) { return mllp::receive({*node, self}, block, allowed); };
   }
   return mllp::Listener::open(at, client_ca, std::move(responders));
 }

@@ -138,5 +138,36 @@ TEST_F(HospitalAudit, comes_round_to_an_old_entry_that_was_changed_in_place) {
   EXPECT_EQ(audit(true), changed(3));
 }
 
+TEST(StaffLogAudit, FindsAChangedEntryAndAShortenedLog) {
+  roles::MemoryTables node, kept;
+  roles::WriteSet held(node);
+  for (const char* action : {"invite", "erase", "review"}) roles::log_node_action(held, action, {Role::patient, {"0a"}}, Time(1));
+  const std::vector<roles::StaffEntry> whole = roles::read_staff_log(held, {}).entries.items;
+  std::vector<roles::StaffEntry> shown = whole;
+  AuditedLog log;
+  log.staff_entries = [&](std::uint64_t after) {
+    roles::StaffLogList list;
+    std::ranges::copy_if(shown, std::back_inserter(list.entries.items), [&](const auto& one) { return one.number > after; });
+    return list;
+  };
+  log.hashes = [&](std::uint64_t after) { return after < shown.size() ? std::vector{entry_hash(shown[after])} : std::vector<Bytes32>(); };
+  log.save = [&](const roles::WriteSet& step) {
+    kept.apply(step);
+    return Result<void>();
+  };
+  const auto audit = [&] {
+    const auto result = continue_audit(kept, log, false, Language::english);
+    return result ? "" : result.error().message;
+  };
+  shown[1].event.actor.account.value = "dana";
+  EXPECT_EQ(audit(), "entry 3 of the staff log is invalid: an entry before it is missing, or was changed");
+  shown = whole;
+  EXPECT_EQ(audit(), "");
+  shown[0].event.patients.items.clear();
+  EXPECT_TRUE(audit().starts_with("entry 1 of the staff log was changed"));
+  shown.assign(whole.begin(), whole.end() - 1);
+  EXPECT_TRUE(audit().starts_with("entry 3 of the staff log was changed or removed"));
+}
+
 }  // namespace
 }  // namespace caduceus

@@ -96,8 +96,13 @@ std::vector<std::string> staff_log_columns(const StaffLogRow& row) {
   std::string whom;
   if (!row.patients.empty()) whom = row.patients.front().known_as.empty() ? row.patients.front().patient : row.patients.front().known_as;
   if (row.patients.size() > 1) whom += " +" + std::to_string(row.patients.size() - 1);
-  return {std::to_string(row.number), to_text(row.time), row.account.empty() ? row.channel : row.account, row.action, row.outcome,
-          one_line(whom), row.details};
+  return {std::to_string(row.number),
+          to_text(row.time),
+          row.account.empty() ? row.channel : row.account,
+          row.action,
+          row.outcome,
+          one_line(whom),
+          row.details};
 }
 
 Result<Reported<StaffLogPage>> show_staff_log(Desk& desk, const StaffLogInput& input) {
@@ -108,7 +113,8 @@ Result<Reported<StaffLogPage>> show_staff_log(Desk& desk, const StaffLogInput& i
   if (input.is_csv) paging.is_quick = false;
   TRY(const auto page, search_in_node(desk, search, paging));
   std::set<Identity> patients;
-  for (const roles::StaffEntry& entry : page.rows.items) patients.insert(entry.event.patients.items.begin(), entry.event.patients.items.end());
+  for (const roles::StaffEntry& entry : page.rows.items)
+    patients.insert(entry.event.patients.items.begin(), entry.event.patients.items.end());
   TRY(const NamesOfPatients names, registered_names(desk, patients));
   std::vector<StaffLogRow>& rows = report.output.entries;
   for (const roles::StaffEntry& entry : page.rows.items) rows.push_back(staff_log_row(entry, names));

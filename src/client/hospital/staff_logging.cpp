@@ -10,8 +10,7 @@ namespace {
 constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline cursor quick newest most id ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
-    " account action before born dispute doctor emergency from full-name hospital known-as merge name number of order out patient"
-    " reason record report representative reviewer since source successor survivor system to until ";
+    " account action before born dispute doctor emergency from full-name hospital known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
 
 bool is_listed_option(std::string_view list, const std::string& key) { return list.find(" " + key + " ") != std::string_view::npos; }
 
@@ -71,13 +70,16 @@ std::set<Identity> patients_shown_in(const Report& report, std::string_view skip
 }
 
 Result<Report> run_logged_view(Desk& desk, const std::string& action, const LoggedOptions& options, const Operation<Desk>::Run& run) {
-  TRY(Report report, run(desk));
-  std::set<Identity> patients = patients_shown_in(report);
+  Result<Report> report = run(desk);
+  std::set<Identity> patients = report ? patients_shown_in(*report) : std::set<Identity>();
   const std::string details = options.details();
   if (patients.empty() && details.empty()) return report;
+  // An error, too, can tell who is registered, but not if the node is down.
+  if (!report && !desk.records().is_reached(desk.self())) return report;
   if (action == "staff-log") patients.clear();  // or each look at the log would copy the log
   patients.merge(options.patients());
-  TRY_VOID(write_staff_event(desk, staff_event(desk.actor(), roles::StaffKind::view, action, roles::StaffOutcome::done, details), patients));
+  const auto outcome = report ? roles::StaffOutcome::done : roles::StaffOutcome::failed;
+  TRY_VOID(write_staff_event(desk, staff_event(desk.actor(), roles::StaffKind::view, action, outcome, details), patients));
   return report;
 }
 

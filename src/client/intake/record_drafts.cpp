@@ -201,7 +201,8 @@ void RecordDrafts::finish(const SharedText& shared_text) {
       const fhir::Emr record = compose(key, one, shared_text);
       allowed += copied_for_record;
       if (repeated_bytes_ > allowed) {
-        Failure why("these entries refer to large resources that every record would copy: send those without attachments, or fewer entries at once");
+        Failure why(
+            "these entries refer to large resources that every record would copy: send those without attachments, or fewer entries at once");
         why.reason = "too_large";
         return rows_.fail(why);
       }

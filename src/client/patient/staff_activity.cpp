@@ -59,8 +59,8 @@ Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const St
     TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
     TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
     for (const roles::StaffActivity& one : found.rows.items) {
-      report.output.entries.push_back(
-          {one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value, one.order.value, one.due, one.sentence.value});
+      report.output.entries.push_back({one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value,
+                                       one.order.value, one.due, one.sentence.value});
     }
     report.output.next = found.next.value;
   }

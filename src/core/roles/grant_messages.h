@@ -178,8 +178,7 @@ struct AskReading {
 };
 
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
-using ConsentQuestion =
-    std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading, AskOwnOrder, AskOwnPage,
-                 AskStaffActivity, SetCaseNumber>;
+using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading,
+                                     AskOwnOrder, AskOwnPage, AskStaffActivity, SetCaseNumber>;
 
 }  // namespace caduceus::roles

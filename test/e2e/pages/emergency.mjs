@@ -56,6 +56,12 @@ async function open(he, scan, pin) {
   await he.look();
   await he.follow('Access');
   await he.button('Ask the hospitals again').waitFor();
+  await he.press('Case number');
+  await he.fill("Number in your hospital's system", 'ED-2291');
+  await he.press('Save number');
+  await he.page.getByText('ED-2291').waitFor();
+  await he.look();
+  await he.page.keyboard.press('Escape');
   await he.look();
   await he.follow('Summary');
   await he.page.reload(); // the agent has the chart, so it is there again without a PIN

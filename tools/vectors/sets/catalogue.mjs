@@ -110,6 +110,8 @@ function handover() {
 /** Each ConsentQuestion in the order of their numbers, with an answer. */
 function questions({ policy, terms }, sealed) {
   const hashes = list([htxm]);
+  const texts = (...all) => fields(...all.map((one) => variable(Buffer.from(one))));
+  const activity = fields(u64(asked), texts('who', 'clerk', 'order', 'erasure', 'objected', '01'), u64(9), texts('text'));
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
@@ -121,6 +123,8 @@ function questions({ policy, terms }, sealed) {
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
     [optional(chosen), fields(placeList([later]), u32(1))],
     [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
+    [fields(texts('ab'), u8(1), u8(0), texts('01')), fields(list([activity]), texts('cd'))],
+    [fields(htxm, texts('ED-1')), texts('ED-1')],
   ].map(([question, answer], number) => ({ question: fields(u8(number), question), answer }));
 }
 

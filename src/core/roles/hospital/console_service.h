@@ -52,10 +52,9 @@ struct HashLog {
 };
 
 // A question that has a Row is answered by a ConsolePage of those.
-using ConsoleQuestion =
-    std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
-                 AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog,
-                 StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers>;
+using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
+                                     ListNamesakes, AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports,
+                                     AnswerErrorReport, HashLog, StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {
