@@ -121,6 +121,8 @@ async function atTheConsole(browser) {
   await kim.confirm('Remove');
   await kim.page.getByRole('dialog').waitFor({ state: 'detached' });
   await look('patient');
+  assert.equal(await whose('L7'), await whose('004'));
+  for (const { order } of (await desk('orders')).orders) await desk('approve', '--order', order);
   assert.deepEqual([await whose('005'), await whose('L7')], [await whose('004'), undefined]);
 
   await kim.go('patients', 'invite');

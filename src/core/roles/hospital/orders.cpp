@@ -156,6 +156,10 @@ Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity&
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change)) order.expires = invitation->expires;
   if (std::holds_alternative<InviteDoctor>(order.change) && !order.needs_approval) order.expires = now + doctor_code_watch;
   if (is_erasure_order(order)) order.due = now + order_life;
+  if (request.by.acts_alone()) {
+    order.state = OrderState::approved;
+    order.decided_by = request.by;
+  }
   // Otherwise a clerk could repeat the order until the patient misses a notice.
   for (const Order& other : others) {
     if (is_objected_readmission(other) && *other.objected + closed_order_stay > now && order_kind(order.change) == OrderKind::readmission)
@@ -303,9 +307,14 @@ Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId i
   auto order = step.get(stored_orders, id);
   if (!order || order->told() != patient || !order->needs_approval) return reject(Reject::order_unknown);
   if (order->objected) return {};
-  if (!order->is_open()) return reject(Reject::order_closed);
+  if (!order->is_open() || is_final_erasure(*order, now)) return reject(Reject::order_closed);
   order->objected = now;
   log_order(step, *order, "order-objected", now);
+  // Nothing is destroyed by an approval that has not seen the objection.
+  if (is_erasure_order(*order)) {
+    order->state = OrderState::pending;
+    order->decided_by.reset();
+  }
   if (std::exchange(order->may_wait, false)) {
     order->due.reset();
     if (has_begun_readmission(step, newcomer_of_order(*order))) close_order(step, *order, OrderState::cancelled, now);
