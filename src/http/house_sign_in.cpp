@@ -444,6 +444,7 @@ bool HouseSignIn::resume(HouseAsker& asker, const json& input) {
 }
 
 std::string HouseSignIn::ask(const HouseAsker& asker) {
+  log(asker, "passphrase", true);  // if no key follows, it may have been stolen
   const std::scoped_lock lock(mutex_);
   std::string text = to_hex(random_.bytes<32>());
   questions_.emplace(

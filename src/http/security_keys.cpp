@@ -141,6 +141,8 @@ Result<void> save_security_keys(const std::filesystem::path& folder, const std::
     if (error) return failure(file_in(folder).string() + ": " + error.message());
     return sync_folder(folder);
   }
+  std::error_code ignored;
+  std::filesystem::remove(folder / "security-key-waived", ignored);
   json all = json::array();
   for (const SecurityKey& one : keys) {
     all.push_back({{"id", to_hex(one.id)},

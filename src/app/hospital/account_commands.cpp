@@ -1,4 +1,6 @@
 // Runs `caduceus hospital clerk` and `lost-key`, by which the operator decides who signs in to the staff portal.
+#include <iostream>
+
 #include "app/hospital/hospital_commands.h"
 #include "app/terminal.h"
 #include "client/consortium/member.h"
@@ -107,7 +109,9 @@ Result<void> run_lost_key(const LostKeyOptions& options) {
   if (keys && keys->empty() && !is_required) return options.fail(Phrase::house_no_keys, {options.folder.string()});
   if (hospital) {
     const std::string details = "name=" + person.filename().string();
-    TRY_VOID(queue_staff_event(*hospital, staff_event({}, roles::StaffKind::change, "lost-key", roles::StaffOutcome::done, details)));
+    const auto logged =
+        queue_staff_event(*hospital, staff_event({}, roles::StaffKind::change, "lost-key", roles::StaffOutcome::done, details));
+    if (!logged) std::cerr << "staff log: " << logged.error().message << '\n';  // a doctor may be waiting
   }
   TRY_VOID(waive_security_key(person));
   const std::string said = options.say(is_required ? Phrase::security_key_waived : Phrase::house_keys_forgotten, {options.folder.string()});

@@ -45,6 +45,13 @@ Result<roles::StaffRole> StaffAccount::role() const {
   return damaged_account(path_);
 }
 
+Result<std::uint64_t> StaffAccount::id() const {
+  TRY(const auto stored, read_account_file(path_ / "id"));
+  if (!stored) return std::uint64_t{0};
+  if (const auto number = decode<std::uint64_t>(as_bytes(*stored))) return *number;
+  return damaged_account(path_);
+}
+
 Result<roles::StaffActor> StaffAccount::actor() const {
   roles::StaffActor found;
   found.account.value = path_.filename().string();
@@ -52,12 +59,8 @@ Result<roles::StaffActor> StaffAccount::actor() const {
   TRY(found.role, role());
   TRY(const auto full_name, read_account_file(path_ / "full-name"));
   found.full_name.value = shown_text(full_name.value_or(""), longest_full_name);
-  TRY(const auto stored_id, read_account_file(path_ / "id"));
-  if (stored_id) {
-    const auto id = decode<std::uint64_t>(as_bytes(*stored_id));
-    if (!id || found.role == roles::StaffRole::unassigned) return damaged_account(path_);
-    found.account_id = *id;
-  }
+  TRY(found.account_id, id());
+  if (found.account_id != 0 && found.role == roles::StaffRole::unassigned) return damaged_account(path_);
   // Checked last: an account that is half removed must not look like one without a role.
   if (!exists()) return damaged_account(path_);
   return found;
@@ -112,8 +115,8 @@ std::vector<std::string> staff_logins(const std::filesystem::path& hospital) {
 
 bool is_current_account(const std::filesystem::path& hospital, const roles::StaffActor& actor) {
   if (actor.account.value.empty()) return true;
-  const auto current = StaffAccount(hospital, actor.account.value).actor();
-  return current && current->account_id == actor.account_id;
+  const StaffAccount account(hospital, actor.account.value);
+  return account.id() == actor.account_id && account.exists();
 }
 
 }  // namespace caduceus

@@ -28,6 +28,8 @@ class StaffAccount {
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   [[nodiscard]] std::filesystem::path keystore() const { return path_ / "keystore"; }
   [[nodiscard]] bool exists() const;
+  // Returns 0 for an account that has none.
+  [[nodiscard]] Result<std::uint64_t> id() const;
   // Errors: the account does not exist, or its files are damaged.
   [[nodiscard]] Result<roles::StaffActor> actor() const;
 
