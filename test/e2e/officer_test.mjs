@@ -184,6 +184,7 @@ async function reviewing() {
   }
   await mei.field('Period').selectOption('last_month');
   await mei.sees('0 emergencies');
+  assert.equal((await hospital('staff-log', '--patient', identity, '--action', 'review')).entries[0].account, 'mei');
   assert.deepEqual(
     (await hospital('emergencies', '--open')).emergencies.map((one) => one.state),
     ['investigate'],

@@ -2,6 +2,7 @@
 #include "client/hospital/console_client.h"
 #include "client/hospital/record_search.h"
 #include "client/operation/origin_output.h"
+#include "client/hospital/staff_logging.h"
 #include "core/base/shown_text.h"
 #include "core/roles/record_origin.h"
 
@@ -85,7 +86,8 @@ struct AnswerReportInput {
 struct AnsweredErrorReport {
   std::string report;
   Time answered;
-  CADUCEUS_KEYS(AnsweredErrorReport, report, answered);
+  std::vector<std::string> patients;
+  CADUCEUS_KEYS(AnsweredErrorReport, report, answered, patients);
 };
 
 // A prefix is looked for among the open reports only.
@@ -103,10 +105,11 @@ Result<Reported<AnsweredErrorReport>> answer_patients_report(Desk& desk, const A
   if (one_line(input.words).empty() || input.words.size() > roles::longest_report_text) return desk.fail(Phrase::report_text_size);
   TRY(const Bytes32 id, find_error_report(desk, input.report));
   const roles::AnswerErrorReport answer{id, {input.words}, {shown_text(desk.actor().person(), 512)}};
+  TRY(const auto patients, patients_concerned(desk, encode(id)));
   TRY(const auto in_force, ConsoleClient(desk).ask<std::optional<roles::ErrorAnswer>>(answer));
   if (!in_force) return desk.fail(Phrase::no_open_report, {one_line(input.report)});
   if (in_force->words != answer.words) return desk.fail(Phrase::report_answered_before, {one_line(in_force->words.value)});
-  Reported report(AnsweredErrorReport{to_hex(id), in_force->time});
+  Reported report(AnsweredErrorReport{to_hex(id), in_force->time, patients});
   report.say(desk.say(Phrase::report_answer_sent));
   return report;
 }

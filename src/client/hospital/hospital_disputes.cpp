@@ -120,7 +120,8 @@ Result<Reported<HospitalDisputes>> disputes(Desk& desk, const NoInput& /*input*/
 struct AnsweredDispute {
   std::string dispute;
   bool answered = false, first_answer_stands = false;
-  CADUCEUS_KEYS(AnsweredDispute, dispute, answered, first_answer_stands);
+  std::string patient{};
+  CADUCEUS_KEYS(AnsweredDispute, dispute, answered, first_answer_stands, patient);
 };
 
 Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
@@ -135,6 +136,9 @@ Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
   const bool was_answered = std::ranges::find(list.disputes.items, *dispute, &roles::OpenDispute::dispute)->is_answered;
   if (!was_answered) TRY_VOID(desk.ask<roles::Done>(roles::AnswerDispute{*dispute, std::move(words)}));
   Reported report(AnsweredDispute{to_hex(*dispute), true, was_answered});
+  const auto index = static_cast<std::size_t>(std::ranges::find(known, *dispute) - known.begin());
+  if (const auto& contexts = list.contexts.value; contexts && contexts->items.size() == known.size())
+    report.output.patient = to_string(contexts->items[index].patient);
   report.say(desk.say(was_answered ? Phrase::desk_answer_stands : Phrase::desk_answer_taken));
   return report;
 }

@@ -6,6 +6,7 @@
 #include "client/hospital/console_client.h"
 #include "client/hospital/paged_search.h"
 #include "client/hospital/record_search.h"
+#include "client/hospital/staff_logging.h"
 #include "core/base/shown_text.h"
 
 namespace caduceus {
@@ -80,7 +81,8 @@ struct HospitalEmergencies {
 };
 struct KeptReview {
   std::string reviewer;
-  CADUCEUS_KEYS(KeptReview, reviewer);
+  std::vector<std::string> patients;
+  CADUCEUS_KEYS(KeptReview, reviewer, patients);
 };
 
 std::vector<std::string> identity_texts(const std::vector<Identity>& all) {
@@ -173,10 +175,11 @@ Result<Reported<KeptReview>> keep_review(Desk& desk, const ReviewInput& input) {
   roles::ReviewEmergency order{{*id}, input.requests, {input.verdict == "justified", {}}};
   TRY(order.review.reviewer, (words_in<1, 256>(desk, "--reviewer", reviewer)));
   TRY(order.review.note, (words_in<0, 1024>(desk, "--note", input.note)));
+  TRY(const auto patients, patients_concerned(desk, *id));
   TRY(const auto outcome, ConsoleClient(desk).ask<roles::ReviewOutcome>(order));
   if (outcome == roles::ReviewOutcome::no_such_emergency) return desk.fail(Phrase::review_unknown);
   if (outcome == roles::ReviewOutcome::has_changed) return desk.fail(Phrase::review_outdated);
-  Reported report(KeptReview{reviewer});
+  Reported report(KeptReview{reviewer, patients});
   report.say(desk.say(order.review.is_justified ? Phrase::review_justified : Phrase::review_investigate, {reviewer}));
   return report;
 }

@@ -1,5 +1,6 @@
 #include "client/hospital/staff_logging.h"
 
+#include "client/hospital/console_client.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
 
@@ -10,7 +11,7 @@ namespace {
 constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline cursor quick newest most id ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
-    " account action before born dispute doctor emergency from full-name hospital known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
+    " account action after before born dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
 
 bool is_listed_option(std::string_view list, const std::string& key) { return list.find(" " + key + " ") != std::string_view::npos; }
 
@@ -167,6 +168,15 @@ Result<Report> LoggedCall::run(Desk& desk, const Operation<Desk>::Run& work) con
 void LoggedCall::refuse(Desk& desk) const {
   const roles::StaffEvent event = staff_event(desk.actor(), kind, action, roles::StaffOutcome::refused, options.details());
   std::ignore = write_staff_event(desk, event, options.patients());  // it is refused either way
+}
+
+Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id) {
+  std::vector<std::string> patients;
+  TRY(const bool has_log, desk.records().has_protocol_4(desk.self()));
+  if (!has_log) return patients;
+  TRY(const auto page, ConsoleClient(desk).ask<roles::ConsolePage<Identity>>(roles::AskWhose{{id}}));
+  std::ranges::transform(page.rows.items, std::back_inserter(patients), [](const Identity& one) { return to_string(one); });
+  return patients;
 }
 
 Result<std::vector<std::string>> catch_up_staff_log(Desk& desk) {

@@ -46,6 +46,9 @@ struct LoggedCall {
 // Gives the event to the node, or else to the queue. More patients than an event holds get further events.
 [[nodiscard]] Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients);
 
+// Returns the patients of an error report or an emergency, for an operation's output. A node without a staff log names none.
+[[nodiscard]] Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id);
+
 // Brings the node's staff log up to date for a reader, and returns what could not be forwarded.
 // Failure: the node is down, or runs an earlier release.
 [[nodiscard]] Result<std::vector<std::string>> catch_up_staff_log(Desk& desk);

@@ -164,6 +164,12 @@ class ConsoleService {
     log_staff_event(step_, event);
     return {};
   }
+  ConsolePage<Identity> on(const AskWhose& ask) {
+    ConsolePage<Identity> page;
+    if (const auto episode = find_episode(step_, ask.id.value)) page.rows.items = episode->patients();
+    if (const auto patient = reporter_of(step_, decode<Bytes32>(ask.id.value).value_or(Bytes32{}))) page.rows.items.push_back(*patient);
+    return page;
+  }
   StaffLogList on(const ReadStaffLog& read) { return read_staff_log(step_, read); }
   ConsolePage<StaffEntry> on(const SearchStaffLog& search) { return search_staff_log(step_, search); }
   ConsolePage<AskCaseNumbers::Row> on(const AskCaseNumbers& ask) { return case_numbers_of(step_, ask); }

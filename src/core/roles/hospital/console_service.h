@@ -51,10 +51,19 @@ struct HashLog {
   static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 
+// Asks for the patients of an error report, or of an emergency, whose id may be shortened.
+struct AskWhose {
+  using Row = Identity;
+
+  Blob<4, 32> id;
+
+  static auto fields(auto& self, auto visit) { return visit(self.id); }
+};
+
 // A question that has a Row is answered by a ConsolePage of those.
 using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
                                      ListNamesakes, AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports,
-                                     AnswerErrorReport, HashLog, StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers>;
+                                     AnswerErrorReport, HashLog, StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers, AskWhose>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

@@ -208,14 +208,19 @@ ConsolePage<AskCaseNumbers::Row> case_numbers_of(const WriteSet& step, const Ask
   return page;
 }
 
-ReviewOutcome review_emergency(WriteSet& step, ReviewEmergency order, std::uint64_t number, Time now) {
+std::optional<EmergencyEpisode> find_episode(const WriteSet& step, ByteView id) {
   std::vector<EmergencyEpisode> found;
-  step.for_each_under(emergency_episodes, order.id.value, [&](const Bytes32& /*id*/, EmergencyEpisode one) {
+  step.for_each_under(emergency_episodes, id, [&](const Bytes32& /*id*/, EmergencyEpisode one) {
     found.push_back(std::move(one));
     return found.size() < 2;
   });
-  if (found.size() != 1) return ReviewOutcome::no_such_emergency;
-  EmergencyEpisode& episode = found.front();
+  return found.size() == 1 ? std::optional(std::move(found.front())) : std::nullopt;
+}
+
+ReviewOutcome review_emergency(WriteSet& step, ReviewEmergency order, std::uint64_t number, Time now) {
+  auto found = find_episode(step, order.id.value);
+  if (!found) return ReviewOutcome::no_such_emergency;
+  EmergencyEpisode& episode = *found;
   if (order.acts_seen && *order.acts_seen != episode.acts.items.size()) return ReviewOutcome::has_changed;
   erase_episode(step, episode);
   order.review.time = now;

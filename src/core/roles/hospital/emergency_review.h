@@ -89,6 +89,9 @@ struct AskCaseNumbers {
 };
 [[nodiscard]] ConsolePage<AskCaseNumbers::Row> case_numbers_of(const WriteSet& step, const AskCaseNumbers& ask);
 
+// Returns the one emergency whose id begins so.
+[[nodiscard]] std::optional<EmergencyEpisode> find_episode(const WriteSet& step, ByteView id);
+
 struct ReviewEmergency {
   Blob<4, 32> id;  // or its beginning
   std::optional<std::uint32_t> acts_seen;

@@ -114,4 +114,9 @@ std::optional<ErrorAnswer> answer_error_report(WriteSet& step, const AnswerError
   return held->report.answer;
 }
 
+std::optional<Identity> reporter_of(const WriteSet& step, const Bytes32& report) {
+  const auto held = step.get(held_error_reports, report);
+  return held ? std::optional(held->patient) : std::nullopt;
+}
+
 }  // namespace caduceus::roles

@@ -19,7 +19,7 @@ void move_error_reports(WriteSet& step, const Identity& before, const Identity& 
 struct HeldErrorReport {
   Identity patient;
   ErrorReport report;
-  Text<0, 512> answered_by{};  // the member of staff; the patient is not told
+  Text<0, 512> answered_by{};  // the member of staff
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.report, self.answered_by); }
 };
@@ -51,5 +51,6 @@ struct AnswerErrorReport {
 };
 // Returns the answer in force, which is the first one, or nothing if there is no such report.
 [[nodiscard]] std::optional<ErrorAnswer> answer_error_report(WriteSet& step, const AnswerErrorReport& answer, Time now);
+[[nodiscard]] std::optional<Identity> reporter_of(const WriteSet& step, const Bytes32& report);
 
 }  // namespace caduceus::roles

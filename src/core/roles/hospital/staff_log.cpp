@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/orders.h"
+#include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
 namespace {
@@ -72,6 +73,14 @@ std::vector<StaffList> searched_staff_lists(const SearchStaffLog& search, const 
   if (!search.action.value.empty()) return {staff_list(StaffFacet::action, search.action.value)};
   if (!search.account.value.empty()) return {staff_list(StaffFacet::account, search.account.value)};
   return {search.kind ? staff_list(StaffFacet::kind, staff_kind_name(*search.kind)) : staff_list(StaffFacet::all)};
+}
+
+std::vector<Identity> with_moved_names(const WriteSet& step, const Identity& patient) {
+  std::vector<Identity> names{patient};
+  for (const EarlierName& one : earlier_names_of(step, patient)) {
+    if (one.is_moved) names.push_back(one.name);
+  }
+  return names;
 }
 
 bool is_sought(const StaffEvent& event, const SearchStaffLog& search) {
@@ -183,13 +192,13 @@ StaffLogList read_staff_log(const WriteSet& step, const ReadStaffLog& read) {
 
 ConsolePage<StaffEntry> search_staff_log(const WriteSet& step, const SearchStaffLog& search) {
   if (!search.patient) return search_under_names(step, search, {});
-  return search_under_names(step, search, {present_name(step, *search.patient)});
+  return search_under_names(step, search, with_moved_names(step, present_name(step, *search.patient)));
 }
 
 StaffActivities staff_activity_of(const WriteSet& step, const Identity& patient, const AskStaffActivity& ask) {
   SearchStaffLog search{.cursor = {from_hex(ask.cursor.value).value_or(Bytes())}};
   if (ask.only_changes) search.kind = StaffKind::change;
-  const ConsolePage<StaffEntry> page = search_under_names(step, search, {patient});
+  const ConsolePage<StaffEntry> page = search_under_names(step, search, with_moved_names(step, patient));
   StaffActivities found{.next = {to_hex(page.next.value)}};
   if (ask.cursor.value.empty()) found.rows.items = open_order_rows(step, patient, ask.in_chinese ? Language::chinese : Language::english);
   for (const StaffEntry& entry : page.rows.items) {

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "core/roles/hospital/emergency_review.h"
-#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/retired_names.h"
 #include "test/counting_tables.h"
 
 namespace caduceus::roles {
@@ -94,6 +94,17 @@ TEST_F(StaffLog, APatientSeesOnlyTheirOwnEntriesWithoutDetails) {
   const StaffActivities seen = staff_activity_of(WriteSet(tables), ann, {});
   ASSERT_EQ(seen.rows.items.size(), 1U);
   EXPECT_EQ(encode(seen.rows.items[0]), encode(StaffActivity{moved.time, {"colin"}, {"clerk"}, {"change"}, {"bind-number"}, {"done"}}));
+}
+
+TEST_F(StaffLog, EntriesFollowAMoveButNotAnotherHospitalsNotice) {
+  const Identity successor{Role::patient, {"0c"}};
+  for (const Identity& one : {ann, ben, successor}) add(event("colin", StaffKind::change, "invite", {one}));
+  WriteSet step(tables);
+  record_move(step, {ann, successor, false}, now);
+  retire_name(step, ben, {successor, {Role::hospital, {"h2"}}});
+  tables.apply(step);
+  for (const Identity& one : {ann, successor}) EXPECT_EQ(found({.patient = one, .most = 1}), (Numbers{3, 1}));
+  EXPECT_EQ(staff_activity_of(WriteSet(tables), successor, {}).rows.items.size(), 2U);
 }
 
 TEST_F(StaffLog, TenTimesAsManyViewsBuryNoChangeAndCostNoMore) {
