@@ -19,7 +19,8 @@ export interface Me {
   version: string;
   house?: boolean; // he signed in, and can sign out
   person?: string; // who signed in to the admin console
-  read_only?: boolean; // their role only reads and reviews
+  role?: string; // in the admin console
+  operations?: string[]; // that the role allows
 }
 
 // The operations of a party by name: what goes in, and what comes out.

@@ -1,6 +1,7 @@
 // Who works at the console, and what their role allows. The server enforces the role; pages only leave out what it would refuse.
 import { useEffect, useState } from "preact/hooks";
 import { type Me, me } from "../api.ts";
+import type { HospitalOperations } from "../api_types.ts";
 import { useConnection } from "../live.ts";
 
 let known: Me | undefined;
@@ -25,7 +26,8 @@ export function useAccount(): Me | undefined {
   return account;
 }
 
-export function useMayChange(): boolean {
-  const account = useAccount();
-  return !!account && !account.read_only;
+export type OperationName = keyof HospitalOperations;
+
+export function useMay(operation: OperationName): boolean {
+  return !!useAccount()?.operations?.includes(operation);
 }

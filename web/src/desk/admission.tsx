@@ -15,10 +15,11 @@ import { nameAndBirth, nameIn, type People, usePeople } from "./people.ts";
 import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
 import { useNumberFields } from "./record_numbers.tsx";
 import { type Appointment, OptionalAppointment } from "./representative.tsx";
+import { OrderStatus } from "./order_status.tsx";
 
 export function InvitePatient() {
   const [made, setMade] = useState<{ invitation: Invitation; name: string }>();
-  if (made) return <HandOver of={made.invitation} name={made.name} role="patient" next={() => setMade(undefined)} />;
+  if (made) return <HandOver of={made.invitation} name={made.name} next={() => setMade(undefined)} />;
   return <PatientForm onMade={(invitation, name) => setMade({ invitation, name })} />;
 }
 
@@ -91,7 +92,7 @@ export function InviteRegistered({ patient }: { patient: string }) {
     if (!isSeen) throw new Error(say("see_her_first"));
     setInvitation({ representative: acting, ...(await call("invite", { role: "patient", patient, reason, number, ...appointment })).report });
   };
-  if (invitation) return <HandOver of={invitation} name={name} role="patient" next={() => go("patients", "invite")} />;
+  if (invitation) return <HandOver of={invitation} name={name} next={() => go("patients", "invite")} />;
   return (
     <Page title={say("readmit_of", { name })} up={["patients", patient]} lead={say("readmit_why")}>
       <Form send={say("make_invitation")} onSend={invite}>
@@ -127,7 +128,7 @@ export function InviteDoctor() {
     setEdited(undefined);
   };
   if (invitation)
-    return <HandOver of={invitation} name={doctorName(invitation.identity)} role="doctor" next={() => setInvitation(undefined)} />;
+    return <HandOver of={invitation} name={doctorName(invitation.identity)} next={() => setInvitation(undefined)} />;
   return (
     <Page title={say("invite_doctor")} up={["doctors"]} lead={say("invite_doctor_why")}>
       <Form send={say("make_invitation")} onSend={invite}>
@@ -143,12 +144,12 @@ export function InviteDoctor() {
 interface HandOverInput {
   of: Invitation;
   name: string;
-  role: "patient" | "doctor";
   next: () => void;
 }
 
 // An invitation is one thing to hand over, as a picture to scan, a file or a text.
-function HandOver({ of, name, role, next }: HandOverInput) {
+export function HandOver({ of, name, next }: HandOverInput) {
+  const role = of.identity.startsWith("patient:") ? "patient" : "doctor";
   const [isCopied, setCopied] = useState(false);
   const text = of.invitation ?? "";
   const file = `${plainName(of.identity)}.invitation`;
@@ -156,8 +157,16 @@ function HandOver({ of, name, role, next }: HandOverInput) {
     await navigator.clipboard.writeText(of.link ?? text);
     setCopied(true);
   };
+  if (of.order?.kind === "doctor") {
+    return (
+      <Page title={say("invite_doctor")} lead={of.order.sentence} up={["doctors"]}>
+        <OrderStatus of={of.order} />
+      </Page>
+    );
+  }
   return (
     <Page title={say("invitation_for", { name })} lead={say("works_once", { time: formatTime(of.expires) })}>
+      {of.order && <OrderStatus of={of.order} />}
       <div class="invitation">
         <Guard instead={<Notice>{say("no_qr")}</Notice>}>
           <Qr text={of.link ?? text} label={say("invitation_qr", { name })} />

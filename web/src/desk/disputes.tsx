@@ -6,14 +6,14 @@ import { formatAge, formatDate, formatTime } from "../format.ts";
 import { doctorName } from "../names.ts";
 import { Button, Details, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
-import { useAccount, useMayChange } from "./account.ts";
+import { useAccount, useMay } from "./account.ts";
 import { PatientCell, RecordsCell } from "./cells.tsx";
 import { call, useReport } from "./operations.ts";
 import { nameIn, type People } from "./people.ts";
 import { type Column, Table } from "./table.tsx";
 
 export function Disputes({ of, people }: { of: readonly HospitalDisputeRow[]; people: People }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("answer");
   const [chosen, setChosen] = useState<HospitalDisputeRow>();
   const open = of.filter((one) => !one.answered).sort((a, b) => (a.raised ?? 0) - (b.raised ?? 0));
   const answered = of.filter((one) => one.answered);

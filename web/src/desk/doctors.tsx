@@ -9,15 +9,17 @@ import { Button, Card, Details, Dialog, Empty, FileField, Form, List, Loading, N
 import { addressOf, useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/desk.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { call, useReport } from "./operations.ts";
 import { DoctorProfileButton, HospitalProfileCard } from "./profiles.tsx";
+import { ChangeForm } from "./order_status.tsx";
 
 type Change = "renew" | "revoke" | "reinstate" | "reset-pin";
 
 export function Doctors() {
   const { report, again, ...rest } = useReport("doctors", {});
-  const mayChange = useMayChange();
+  const mayChange = useMay("hire");
+  const mayInvite = useMay("invite");
   const [text, setText] = useKept("doctor", "");
   const [isHiring, setHiring] = useState(false);
   const [change, setChange] = useState<{ what: Change; doctor: Doctor }>();
@@ -27,7 +29,7 @@ export function Doctors() {
     <Page
       title={say("doctors")}
       actions={
-        mayChange && (
+        mayInvite && (
           <a class="button main" href={addressOf("doctors", "invite")}>
             {say("invite_doctor")}
           </a>
@@ -61,7 +63,8 @@ export function Doctors() {
 }
 
 function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("renew");
+  const resetPin = useMay("reset-pin") && of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>;
   const isInvited = useReport("invitations", {}).report?.invitations.some((one) => one.identity === of.doctor);
   const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
@@ -69,11 +72,11 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
       title={<bdi>{doctorName(of.doctor)}</bdi>}
       tone={of.state === "in_force" ? undefined : "warning"}
       actions={
-        mayChange && (
+        mayChange ? (
           <>
             <DoctorProfileButton doctor={of.doctor} />
             {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
-            {of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>}
+            {resetPin}
             {of.state === "in_force" && (
               <Button kind="danger" onPress={() => ask("revoke")}>
                 {say("revoke")}
@@ -81,6 +84,8 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
             )}
             {of.state === "revoked" && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
           </>
+        ) : (
+          resetPin
         )
       }
     >
@@ -102,15 +107,11 @@ const texts = {
 
 function Confirm({ what, doctor, close }: { what: Change; doctor: Doctor; close: (isDone: boolean) => void }) {
   const { title, why, send } = texts[what];
-  const change = async () => {
-    await call(what, { doctor: doctor.doctor });
-    close(true);
-  };
   return (
     <Dialog title={say(title, { name: doctorName(doctor.doctor) })} onClose={() => close(false)}>
-      <Form send={say(send)} kind={what === "revoke" ? "danger" : "main"} onSend={change}>
+      <ChangeForm send={say(send)} kind={what === "revoke" ? "danger" : "main"} onSend={() => call(what, { doctor: doctor.doctor })} onDone={() => close(true)}>
         <p>{say(why)}</p>
-      </Form>
+      </ChangeForm>
     </Dialog>
   );
 }

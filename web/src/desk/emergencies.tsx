@@ -5,8 +5,9 @@ import { formatList, formatTime } from "../format.ts";
 import { loggedName } from "../names.ts";
 import { Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
-import { say } from "../words/audit.ts";
+import { say, tell } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
+import { useMay } from "./account.ts";
 import { DoctorCell, TimeCell } from "./cells.tsx";
 import { awaitsPatient, type Filter, Filters, inputOf, noFilter } from "./filters.tsx";
 import { useReport } from "./operations.ts";
@@ -17,7 +18,7 @@ import { Badge, Table } from "./table.tsx";
 
 const newest = 500; // of a page: enough for a month, so that its counts by doctor are whole
 
-export const useOpenEmergencies = () => useReport("emergencies", { open: true, newest });
+export const useOpenEmergencies = () => useReport("emergencies", useMay("emergencies") ? { open: true, newest } : undefined);
 
 export function Emergencies() {
   const [filter, setFilter] = useKept<Filter>("filter", { ...noFilter, period: "this_month" });
@@ -92,7 +93,7 @@ export function EmergencyTable({ of, people, ...table }: EmergencyTableInput) {
           [say("time"), (one) => <TimeCell of={one.time} />, "short"],
           [sayDesk("doctor"), (one) => <DoctorCell of={one} />],
           [sayDesk("patient"), (one) => <PatientsOf emergency={one} people={people} />],
-          [sayDesk("reason"), (one) => formatList(one.reasons)],
+          [sayDesk("reason"), (one) => <Reasons of={one} />],
           [sayDesk("records"), (one) => <RecordCounts of={one} />, "short"],
           [say("state"), (one) => <ReviewState of={one} />],
           [sayDesk("action"), review, "action"],
@@ -107,6 +108,15 @@ export function EmergencyTable({ of, people, ...table }: EmergencyTableInput) {
           close={() => setChosen(undefined)}
         />
       )}
+    </>
+  );
+}
+
+function Reasons({ of }: { of: HospitalEmergencyRow }) {
+  return (
+    <>
+      {formatList(of.reasons)}
+      {of.case_numbers.length > 0 && <span class="hint">{tell("case_numbered", { number: formatList(of.case_numbers) })}</span>}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { Button, Details, Dialog, Facts, Form, Loading, Notice, TextField, Troub
 import { RecordAuthor } from "../records/origin.tsx";
 import { say as sayDesk } from "../words/desk.ts";
 import { say } from "../words/error_reports.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { PatientCell, RecordsCell } from "./cells.tsx";
 import { call, useReport } from "./operations.ts";
 import type { People } from "./people.ts";
@@ -41,7 +41,7 @@ function AnsweredReports({ people }: { people: People }) {
 }
 
 function ReportTable({ people, ...table }: ListInput & { name: string; empty: string }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("answer-report");
   const [chosen, setChosen] = useState<ErrorWorkRow>();
   const mayAnswer = (one: ErrorWorkRow) => mayChange && one.answer === null;
   const close = () => setChosen(undefined);

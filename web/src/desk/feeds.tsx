@@ -4,7 +4,7 @@ import type { FeedRow } from "../api_types.ts";
 import { formatAge, formatTime } from "../format.ts";
 import { Button, Dialog, Form, Loading, TextField, Troubles } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { call, useReport } from "./operations.ts";
 import { Badge, Table } from "./table.tsx";
 
@@ -47,7 +47,7 @@ function LastMessage({ of }: { of: FeedRow }) {
 function FeedDialog({ of: { source, silence_minutes }, close }: { of: FeedRow; close: () => void }) {
   const { report, error } = useReport("feeds", { source, journal: true });
   const [minutes, setMinutes] = useState(String(silence_minutes));
-  const mayChange = useMayChange();
+  const mayChange = useMay("watch-feed");
   const save = () => call("watch-feed", { source, minutes: Number(minutes) }).then(close);
   return (
     <Dialog title={source} onClose={close}>

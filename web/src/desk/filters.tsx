@@ -1,4 +1,4 @@
-// The filters of the emergencies and of the audit log. They apply at once.
+// The filters of the emergencies and of both logs. They apply at once.
 import type { ComponentChildren } from "preact";
 import { loggedName } from "../names.ts";
 import { Button, Select, TextField } from "../parts/index.ts";
@@ -28,12 +28,13 @@ interface FiltersInput {
   value: Filter;
   onValue: (filter: Filter) => void;
   people: People;
+  hasDoctor?: boolean;
   children: ComponentChildren; // the page's own field
 }
 
-export function Filters({ value, onValue, people, children }: FiltersInput) {
+export function Filters({ value, onValue, people, hasDoctor = true, children }: FiltersInput) {
   const set = (part: Partial<Filter>) => onValue({ ...value, ...part });
-  const doctors = useReport("logged-doctors", {}).report?.doctors ?? [];
+  const doctors = useReport("logged-doctors", hasDoctor ? {} : undefined).report?.doctors ?? [];
   const periods = (["this_month", "last_month", "any_time", "chosen_days"] as const).map((one) => ({ value: one, label: say(one) }));
   return (
     <div class="filters">
@@ -44,7 +45,7 @@ export function Filters({ value, onValue, people, children }: FiltersInput) {
           <TextField label={say("last_day")} type="date" value={value.to} onValue={(to) => set({ to })} />
         </>
       )}
-      <DoctorSelect among={doctors} value={value.doctor} onValue={(doctor) => set({ doctor })} />
+      {hasDoctor && <DoctorSelect among={doctors} value={value.doctor} onValue={(doctor) => set({ doctor })} />}
       {children}
       <PatientSearch people={people} value={value.patient} onValue={(patient) => set({ patient })} />
     </div>

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { AuditLogRow, LogCheck } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { Button, Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
-import { useKept } from "../route.ts";
+import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
@@ -13,6 +13,7 @@ import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
+import { say as sayOrders } from "../words/orders.ts";
 
 const kinds = ["by_others", "consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient", "listed", "authored"] as const;
 
@@ -30,6 +31,9 @@ export function Log({ patient = "" }: { patient?: string }) {
   };
   const actions = (
     <>
+      <a class="button" href={addressOf("log", "staff")}>
+        {sayOrders("staff_log")}
+      </a>
       <Button icon="download" onPress={exportAll}>
         {say("export")}
       </Button>
@@ -80,6 +84,7 @@ function Checked({ of }: { of: LogCheck }) {
   return (
     <>
       <Notice tone="good">{sayDesk("log_holds", of)}</Notice>
+      {!!of.staff_entries && <Notice tone="good">{sayOrders("staff_log_holds", { n: of.staff_entries })}</Notice>}
       {of.compared < of.verified_earlier && <p class="quiet">{sayDesk("log_checked_earlier", of)}</p>}
       {periods && <Notice tone="warning">{sayDesk("log_lost", { periods })}</Notice>}
     </>

@@ -5,7 +5,7 @@ import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
-import { useAccount } from "./account.ts";
+import { type OperationName, useAccount, useMay } from "./account.ts";
 import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
 import { Emergencies, useOpenEmergencies } from "./emergencies.tsx";
@@ -16,22 +16,31 @@ import { useReport } from "./operations.ts";
 import { PatientPage, Patients } from "./patients.tsx";
 import { Records } from "./records.tsx";
 import { Today } from "./today.tsx";
+import { OrderPage } from "./orders.tsx";
+import { StaffLog } from "./staff_log.tsx";
+import { staffWord } from "../words/staff_actions.ts";
 
-function ForClerks({ children }: { children: ComponentChildren }) {
-  const account = useAccount();
-  if (!account) return <Loading />;
-  return account.read_only ? <Page title={say("not_your_role")} lead={say("not_your_role_why")} up={["today"]} /> : children;
+function IfAllowed({ operation, children }: { operation: OperationName; children: ComponentChildren }) {
+  const isAllowed = useMay(operation);
+  if (!useAccount()) return <Loading />;
+  return isAllowed ? children : <Page title={say("not_your_role")} lead={say("not_your_role_why")} up={["today"]} />;
 }
 
-const forClerks = (page: ComponentChildren) => <ForClerks>{page}</ForClerks>;
+const needing = (operation: OperationName, page: ComponentChildren) => <IfAllowed operation={operation}>{page}</IfAllowed>;
 
-const ofToday = ([what]: readonly string[]) => (what === "members" ? <Members /> : <Today />);
+function ofToday([what, id]: readonly string[]) {
+  if (what === "order" && id) return <OrderPage id={id} />;
+  return what === "members" ? <Members /> : <Today />;
+}
+
+const ofLog = ([what, patient]: readonly string[]) =>
+  what === "staff" ? needing("staff-log", <StaffLog patient={patient} />) : needing("log", <Log patient={what} />);
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
-  if (what === "finger") return forClerks(<TakeFinger />);
+  if (what === "finger") return needing("finger-code", <TakeFinger />);
   if (what !== "invite" && what !== "readmit") return <PatientPage patient={what} />;
-  return forClerks(patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);
+  return needing("invite", patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);
 }
 
 function Desk() {
@@ -40,22 +49,24 @@ function Desk() {
   const { report } = useReport("disputes", {});
   const open = report?.disputes.filter((one) => !one.answered).length ?? 0;
   const errors = useReport("error-reports", {}).report?.reports.length ?? 0;
+  const orders = useReport("orders", {}).report?.orders.filter((one) => one.may_approve || one.objected).length ?? 0;
+  const isHidden = !useMay("log");
   const who = account && (
     <>
       <bdi>{account.person ?? hospitalName(account.identity)}</bdi>
-      {account.read_only && <span class="hint">{say("privacy_officer")}</span>}
+      {account.person && <span class="hint">{staffWord("role", account.role ?? "")}</span>}
     </>
   );
   return (
     <Shell
       who={who}
       places={[
-        { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview + errors, page: ofToday },
-        { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", page: () => <Emergencies /> },
+        { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview + errors + orders, page: ofToday },
+        { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", isHidden, page: () => needing("emergencies", <Emergencies />) },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
-        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? forClerks(<InviteDoctor />) : <Doctors />) },
+        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? needing("invite", <InviteDoctor />) : <Doctors />) },
         { path: "records", label: say("records"), icon: "records", page: () => <Records /> },
-        { path: "log", label: say("log"), icon: "eye", page: ([patient]) => <Log patient={patient} /> },
+        { path: "log", label: say("log"), icon: "eye", isHidden, page: ofLog },
       ]}
     />
   );

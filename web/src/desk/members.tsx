@@ -23,7 +23,7 @@ import {
   Troubles,
 } from "../parts/index.ts";
 import { say } from "../words/members.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { OperatorWarning } from "./health.tsx";
 import { call, useReport } from "./operations.ts";
 
@@ -38,7 +38,7 @@ const between = 10_000; // ms from one look to the next: what other hospitals de
 
 export function Members() {
   const { report, again, ...rest } = useReport("members", {});
-  const mayChange = useMayChange();
+  const mayChange = useMay("rotate");
   const [decision, setDecision] = useState<Decision>();
   const [said, setSaid] = useState<Said>();
   const [looks, setLooks] = useState(0);
@@ -88,7 +88,7 @@ export function Members() {
 }
 
 function MotionCard({ motion: { action, hospital, approvers }, of, ask }: Part & { motion: Motion }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("admit");
   const missing = of.quorum - approvers.length;
   const isOurs = approvers.includes(of.self);
   const isJoin = action === "join";
@@ -122,7 +122,7 @@ function describe(hospital: string, of: Membership): string {
 }
 
 function Seats({ of, ask }: Part) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("admit");
   const actions = (
     <>
       <Button onPress={() => ask({ kind: "admit" })}>{say("admit")}</Button>

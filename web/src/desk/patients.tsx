@@ -2,11 +2,11 @@
 import { useState } from "preact/hooks";
 import type { HospitalPatientRow } from "../api_types.ts";
 import { formatDate, formatDay } from "../format.ts";
-import { Button, Details, Dialog, Facts, Form, Loading, Page, TextField, Troubles } from "../parts/index.ts";
+import { Button, Details, Dialog, Facts, Loading, Page, TextField, Troubles } from "../parts/index.ts";
 import { plainName } from "../doctor/identity.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { searchFor, useSettled } from "./patient_search.ts";
@@ -15,10 +15,13 @@ import { NumbersCard } from "./record_numbers.tsx";
 import { FoundRecords } from "./records.tsx";
 import { RepresentativeCard } from "./representative.tsx";
 import { Table } from "./table.tsx";
+import { ChangeForm } from "./order_status.tsx";
+import { PendingOrders } from "./orders.tsx";
+import { LatestStaffChanges } from "./staff_log.tsx";
 
 export function Patients() {
   const people = usePeople();
-  const mayChange = useMayChange();
+  const mayChange = useMay("invite");
   const [text, setText] = useKept("patient", "");
   const sought = useSettled(text);
   const paging = usePaging(sought);
@@ -63,7 +66,8 @@ export function Patients() {
 
 export function PatientPage({ patient }: { patient: string }) {
   const people = usePeople();
-  const mayChange = useMayChange();
+  const mayChange = useMay("invite");
+  const mayAudit = useMay("log");
   const known = people.get(patient);
   const [isNaming, setNaming] = useState(false);
   return (
@@ -76,10 +80,12 @@ export function PatientPage({ patient }: { patient: string }) {
       />
       <Details summary={say("number")}>{plainName(patient)}</Details>
       <div class="actions">
-        <a class="button" href={addressOf("log", patient)}>
-          {say("patients_log")}
-        </a>
-        {formerEntries(people, patient).map((one) => (
+        {mayAudit && (
+          <a class="button" href={addressOf("log", patient)}>
+            {say("patients_log")}
+          </a>
+        )}
+        {mayAudit && formerEntries(people, patient).map((one) => (
           <a key={one.patient} class="button" href={addressOf("log", one.patient)}>
             {say("earlier_log", { date: one.last ? formatDate(one.last) : "" })}
           </a>
@@ -97,8 +103,10 @@ export function PatientPage({ patient }: { patient: string }) {
         )}
       </div>
       {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
+      <PendingOrders patient={patient} />
       {known && !known.replaced_by && <NumbersCard patient={patient} />}
       {known && !known.replaced_by && <RepresentativeCard of={known} />}
+      <LatestStaffChanges patient={patient} />
       <FoundRecords search={{ patient }} people={people} />
     </Page>
   );
@@ -107,13 +115,13 @@ export function PatientPage({ patient }: { patient: string }) {
 function EditName({ of, close }: { of: HospitalPatientRow; close: () => void }) {
   const [name, setName] = useState(of.known_as ?? "");
   const [born, setBorn] = useState(of.born ?? "");
-  const send = () => call("name-patient", { patient: of.patient, "known-as": name.trim(), born: born || undefined }).then(close);
+  const send = () => call("name-patient", { patient: of.patient, "known-as": name.trim(), born: born || undefined });
   return (
     <Dialog title={say("edit_name")} onClose={close}>
-      <Form send={say("save")} onSend={send}>
+      <ChangeForm send={say("save")} onSend={send} onDone={close}>
         <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
         <TextField label={say("born")} type="date" required={false} value={born} onValue={setBorn} />
-      </Form>
+      </ChangeForm>
     </Dialog>
   );
 }

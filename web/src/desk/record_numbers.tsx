@@ -2,12 +2,13 @@
 import { useState } from "preact/hooks";
 import type { RecordNumberRow, RefusedMergeRow } from "../api_types.ts";
 import { formatDate } from "../format.ts";
-import { Button, Card, Dialog, Form, Notice, Select, TextField, Troubles } from "../parts/index.ts";
+import { Button, Card, Dialog, Notice, Select, TextField, Troubles } from "../parts/index.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { say } from "../words/record_numbers.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { call, useReport } from "./operations.ts";
+import { ChangeForm } from "./order_status.tsx";
 import type { People } from "./people.ts";
 import { Table } from "./table.tsx";
 
@@ -44,7 +45,7 @@ const written = ({ system, value }: RecordNumberRow) => `${system}|${value}`;
 
 export function NumbersCard({ patient }: { patient: string }) {
   const { report, error } = useReport("numbers", { patient });
-  const mayChange = useMayChange();
+  const mayChange = useMay("bind-number");
   const [dialog, setDialog] = useState<"add" | RecordNumberRow>();
   const close = () => setDialog(undefined);
   const entry = report?.patients[0];
@@ -70,9 +71,14 @@ export function NumbersCard({ patient }: { patient: string }) {
       {dialog === "add" && <AddNumber patient={patient} close={close} />}
       {typeof dialog === "object" && (
         <Dialog title={say("remove_number", { number: dialog.value })} onClose={close}>
-          <Form send={say("remove")} kind="danger" onSend={() => call("unbind-number", { patient, number: written(dialog) }).then(close)}>
+          <ChangeForm
+            send={say("remove")}
+            kind="danger"
+            onSend={() => call("unbind-number", { patient, number: written(dialog) })}
+            onDone={close}
+          >
             <Notice tone="warning">{say("remove_why")}</Notice>
-          </Form>
+          </ChangeForm>
         </Dialog>
       )}
     </Card>
@@ -83,15 +89,15 @@ function AddNumber({ patient, close }: { patient: string; close: () => void }) {
   const { fields, number } = useNumberFields(true);
   return (
     <Dialog title={say("add_number")} onClose={close}>
-      <Form send={sayDesk("save")} onSend={() => call("bind-number", { patient, number: number?.[0] ?? "" }).then(close)}>
+      <ChangeForm send={sayDesk("save")} onSend={() => call("bind-number", { patient, number: number?.[0] ?? "" })} onDone={close}>
         {fields}
-      </Form>
+      </ChangeForm>
     </Dialog>
   );
 }
 
 export function RefusedMerges({ of, people }: { of: readonly RefusedMergeRow[]; people: People }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("dismiss-merge");
   const bare = (number: string) => number.slice(number.indexOf("|") + 1);
   const cell = (patient: string) => (
     <div key={patient}>

@@ -8,7 +8,7 @@ import { Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, T
 import { RecordAuthor } from "../records/origin.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/desk.ts";
-import { useMayChange } from "./account.ts";
+import { useAccount, useMay } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { DoctorSelect } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
@@ -16,6 +16,8 @@ import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { useMeant } from "./patient_search.ts";
 import { nameAndBirth, nameIn, type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
+import { ChangeForm } from "./order_status.tsx";
+import { say as sayOrders } from "../words/orders.ts";
 
 interface Search {
   patient?: string;
@@ -110,10 +112,18 @@ function Erased({ of }: { of: KeptRecord }) {
   );
 }
 
+function Title({ of }: { of: KeptRecord }) {
+  return (
+    <>
+      <bdi>{of.title || say("untitled")}</bdi> {of.hidden && <Badge tone="warning">{sayOrders("hidden")}</Badge>}
+    </>
+  );
+}
+
 function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people: People; erase: (record: KeptRecord) => void }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("erase");
   const eraser = (one: KeptRecord) =>
-    !one.erased && (
+    !one.erased && !one.hidden && (
       <button type="button" class="plain" aria-label={say("erase_this", { title: titleOf(one) })} onClick={() => erase(one)}>
         {say("erase")}
       </button>
@@ -126,7 +136,7 @@ function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people:
       step={Infinity}
       empty={say("no_records")}
       columns={[
-        [say("title"), (one) => (one.erased ? <Erased of={one} /> : <bdi>{one.title || say("untitled")}</bdi>)],
+        [say("title"), (one) => (one.erased ? <Erased of={one} /> : <Title of={one} />)],
         [say("patient"), (one) => <PatientCell patient={one.patient} people={people} />],
         [say("doctor"), (one) => <RecordAuthor of={one} />],
         [say("written"), (one) => formatDate(one.written), "short"],
@@ -142,10 +152,10 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
   const [reason, setReason] = useState("");
   const [isAsked, setAsked] = useState(false);
   const [isSure, setSure] = useState(false);
+  const { house: isOrder, role } = useAccount() ?? {};
   const erase = async () => {
     if (!isSure) throw new Error(say("tick_first"));
-    await call("erase", { record: record.htxm, reason });
-    close(true);
+    return call("erase", { record: record.htxm, reason });
   };
   return (
     <Dialog title={say(isAsked ? "erase_really" : "erase_title")} onClose={() => close(false)}>
@@ -167,10 +177,10 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
         />
       </Details>
       {isAsked ? (
-        <Form send={say("erase_now")} kind="danger" onSend={erase}>
-          <Notice tone="bad">{say("erase_for_good")}</Notice>
+        <ChangeForm send={isOrder ? sayOrders("order_erasure") : say("erase_now")} kind="danger" onSend={erase} onDone={() => close(true)}>
+          <Notice tone="bad">{isOrder ? sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later") : say("erase_for_good")}</Notice>
           <Tick label={tell("right_record", { name: nameIn(people, record.patient) })} isTicked={isSure} onTick={setSure} />
-        </Form>
+        </ChangeForm>
       ) : (
         <Form send={say("go_on")} onSend={() => setAsked(true)}>
           <TextField

@@ -2,11 +2,12 @@
 import { useState } from "preact/hooks";
 import type { HospitalPatientRow, RepresentativeName } from "../api_types.ts";
 import { ManagedBy } from "../parts/given_by.tsx";
-import { Button, Card, Choice, Dialog, Form, Notice, Select, TextField, Tick } from "../parts/index.ts";
+import { Button, Card, Choice, Dialog, Notice, Select, TextField, Tick } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
 import { say as sayRelationship } from "../words/representative.ts";
-import { useMayChange } from "./account.ts";
+import { useMay } from "./account.ts";
 import { call } from "./operations.ts";
+import { ChangeForm } from "./order_status.tsx";
 
 export interface Appointment {
   representative: string;
@@ -80,7 +81,7 @@ export function OptionalAppointment({ label, born, value, onValue }: OptionalInp
 }
 
 export function RepresentativeCard({ of }: { of: HospitalPatientRow }) {
-  const mayChange = useMayChange();
+  const mayChange = useMay("represent");
   const [dialog, setDialog] = useState<"record" | "end">();
   const close = () => setDialog(undefined);
   const actions = (
@@ -112,10 +113,10 @@ function RecordDialog({ of, close }: { of: HospitalPatientRow; close: () => void
   const [appointment, setAppointment] = useState(() => presentAppointment(of));
   return (
     <Dialog title={say("record_representative")} onClose={close}>
-      <Form send={say("save")} onSend={() => call("represent", { patient: of.patient, ...appointment }).then(close)}>
+      <ChangeForm send={say("save")} onSend={() => call("represent", { patient: of.patient, ...appointment })} onDone={close}>
         <Notice>{say("record_representative_why")}</Notice>
         <AppointmentFields born={of.born ?? ""} value={appointment} onValue={setAppointment} />
-      </Form>
+      </ChangeForm>
     </Dialog>
   );
 }
@@ -124,7 +125,7 @@ function EndDialog({ patient, close }: { patient: string; close: () => void }) {
   const [how, setHow] = useState<"end" | "withdraw">("end");
   return (
     <Dialog title={say("end_representation")} onClose={close}>
-      <Form send={say("end_representation")} kind="danger" onSend={() => call("represent", { patient, [how]: true }).then(close)}>
+      <ChangeForm send={say("end_representation")} kind="danger" onSend={() => call("represent", { patient, [how]: true })} onDone={close}>
         <Choice
           label={say("reason")}
           value={how}
@@ -135,7 +136,7 @@ function EndDialog({ patient, close }: { patient: string; close: () => void }) {
           onValue={setHow}
         />
         <Notice tone="warning">{say(how === "end" ? "end_representation_why" : "withdraw_why")}</Notice>
-      </Form>
+      </ChangeForm>
     </Dialog>
   );
 }

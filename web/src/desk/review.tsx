@@ -47,6 +47,7 @@ export function Review({ of, now = of, onNewer, people, close }: ReviewInput) {
           [sayDesk("doctor"), <DoctorCell of={of} />],
           [sayDesk("patient"), <PatientsOf emergency={of} people={people} />],
           [sayDesk("reason"), formatList(of.reasons)],
+          [say("case_number"), formatList(now.case_numbers)],
         ]}
       />
       <ol class="events">
@@ -79,8 +80,8 @@ export function Review({ of, now = of, onNewer, people, close }: ReviewInput) {
 }
 
 function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void }) {
-  const { person, read_only: isOfficer } = useAccount() ?? {};
-  const mayJustify = !person || isOfficer;
+  const { person, role } = useAccount() ?? {};
+  const mayJustify = role !== "unassigned";
   const [verdict, setVerdict] = useState<"" | "justified" | "investigate">("");
   const [note, setNote] = useState("");
   const [name, setName] = useState("");

@@ -1,25 +1,28 @@
-// The first page, a list of work: emergencies to review, disputes, error reports, licences that end, and unused invitations.
-import type { ComponentChildren } from "preact";
+// The first page, a list of work: orders, emergencies to review, disputes, error reports, licences that end, and unused invitations.
+import { useState } from "preact/hooks";
 import type { EndingLicenceRow, UnusedInvitationRow } from "../api_types.ts";
 import { formatAge, formatDate } from "../format.ts";
-import type { Live } from "../live.ts";
 import { doctorName } from "../names.ts";
-import { Loading, Page, Troubles } from "../parts/index.ts";
+import { Dialog, Form, Notice, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { say as sayErrors } from "../words/error_reports.ts";
 import { say as sayNumbers } from "../words/record_numbers.ts";
-import { useMayChange } from "./account.ts";
+import { useAccount, useMay } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { Disputes } from "./disputes.tsx";
 import { EmergencyTable, useOpenEmergencies } from "./emergencies.tsx";
 import { ErrorReports } from "./error_reports.tsx";
 import { Feeds } from "./feeds.tsx";
 import { Health, Warnings } from "./health.tsx";
-import { useReport } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
 import { type People, usePeople } from "./people.ts";
 import { RefusedMerges } from "./record_numbers.tsx";
 import { Badge, Table } from "./table.tsx";
+import { PendingOrders } from "./orders.tsx";
+import { LatestStaffChanges } from "./staff_log.tsx";
+import { say as sayOrders } from "../words/orders.ts";
+import { Work } from "./work.tsx";
 
 export function Today() {
   const { report, ...rest } = useReport("status", {});
@@ -29,13 +32,17 @@ export function Today() {
   const merges = useReport("refused-merges", {});
   const refused = merges.report?.merges ?? [];
   const people = usePeople();
-  const mayChange = useMayChange();
+  const mayChange = useMay("invite");
+  const mayReview = useMay("emergencies");
+  const hasNoRole = useAccount()?.role === "unassigned";
   const [toReview, disputed] = [emergencies.report?.emergencies ?? [], disputes.report?.disputes ?? []];
   const actions = (
     <>
-      <a class="button" href={addressOf("emergencies")}>
-        {say("months_emergencies")}
-      </a>
+      {mayReview && (
+        <a class="button" href={addressOf("emergencies")}>
+          {say("months_emergencies")}
+        </a>
+      )}
       {mayChange && (
         <a class="button main" href={addressOf("patients", "invite")}>
           {say("invite_patient")}
@@ -46,11 +53,15 @@ export function Today() {
   return (
     <Page title={say("today")} actions={actions}>
       <Troubles of={rest} />
+      {hasNoRole && <Notice tone="warning">{say("no_role")}</Notice>}
       {report && <Warnings of={report} />}
-      <Work title={say("to_review")} count={toReview.length} from={emergencies}>
-        <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />
-        {emergencies.report?.next && <p>{say("more_to_review")}</p>}
-      </Work>
+      <PendingOrders />
+      {mayReview && (
+        <Work title={say("to_review")} count={toReview.length} from={emergencies}>
+          <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />
+          {emergencies.report?.next && <p>{say("more_to_review")}</p>}
+        </Work>
+      )}
       <Work title={say("disputes")} count={disputed.filter((one) => !one.answered).length} from={disputes}>
         <Disputes of={disputed} people={people} />
       </Work>
@@ -66,22 +77,10 @@ export function Today() {
         {report && <EndingLicences of={report.ending_licences} />}
         <UnusedInvitations people={people} />
       </div>
+      <LatestStaffChanges />
       {report && <Feeds />}
       {report && <Health of={report} />}
     </Page>
-  );
-}
-
-// A list that could not be loaded says so, and never looks empty.
-function Work({ title, count, from, children }: { title: string; count: number; from?: Live<object>; children: ComponentChildren }) {
-  return (
-    <section>
-      <h2>
-        {title} {count > 0 && <Badge>{count}</Badge>}
-      </h2>
-      {from && <Troubles of={from} />}
-      {!from || from.report ? children : !from.error && <Loading />}
-    </section>
   );
 }
 
@@ -108,6 +107,16 @@ function EndingLicences({ of }: { of: readonly EndingLicenceRow[] }) {
 function UnusedInvitations({ people }: { people: People }) {
   const unused = useReport("invitations", {});
   const invitations = unused.report?.invitations ?? [];
+  const mayCancel = useMay("cancel-invitation");
+  const [chosen, setChosen] = useState<UnusedInvitationRow>();
+  const close = () => setChosen(undefined);
+  const cancelling = ({ identity, known_as: name }: UnusedInvitationRow) =>
+    sayOrders("cancel_named", { name: identity.startsWith("patient:") ? name || say("unnamed_patient") : doctorName(identity) });
+  const cancel = (one: UnusedInvitationRow) => (
+    <button type="button" class="plain" aria-label={cancelling(one)} onClick={() => setChosen(one)}>
+      {sayOrders("cancel")}
+    </button>
+  );
   const invited = ({ identity, known_as: name }: UnusedInvitationRow) =>
     identity.startsWith("patient:") ? (
       people.get(identity) ? (
@@ -129,10 +138,19 @@ function UnusedInvitations({ people }: { people: People }) {
         step={5}
         empty={say("no_unused_invitations")}
         columns={[
-          [say("invited"), invited],
+          [say("invited"), (one) => (<>{invited(one)} {one.waits && <Badge tone="warning">{sayOrders("pending")}</Badge>}
+{one.by && <bdi class="hint">{sayOrders("invited_by", { name: one.by })}</bdi>}</>)],
           [say("valid_until"), (one) => (one.expired ? <Badge>{say("has_expired")}</Badge> : <Until time={one.expires} />), "short"],
+          mayCancel && [say("action"), cancel, "action"],
         ]}
       />
+      {chosen && (
+        <Dialog title={cancelling(chosen)} onClose={close}>
+          <Form send={sayOrders("cancel_invitation")} kind="danger" onSend={() => call("cancel-invitation", { identity: chosen.identity }).then(close)}>
+            <p>{sayOrders("cancel_invitation_why")}</p>
+          </Form>
+        </Dialog>
+      )}
     </Work>
   );
 }

@@ -19,6 +19,7 @@ export interface Place {
   label: string;
   icon: IconName;
   waiting?: number; // how much there waits for the person
+  isHidden?: boolean; // from the navigation
   page: (rest: readonly string[]) => ComponentChildren; // draws it: `rest` is what follows in the address
 }
 
@@ -52,7 +53,7 @@ export function Shell({ places, who, news, switcher, redirect = (path) => path }
         </button>
       </header>
       <nav aria-label={say("navigation")}>
-        {places.map((place) => (
+        {places.filter((place) => !place.isHidden).map((place) => (
           <a key={place.path} href={addressOf(place.path)} aria-current={place === here ? "page" : undefined}>
             <Icon name={place.icon} />
             <span>{place.label}</span>

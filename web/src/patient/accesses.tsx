@@ -43,6 +43,7 @@ export function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
         {say("all_asked", { time: formatClock(asked.at) })}
       </p>
     );
+  if (asked.troubles.length === 0) return <p class="hint">{say("earlier_missing")}</p>;
   return (
     <Notice tone="warning" title={say("not_all_asked")}>
       <Messages of={asked.troubles} />

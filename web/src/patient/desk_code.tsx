@@ -7,6 +7,7 @@ import { ManagedBy } from "../parts/given_by.tsx";
 import { Button, Details, Facts, Form, Loading, Notice, Page, Tick, Troubles } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/hospitals.ts";
+import { ApprovalWait } from "./approval_wait.tsx";
 import { call, useReport } from "./operations.ts";
 
 interface Input {
@@ -84,7 +85,9 @@ export function DeskCode({ code, onDone, onOtherPerson }: Input) {
         ]}
       />
       <ManagedBy of={about.representative} />
-      {match === "same" ? (
+      {about.waits ? (
+        <ApprovalWait check={check} />
+      ) : match === "same" ? (
         <Form send={say("use_desk_code")} onSend={use}>
           <p>{say(about.returning ? "will_return" : "more_hospitals_why")}</p>
         </Form>

@@ -3,11 +3,14 @@ import { Empty, List, Loading, Page, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard, Completeness } from "./accesses.tsx";
+import { EarlierGaps, useHasEarlierGaps } from "./earlier_keys.tsx";
 import { EmergencyAccess, recentAccesses, useHistory } from "./emergency_access.tsx";
+import { StaffActivity } from "./staff_activity.tsx";
 
 export function HistoryPage() {
   const [newest, setNewest] = useKept("newest", recentAccesses);
   const { report, again, error, emergencies, consented } = useHistory(newest);
+  const hasGaps = useHasEarlierGaps();
   const cutAt = report?.accesses[newest - 1]?.time ?? 0;
   const entries = [
     ...consented.map((one) => ({ time: one.time, id: `${one.time} ${one.grant}`, card: <AccessCard of={one} /> })),
@@ -18,9 +21,11 @@ export function HistoryPage() {
   return (
     <Page title={say("accesses_title")} up={["sharing"]}>
       <Completeness onAsked={again} />
+      <EarlierGaps />
+      <StaffActivity />
       <Troubles of={{ error }} />
       {!report && !error && <Loading />}
-      {report && entries.length === 0 && (
+      {report && entries.length === 0 && !hasGaps && (
         <Empty title={say("nobody_read")}>
           <p>{say("nobody_read_why")}</p>
         </Empty>

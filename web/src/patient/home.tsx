@@ -4,16 +4,20 @@ import { hospitalName } from "../names.ts";
 import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
+import { say as sayStaff } from "../words/staff_activity.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf, whenAndWhere } from "./accesses.tsx";
+import { EarlierGaps, useHasEarlierGaps } from "./earlier_keys.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
+import { PendingOrders } from "./orders.tsx";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
 
 const few = 3;
+const useNewRecords = () => useReport("records", { ...described, new: true, newest: few + 1 });
 
 // Counts what waits for an answer or has to be read.
 export function useWaiting(): number {
@@ -23,9 +27,11 @@ export function useWaiting(): number {
 
 export function HomePage() {
   const { emergencies, consented } = useHistory();
+  const newRecords = useNewRecords().report?.records;
   const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
   return (
     <Page title={say("home")}>
+      <PendingOrders newRecords={newRecords ?? []} />
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
       <ErrorAnswers />
@@ -36,6 +42,7 @@ export function HomePage() {
         <AccessCard of={one} />
       ))}
       <RepresentativeNotice />
+      <EarlierGaps />
       <Offers />
       <ToDo />
       <NewRecords />
@@ -75,7 +82,14 @@ function ToDo() {
         : wasUsed && "story_after";
   return (
     <Menu>
-      {emergency && <MenuLink href={addressOf("emergency")} icon="emergency" title={say("prepare")} hint={say(emergency)} />}
+      {emergency && (
+        <MenuLink
+          href={addressOf("emergency")}
+          icon="emergency"
+          title={say("prepare")}
+          hint={emergency === "would_see_nothing" && status.earlier_keys ? sayStaff("new_card") : say(emergency)}
+        />
+      )}
       {!isSafe(status) && !isCatchingUp && (
         <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("protect")} hint={say("protect_why")} />
       )}
@@ -84,7 +98,7 @@ function ToDo() {
 }
 
 function NewRecords() {
-  const { report, error } = useReport("records", { ...described, new: true, newest: few + 1 });
+  const { report, error } = useNewRecords();
   const markAll = async () => {
     const { records } = (await call("records", { offline: true, new: true })).report;
     if (records.length > 0) await call("seen", { records: records.map(nameOfRecord) });
@@ -114,11 +128,12 @@ function NewRecords() {
 
 function RecentReaders() {
   const { report, error, again, emergencies, consented } = useHistory();
+  const hasGaps = useHasEarlierGaps();
   const recent = [...consented, ...emergencies.map((one) => one.whole)].sort((a, b) => b.time - a.time).slice(0, few);
   return (
     <Section title={say("accesses_title")}>
       <Troubles of={{ error }} />
-      {report && recent.length === 0 && <p class="quiet">{say("nobody_read")}</p>}
+      {report && recent.length === 0 && !hasGaps && <p class="quiet">{say("nobody_read")}</p>}
       <Menu>
         {recent.map((one) => (
           <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={whenAndWhere(one)} />

@@ -30,6 +30,9 @@ export function datedHeading(record: HeldRecord): string {
   return `${record.heading}, ${formatDay(record.date)}`;
 }
 
+// The title is order_notice_title in src/core/roles/hospital/order_texts.h.
+export const isOrderNotice = (record: HeldRecord) => record.doctor === "desk" && record.title.startsWith("The front desk has requested");
+
 export const recordAddress = (record: string) => addressOf("health", "records", record);
 
 // The input of `records` for rows that say what they contain.

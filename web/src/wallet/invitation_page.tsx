@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { InvitationPreview } from "../api_types.ts";
 import { Button, Details, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { ApprovalWait } from "../patient/approval_wait.tsx";
 import { say as sayCommon } from "../words/common.ts";
 import { language } from "../words/language.ts";
 import { say, tell } from "../words/wallet.ts";
@@ -70,7 +71,11 @@ export function InvitationPage({ code, onUsed, children }: Input) {
           <CopyButton text={linkWithCode()}>{say("copy_link")}</CopyButton>
         </Details>
       )}
-      <NewUnlock send={say("start")} steps={["card", "notifications"]} enter={start} isResumed={isResumed} />
+      {preview?.waits ? (
+        <ApprovalWait check={peek} />
+      ) : (
+        <NewUnlock send={say("start")} steps={["card", "notifications"]} enter={start} isResumed={isResumed} />
+      )}
       {!family.unlock && <p class="hint">{say("not_private")}</p>}
       {children}
     </Page>

@@ -51,7 +51,7 @@ export const wallet: Program = {
   unlockAgain,
   subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
-    if (name === "accesses" && !JSON.parse(json).offline) await afterLoading();
+    if (name === "staff-activity" || (name === "accesses" && !JSON.parse(json).offline)) await afterLoading();
     const outcome = await send(commandName(name), json);
     if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundNow());
     return answerOf(outcome);

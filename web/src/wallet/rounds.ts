@@ -2,6 +2,7 @@
 import type { CallError } from "../api.ts";
 import type { PatientOperations, PatientSyncOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
+import { isOrderNotice } from "../patient/operations.ts";
 import { keepPushCurrent } from "../patient/push_subscription.ts";
 import { onPersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
@@ -27,12 +28,20 @@ function describeDevice(): string {
   return system ? say("device", { browser, system }) : browser;
 }
 
+// Home shows the orders about one person only, so a family needs to hear of the others'.
+async function countOrderNotices(person: Person): Promise<number> {
+  if (family.people.length === 1) return 0;
+  const { report } = await person.worker.ask<PatientOperations["records"]["report"]>("records", '{"offline":true,"new":true,"newest":100}');
+  return report.records.filter(isOrderNotice).length;
+}
+
 async function countWaiting(person: Person): Promise<void> {
   const { questions } = await readStatus(person);
   const { report } = await person.worker.ask<PatientOperations["accesses"]["report"]>("accesses", '{"offline":true,"newest":1}');
   const { report: errors } = await person.worker.ask<PatientOperations["error-list"]["report"]>("error list", '{"offline":true}');
   const answers = errors.reports.filter((one) => one.unread).length + report.disputes.filter((one) => one.is_reply_new).length;
-  person.waiting = { requests: questions, emergencies: report.emergencies.filter((one) => !one.is_seen).length, answers };
+  const requests = questions + (await countOrderNotices(person));
+  person.waiting = { requests, emergencies: report.emergencies.filter((one) => !one.is_seen).length, answers };
 }
 
 // Returns the pause until the next round.

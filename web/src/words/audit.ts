@@ -39,6 +39,8 @@ export const { say, tell, table } = wordsOf({
   emergency_count: ["{n} {n|emergency|emergencies}", "共 {n} 次急救访问"],
   older_unsearched: ["Older entries were not searched yet.", "尚未查找更早的记录。"],
   counts_of_page: ["This list has several pages. The counts cover only this page.", "此列表有多页，统计数字仅包含本页。"],
+  case_number: ["Case number", "病例号"],
+  case_numbered: ["Case {number}", "病例号 {number}"],
   by_doctor: ["By doctor", "按医生统计"],
   state: ["Status", "状态"],
   open: ["Still open", "未办结"],

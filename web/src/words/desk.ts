@@ -11,9 +11,12 @@ export const { say, tell, table } = wordsOf({
   doctor: ["Doctor", "医生"],
   unnamed_patient: ["Name not on file", "未登记姓名"],
   action: ["Action", "操作"],
-  privacy_officer: ["Privacy officer", "隐私专员"],
   not_your_role: ["Your role does not allow this", "您的角色无权进行此操作"],
-  not_your_role_why: ["A privacy officer reads and reviews. Ask a clerk to make changes.", "隐私专员只能查看和审核，如需更改请联系工作人员。"],
+  not_your_role_why: ["Ask a colleague who has the role, or your IT department.", "请联系有相应权限的同事或信息科。"],
+  no_role: [
+    "Your account has no role yet, so its changes need nobody's approval. Ask your IT department to give it a role.",
+    "您的账户尚未设置角色，所做变更无需他人批准即可生效。请联系信息科设置角色。",
+  ],
   untitled: ["Without a title", "无标题"],
 
   // The first screen.

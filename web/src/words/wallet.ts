@@ -19,7 +19,7 @@ export const { say, tell, table } = wordsOf({
   still_working: ["Please wait until this step has finished.", "请等待当前步骤完成。"],
   interrupted: ["The setup is not finished yet, and nothing is lost. Continue with the password or screen lock that you chose.", "设置尚未完成，数据没有丢失。请用之前选定的密码或锁屏方式继续。"],
   expired: ["This invitation has expired", "邀请码已过期"],
-  expired_why: ["Ask the hospital's front desk for a new one.", "请向医院前台索取新的邀请码。"],
+  expired_why: ["Its time ran out, or the hospital cancelled it. Ask the hospital's front desk for a new one.", "邀请码已超过有效期，或已被医院作废。请向医院前台索取新的邀请码。"],
   unchecked: ["This invitation could not be checked", "无法核验此邀请码"],
   other_code: ["Use another invitation", "改用其他邀请码"],
   used: ["This invitation has been used", "此邀请码已被使用"],

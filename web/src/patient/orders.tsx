@@ -1,0 +1,98 @@
+// Changes that a hospital's staff have ordered about the patient, and the way to object.
+import { useEffect, useState } from "preact/hooks";
+import type { StaffActivityRow } from "../api_types.ts";
+import { formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Button, Card, List, Notice } from "../parts/index.ts";
+import { onPersonChange } from "../person_change.ts";
+import { say as sayCommon } from "../words/common.ts";
+import { language } from "../words/language.ts";
+import { staffWord } from "../words/staff_actions.ts";
+import { say, tell } from "../words/staff_activity.ts";
+import { call, type HeldRecord, isOrderNotice, useReport } from "./operations.ts";
+
+interface Checked {
+  occasion: string;
+  at: number;
+  orders: StaffActivityRow[];
+  hasFailed?: boolean;
+  redraw?: () => void;
+}
+
+const checked = new Map<string, Checked>(); // by hospital
+onPersonChange(() => checked.clear());
+
+async function check(hospital: string, state: Checked, object?: string): Promise<void> {
+  state.at = Date.now();
+  const { entries } = (await call("staff-activity", { hospital, changes: true, object })).report;
+  Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false }).redraw?.();
+}
+
+export function PendingOrders({ newRecords }: { newRecords: readonly HeldRecord[] }) {
+  const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
+  const noticeFrom = (hospital: string) => newRecords.find((one) => one.hospital === hospital && isOrderNotice(one));
+  return hospitals.map((one) => <OrdersAt key={one} hospital={one} notice={noticeFrom(one)?.htxm} />);
+}
+
+// Asks the hospital when a notice arrives, and otherwise seldom: unlike Home's other reports, this one needs the network.
+function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
+  const [, draw] = useState(0);
+  const state: Checked = checked.get(hospital) ?? { occasion: "", at: 0, orders: [] };
+  checked.set(hospital, state);
+  state.redraw = () => draw((n) => n + 1);
+  const occasion = `${language()} ${notice}`;
+  useEffect(() => {
+    const checkIfDue = () => {
+      const pause = state.orders.length > 0 ? 20_000 : 300_000;
+      if (document.hidden || (state.occasion === occasion && Date.now() - state.at < pause)) return;
+      state.occasion = occasion;
+      check(hospital, state).catch(() => Object.assign(state, { hasFailed: true }).redraw?.());
+    };
+    checkIfDue();
+    const timer = setInterval(checkIfDue, 5000);
+    return () => clearInterval(timer);
+  }, [occasion]);
+  const card = (one: StaffActivityRow) => <Order of={one} hospital={hospital} onObject={() => check(hospital, state, one.order)} />;
+  return (
+    <>
+      {state.hasFailed && (notice || state.orders.length > 0) && (
+        <Notice tone="warning" title={tell("unchecked", { hospital: hospitalName(hospital) })}>
+          <p>{say("unchecked_next")}</p>
+          <HospitalContact hospital={hospital} />
+          <Button onPress={() => check(hospital, state)}>{sayCommon("try_again")}</Button>
+        </Notice>
+      )}
+      {state.orders.length > 0 && <List name={`orders at ${hospital}`} step={3} of={state.orders} keyOf={(one) => one.order} each={card} />}
+    </>
+  );
+}
+
+function whatFollows({ action, outcome, due }: StaffActivityRow): string[] {
+  const time = formatTime(due);
+  if (action !== "erasure")
+    return [outcome === "approved" ? say("is_approved") : due ? say("approval_or_time", { time }) : say("needs_approval")];
+  return [say("is_hidden"), ...(outcome === "approved" ? [say("is_approved"), say("final_on", { time })] : [say("needs_approval")])];
+}
+
+function Order({ of: order, hospital, onObject }: { of: StaffActivityRow; hospital: string; onObject: () => Promise<void> }) {
+  const [wasSent, setSent] = useState(false); // an approved order stays "approved"
+  const hasObjected = wasSent || order.outcome === "objected";
+  const kind = order.action === "readmission" || order.action === "erasure" ? order.action : "other";
+  const object = (
+    <Button kind="danger" onPress={() => onObject().then(() => setSent(true))}>
+      {say("object")}
+    </Button>
+  );
+  return (
+    <Card tone="warning" title={tell(`order_${kind}`, { hospital: hospitalName(hospital) })} actions={!hasObjected && object}>
+      <p class="quiet">{tell("entered_by", { name: order.who || staffWord("role", order.role), time: formatTime(order.time) })}</p>
+      <blockquote dir="auto">{order.sentence}</blockquote>
+      {whatFollows(order).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      {hasObjected ? <Notice title={say("objected")}>{say("objected_next")}</Notice> : <p>{say("if_yours")}</p>}
+      {(hasObjected || order.outcome === "approved") && <HospitalContact hospital={hospital} />}
+    </Card>
+  );
+}

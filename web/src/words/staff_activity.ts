@@ -1,0 +1,53 @@
+// What the patient's app says about a hospital's staff, their pending orders, and records under earlier keys.
+import { wordsOf } from "./table.ts";
+
+export const { say, tell, table } = wordsOf({
+  order_readmission: ["{hospital} was asked to move your records to another phone", "有人向{hospital}申请把您的病历转到另一部手机"],
+  order_erasure: ["{hospital} was asked to erase one of your records", "有人向{hospital}申请删除您的一份病历"],
+  order_other: ["{hospital} was asked to make a change that affects you", "有人向{hospital}申请了一项与您有关的变更"],
+  entered_by: ["Entered by {name} · {time}", "经办人：{name} · {time}"],
+  is_hidden: ["Doctors cannot read this record now, even in an emergency.", "目前医生无法查看这份病历，急救时也不能。"],
+  needs_approval: ["It goes ahead only if a second member of staff approves it.", "须经另一位工作人员批准才会执行。"],
+  approval_or_time: [
+    "It goes ahead when a second member of staff approves it, or on {time} unless you object.",
+    "经另一位工作人员批准后即执行；如您未提出异议，也会在 {time} 自动生效。",
+  ],
+  is_approved: [
+    "A second member of staff has approved it. To stop it, contact the hospital now.",
+    "另一位工作人员已批准。如要阻止，请立即联系医院。",
+  ],
+  final_on: ["It can be undone until {time}.", "{time} 之前仍可撤销。"],
+  if_yours: ["If you asked for this, you need not do anything.", "如果是您本人申请的，则无需操作。"],
+  object: ["I object", "我不同意"],
+  objected: ["The hospital has your objection", "医院已收到您的异议"],
+  objected_next: [
+    "Staff can still go ahead, so please also call and ask for the privacy officer.",
+    "工作人员仍可能执行此变更，请同时致电医院，联系隐私专员。",
+  ],
+  unchecked: ["{hospital} has told you of a requested change, but cannot be reached", "{hospital}通知了您一项变更申请，但目前无法连接该院"],
+  unchecked_next: ["If you did not ask for it, call the hospital.", "如果不是您本人申请的，请致电医院。"],
+
+  staff_at: ["What staff at {hospital} did", "{hospital}工作人员的操作"],
+  show_views: ["Also show what they looked at", "同时显示查看记录"],
+  no_activity: ["Nothing has been logged.", "暂无记录。"],
+  unsupported: ["This hospital's system does not keep this list yet.", "该院的系统尚不提供此记录。"],
+
+  not_moved: ["Your records at {hospital} have not moved to this app yet", "您在{hospital}的病历尚未转入本应用"],
+  not_moved_next: [
+    "They are missing here, and so is the list of who read them. Take your identity document to its front desk, and ask for a code.",
+    "这里还看不到这些病历及其查看记录。请携带证件到该院服务台领取邀请码。",
+  ],
+  unconfirmed: [
+    "If you were a patient at {hospitals}, your earlier records and who read them may be missing here. The app keeps checking.",
+    "如果您曾在{hospitals}就诊，这里可能缺少此前的病历及其查看记录。应用会继续核对。",
+  ],
+  old_in_force: ["Your old phone and card may still work at other hospitals", "您的旧手机和旧急救卡在其他医院可能仍然有效"],
+  old_in_force_next: [
+    "To stop that, ask for a code at the hospital where you first signed up.",
+    "如要停用，请到最初为您开通的医院领取邀请码。",
+  ],
+  new_card: [
+    "Make a new emergency card. An old one no longer opens the records here, but may show their titles until you do.",
+    "请制作新的急救卡。旧卡已无法打开这里的病历，但在制作新卡前仍可能显示病历标题。",
+  ],
+});
