@@ -233,7 +233,7 @@ async function theRole() {
     await mei.look();
     const offered = await mei.page.locator('main :is(button, a.button)').allInnerTexts();
     assert.deepEqual(
-      offered.filter((text) => !/^(Review|View|Find|This month|Members|Who accessed)/.test(text)),
+      offered.filter((text) => !/^(Review|View|Find|This month|Members|Who accessed|Staff log)/.test(text)),
       [],
       path.join('/'),
     );
@@ -266,6 +266,7 @@ async function everyPage() {
       'today',
       'emergencies',
       'log',
+      'log/staff',
       'patients',
       'patients/ID',
       'patients/readmit/ID',

@@ -119,6 +119,8 @@ async function atTheConsole(browser) {
   await kim.confirm('Save');
   await kim.page.getByRole('row', { name: /L7/ }).getByRole('button').click();
   await kim.confirm('Remove');
+  await kim.page.getByRole('dialog').getByText('Waiting for approval').waitFor();
+  await kim.confirm('Close');
   await kim.page.getByRole('dialog').waitFor({ state: 'detached' });
   await look('patient');
   assert.equal(await whose('L7'), await whose('004'));
