@@ -4,7 +4,7 @@ caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp b
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
   sup_members.cpp sup_mishaps.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
-caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp)
+caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp staff_hospital.cpp staff_story.cpp)
 add_library(sim STATIC ${simulators} ${consent_model})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world nlohmann_json::nlohmann_json caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})

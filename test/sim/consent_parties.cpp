@@ -22,7 +22,7 @@
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/sharing_choices.h"
 #include "core/roles/record_origin.h"
-#include "test/sup_world.h"
+#include "test/sim/story_steps.h"
 
 namespace caduceus::sim::consent {
 namespace {
@@ -52,23 +52,6 @@ class Step : public WriteSet {
   roles::StampCache* stamps_;
 };
 
-// Copies all tables but those that a backup omits according to `declared`.
-std::unique_ptr<roles::MemoryTables> copy_of(const roles::Tables& from, std::span<const roles::TableDeclaration> declared = {}) {
-  auto copy = std::make_unique<roles::MemoryTables>();
-  WriteSet step(*copy);
-  for (unsigned number = 0; number <= UINT8_MAX; ++number) {
-    const auto id = static_cast<roles::TableId>(number);
-    if (std::ranges::any_of(declared, [&](const auto& one) { return one.id == id && one.retention != roles::Retention::backed_up; }))
-      continue;
-    from.for_each_from(id, {}, [&](ByteView key, ByteView value) {
-      step.put_bytes(id, Bytes(key.begin(), key.end()), SecretBytes(value));
-      return true;
-    });
-  }
-  copy->apply(step);
-  return copy;
-}
-
 // Has the enrolled people and their key agreements, which all seeds of a process share.
 struct People {
   SupWorld world{1, hospital_count, 2, 0};
@@ -84,7 +67,7 @@ struct People {
   People() {
     Step step(wallet_disk);
     for (Id h = 0; h < hospital_count; ++h) {
-      auto [initiator, responder] = agree(person, world.hospital(h));
+      auto [initiator, responder] = agree(world, person, world.hospital(h));
       step.put(wallet::visits, hospital(h), initiator);
       wallet::note_catalogue_support(step, hospital(h), true);
       links.push_back(std::move(responder));
@@ -93,7 +76,7 @@ struct People {
       const SupWorld::Member& doctor = world.doctor(r);
       const Licence licence{doctor.hospital, doctor.identity(), 0, midnight, time_of(9 * steps_per_day)};
       licences.push_back(issue_licence(ppub, signing(employer_of(r)), licence, world.rng).value());
-      const auto [initiator, responder] = agree(doctor, person);
+      const auto [initiator, responder] = agree(world, doctor, person);
       step.put(wallet::doctors, doctor.identity(), responder);
       step.put(wallet::correspondents, doctor.identity(),
                {doctor.keys.signing.verification_key(), doctor.sealing.public_key, doctor.hospital});
@@ -101,15 +84,6 @@ struct People {
       CHECK(roles::meet(own, reader(r), card).has_value());
       own.put(roles::doctor_agreements, person.identity(), initiator);
     }
-  }
-
-  std::pair<Initiator, Responder> agree(const SupWorld::Member& one, const SupWorld::Member& other) {
-    const VerificationKey key = one.keys.signing.verification_key();
-    Initiator initiator = Initiator::begin(key, other.keys.signing.verification_key(), world.rng).value();
-    Responder responder = Responder::answer(ppub, other.keys, key, initiator.hello(), world.rng).value();
-    const Confirm confirm = initiator.receive(ppub, one.keys, responder.reply(), world.rng).value();
-    CHECK(initiator.receive(responder.receive(ppub, confirm).value()).has_value());
-    return {std::move(initiator), std::move(responder)};
   }
 
   [[nodiscard]] const SigningKey& signing(Id h) const { return world.hospital(h).keys.signing; }
@@ -242,10 +216,7 @@ void Parties::store_newest_record() {
 void Parties::write_journal(Id hospital) {
   Hospital& one = hospitals_.at(hospital);
   Step step(*one.disk, &one.stamps);
-  const roles::EndingsJournal journal(people().ppub, people().signing(hospital), SecretKey(keyslot));
-  if (const auto entries = journal.next_entries(step, rng_))
-    CHECK(sup::append_endings(one.sup, people().hospital(hospital), *entries).has_value());
-  CHECK(journal.replay(step, one.sup, SIZE_MAX, now(), rng_).is_all);
+  journal_endings(step, one.sup, people().ppub, people().signing(hospital), now(), rng_);
 }
 
 void Parties::analyse(WriteSet& step, const Identity& hospital) const {

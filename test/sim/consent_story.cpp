@@ -10,7 +10,6 @@ std::string listed(const auto& numbers) {
   for (const auto one : numbers) text.append(text.empty() ? "" : ",").append(std::to_string(static_cast<Id>(one)));
   return "{" + text + "}";
 }
-std::string field(const std::string& name, std::optional<Id> value) { return value ? " " + name + "=" + std::to_string(*value) : ""; }
 
 class Story {
  public:
@@ -45,13 +44,8 @@ class Story {
   Id below(Id limit) { return rng_.below(limit); }
   bool one_in(Id times) { return below(times) == 0; }
   Record& at(Id r) { return model_.records[r]; }
-  void log(const std::string& text) {
-    if (report_.why.empty()) report_.events.push_back(std::to_string(model_.now) + ": " + text);
-  }
-  void expect(bool holds, const std::string& promise, Id subject) {
-    ++report_.checked[promise];
-    if (!holds && report_.why.empty()) report_.why = "broken for " + std::to_string(subject) + ": " + promise;
-  }
+  void log(const std::string& text) { report_.log(model_.now, text); }
+  void expect(bool holds, const std::string& promise, Id subject) { report_.expect(holds, promise, subject); }
 
   // Draws a fitting record or grant at a hospital that is up.
   std::optional<Id> pick(const auto& among, const auto& fits) {

@@ -3,23 +3,15 @@
 #pragma once
 
 #include <array>
-#include <cstdint>
-#include <map>
-#include <string>
 #include <string_view>
-#include <vector>
+
+#include "test/sim/story.h"
 
 namespace caduceus::sim::consent {
 
 inline constexpr auto injected_bugs = std::to_array<std::string_view>(
     {"overlook-label", "follow-import", "forget-unticked", "stale-catalogue", "restore-without-endings", "keep-gone-record",
      "drop-earlier-versions", "drop-outdated-tags", "hide-outage", "unlogged-read", "admit-any-staff"});
-
-struct StoryReport {
-  std::string why{};  // the first broken promise; empty if there is none
-  std::vector<std::string> events{};
-  std::map<std::string, std::uint64_t> checked{};  // how often each promise applied
-};
 
 // `bug` is one of injected_bugs, or empty.
 [[nodiscard]] StoryReport play_story(std::uint64_t seed, std::string_view bug);

@@ -1,5 +1,5 @@
 # caduceus-lab: the benchmarks and the simulator. Never installed; nothing in `caduceus` links it.
-caduceus_unit(commands lab kill.cpp report_seeds.cpp selfish_miner.cpp sim.cpp sim_consent.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
+caduceus_unit(commands lab kill.cpp report_seeds.cpp selfish_miner.cpp sim.cpp sim_med.cpp sim_models.cpp sim_roles.cpp sim_selfish.cpp)
 add_executable(caduceus-lab ${commands} main.cpp)
 target_link_libraries(caduceus-lab PRIVATE crypto chain sup med roles  # first, as for `caduceus`
   commands scanner_and_cheats bench e2e sim test_paths nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)

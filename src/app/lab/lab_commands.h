@@ -41,9 +41,9 @@ void add_selfish_miner(CLI::App& app, int& status);
 // Adds `sim`: whole clusters in simulated time. When it runs it sets `status`: 0 all went well, 2 no progress after
 // healing (or a wrong option), 3 safety broken, 4 a replica crashed; of several seeds the worst.
 void add_sim(CLI::App& app, int& status);
-// The same for `sim med`, `sim both`, `sim selfish`, `sim roles` and `sim consent`, below `sim`.
+// The same for `sim med`, `sim both`, `sim selfish`, `sim roles`, `sim consent` and `sim staff`, below `sim`.
 void add_sim_med(CLI::App& sim, int& status);
 void add_sim_both(CLI::App& sim, int& status);
 void add_sim_selfish(CLI::App& sim, int& status);
 void add_sim_roles(CLI::App& sim, int& status);
-void add_sim_consent(CLI::App& sim, int& status);
+void add_sim_models(CLI::App& sim, int& status);

@@ -1,0 +1,19 @@
+// Draws from a seed what a hospital's clerks and patients do, plays it on the product's core, and compares who has each record
+// with staff_model.h (docs/testing.md, "The model of staff").
+#pragma once
+
+#include <array>
+#include <string_view>
+
+#include "test/sim/story.h"
+
+namespace caduceus::sim::staff {
+
+inline constexpr auto injected_bugs =
+    std::to_array<std::string_view>({"approve-own-order", "shorten-wait", "lose-order-notice", "ignore-objection", "keep-removed-account",
+                                     "erase-early", "forget-undo", "bind-alone", "rename-alone", "revive-orders"});
+
+// `bug` is one of injected_bugs, or empty.
+[[nodiscard]] StoryReport play_story(std::uint64_t seed, std::string_view bug);
+
+}  // namespace caduceus::sim::staff
