@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/search_index.h"
 
@@ -185,7 +186,9 @@ void forget_expired_invitations(WriteSet& step, Time now) {
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto name = step.get(names_of_patients, before), own = step.get(names_of_patients, successor);
-  if (name && (!own || own->born.value.empty())) set_registered_name(step, successor, name);
+  // Feeds check a number against the name, so nobody may take one to another name by replacing their own keys.
+  const bool keeps_name = !is_desks_order && NumberTable(step).held_by(before).has_joined();
+  if (name && (keeps_name || !own || own->born.value.empty())) set_registered_name(step, successor, name);
   pass_representation_on(step, before, successor, is_desks_order, now);
   pass_numbers_on(step, before, successor, now);
   cancel_desk_code(step, before);

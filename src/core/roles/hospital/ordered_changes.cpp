@@ -32,7 +32,10 @@ std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& pa
   std::optional<Identity> found;
   for (const Identity& other : others) {
     const PatientName known = entry_name(step, other);
-    if (known.born != person.born || !is_in_register(step, other) || !has_link_or_records(step, other)) continue;
+    // After a restore, the entry stays with replaced keys until the new ones have linked.
+    const Identity present = present_name(step, other);
+    const bool is_former = present != other && step.get(names_of_patients, present);
+    if (known.born != person.born || is_former || !has_link_or_records(step, other)) continue;
     if (is_same_person(person, known)) return other;
     const std::string& theirs = known.known_as.value;
     if (clinical::is_similar_name(person.known_as.value, theirs) || has_name_variant(person.known_as.value, {&theirs, 1})) found = other;

@@ -130,6 +130,10 @@ void settle_order(WriteSet& step, const OrderContext& context, Order& order) {
   } else if (const OrderState state = present_order_state(step, context, order); state != order.state) {
     log_order_end(step, order, state, context.now);
     close_order(step, order, state, context.now);
+  } else if (order.may_wait && order.due > context.now && !can_be_told(step, order.subject, context.now)) {
+    order.may_wait = false;  // nobody can object any more
+    order.due.reset();
+    store_order(step, order);
   } else if (order.may_wait && order.due && *order.due + slack < context.now + readmission_wait && is_notice_undelivered(step, order)) {
     order.due = context.now + readmission_wait;
     store_order(step, order);

@@ -5,6 +5,7 @@
 
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_numbers.h"
@@ -125,7 +126,9 @@ TEST_F(OrdersTest, NoWaitBringsAnAdultsRepresentativeOrPassesUnnoticed) {
   with_carer.appointment = parent;
   EXPECT_FALSE(shown(place(colin, with_carer)).due);
   EXPECT_FALSE(view.get(representations, with_carer.newcomer));
-  end_representation(view, context.hospital, ann, now);
+  const OrderId begun = place(colin, again(ann));
+  view.put(ended_agreements, ann, Byte{1});
+  EXPECT_FALSE(shown(begun).due);
   const InvitePatient unnoticed = again(ann);
   place(colin, unnoticed);
   pass(readmission_wait);
@@ -155,6 +158,15 @@ TEST_F(OrdersTest, ANumberForANamesakeWaitsInEverySequence) {
     EXPECT_EQ(order_notice(view, order).find("urn:example"), std::string::npos);
   }
   EXPECT_TRUE(waits(first({anns_name.known_as, {}}, "N")));
+}
+
+TEST_F(OrdersTest, NewKeysDoNotEvadeTheRuleForNamesakes) {
+  const InvitePatient tom = first(toms_name);
+  place(colin, tom);
+  view.put(replaced_patients, ann, somebody());
+  EXPECT_TRUE(waits(first(anns_name, "N")));
+  pass_entry_on(view, ann, tom.patient, false, now);
+  EXPECT_EQ(view.get(names_of_patients, tom.patient), anns_name);
 }
 
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
