@@ -7,6 +7,7 @@
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/ordered_changes.h"
+#include "core/roles/hospital/retired_names.h"
 #include "core/roles/hospital/staff_log.h"
 
 namespace caduceus::roles {
@@ -297,19 +298,24 @@ OrderPage list_orders(WriteSet& step, const OrderContext& context, const ListOrd
 std::uint64_t order_revision(const WriteSet& step) { return step.get(order_changes, Byte{0}).value_or(0); }
 
 std::vector<Order> open_orders_of(const WriteSet& step, const Identity& patient) {
-  const std::vector<Order> all = indexed_orders(step, orders_by_person, patient);
+  std::vector<Order> all = indexed_orders(step, orders_by_person, patient);
+  std::erase_if(all, [&](const Order& one) { return one.told() != patient; });
+  // An approved erasure outlasts the patient's keys.
+  for (const EarlierName& earlier : earlier_names_of(step, patient)) {
+    if (earlier.is_moved)
+      std::ranges::copy_if(indexed_orders(step, orders_by_person, earlier.name), std::back_inserter(all), is_erasure_order);
+  }
   std::vector<Order> found;
   for (const bool wants_erasures : {false, true}) {
-    std::ranges::copy_if(all, std::back_inserter(found), [&](const Order& one) {
-      return one.is_open() && one.needs_approval && one.told() == patient && is_erasure_order(one) == wants_erasures;
-    });
+    std::ranges::copy_if(all, std::back_inserter(found),
+                         [&](const Order& one) { return one.is_open() && one.needs_approval && is_erasure_order(one) == wants_erasures; });
   }
   return found;
 }
 
 Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId id, Time now) {
   auto order = step.get(stored_orders, id);
-  if (!order || order->told() != patient || !order->needs_approval) return reject(Reject::order_unknown);
+  if (!order || present_name(step, order->told()) != patient || !order->needs_approval) return reject(Reject::order_unknown);
   if (order->objected) return {};
   if (!order->is_open() || is_final_erasure(*order, now)) return reject(Reject::order_closed);
   order->objected = now;

@@ -14,6 +14,7 @@
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/order_texts.h"
+#include "core/roles/hospital/retired_names.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
@@ -241,7 +242,10 @@ TEST_F(OrdersTest, AnErasureNeedsApprovalAndSevenDays) {
 TEST_F(OrdersTest, AnObjectionTakesAnErasuresApprovalAway) {
   const OrderId id = place({{"old"}, StaffRole::unassigned}, erasure());
   EXPECT_EQ(shown(id).state, OrderState::approved);
-  EXPECT_TRUE(object_to_order(view, ann, id, now));
+  const Identity renewed = somebody();
+  record_move(view, {ann, renewed}, now);
+  EXPECT_EQ(open_orders_of(view, renewed).at(0).id, id);
+  EXPECT_TRUE(object_to_order(view, renewed, id, now));
   pass(order_life);
   EXPECT_TRUE(due_erasures(view, context).empty());
 }
