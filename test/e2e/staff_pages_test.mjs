@@ -249,7 +249,7 @@ async function caseNumber() {
     'stroke',
     ...net.withPin,
   );
-  await net.startPages('dr-lee');
+  await net.daemon('dr-lee').start(net.program, ['doctor', 'serve', '--dir', net.path('dr-lee'), '--json', ...net.words]);
   const lee = await Person.open(browsers[0], net.linkOf('dr-lee'), wrong, { width: 1280 });
   await lee.go('emergency', opened.case, 'access');
   await lee.press('Case number');

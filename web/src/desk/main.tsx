@@ -3,15 +3,13 @@ import "./style.css";
 import type { ComponentChildren } from "preact";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
+import { laterFrom } from "../parts/later.tsx";
 import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
 import { type OperationName, useAccount, useMay } from "./account.ts";
 import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
-import { Doctors } from "./doctors.tsx";
 import { Emergencies, useOpenEmergencies } from "./emergencies.tsx";
-import { TakeFinger } from "./finger.tsx";
 import { Log } from "./log.tsx";
-import { Members } from "./members.tsx";
 import { useReport } from "./operations.ts";
 import { PatientPage, Patients } from "./patients.tsx";
 import { Records } from "./records.tsx";
@@ -19,6 +17,8 @@ import { Today } from "./today.tsx";
 import { OrderPage } from "./orders.tsx";
 import { StaffLog } from "./staff_log.tsx";
 import { staffWord } from "../words/staff_actions.ts";
+
+const Later = laterFrom(() => import("./later_pages.tsx"));
 
 function IfAllowed({ operation, children }: { operation: OperationName; children: ComponentChildren }) {
   const isAllowed = useMay(operation);
@@ -30,7 +30,7 @@ const needing = (operation: OperationName, page: ComponentChildren) => <IfAllowe
 
 function ofToday([what, id]: readonly string[]) {
   if (what === "order" && id) return <OrderPage id={id} />;
-  return what === "members" ? <Members /> : <Today />;
+  return what === "members" ? <Later draw={({ Members }) => <Members />} /> : <Today />;
 }
 
 const ofLog = ([what, patient]: readonly string[]) =>
@@ -38,7 +38,7 @@ const ofLog = ([what, patient]: readonly string[]) =>
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
-  if (what === "finger") return needing("finger-code", <TakeFinger />);
+  if (what === "finger") return needing("finger-code", <Later draw={({ TakeFinger }) => <TakeFinger />} />);
   if (what !== "invite" && what !== "readmit") return <PatientPage patient={what} />;
   return needing("invite", patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);
 }
@@ -64,7 +64,7 @@ function Desk() {
         { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview + errors + orders, page: ofToday },
         { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", isHidden, page: () => needing("emergencies", <Emergencies />) },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
-        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? needing("invite", <InviteDoctor />) : <Doctors />) },
+        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? needing("invite", <InviteDoctor />) : <Later draw={({ Doctors }) => <Doctors />} />) },
         { path: "records", label: say("records"), icon: "records", page: () => <Records /> },
         { path: "log", label: say("log"), icon: "eye", isHidden, page: ofLog },
       ]}
