@@ -71,13 +71,11 @@ async function checkOldKeysGetNothing({ grants, open, code }) {
   const refused = [['sync'], ...['h1', 'h2', 'h3', 'h4'].map((hospital) => ['visit', '--hospital', hospital])];
   for (const command of refused) await assert.rejects(onComputer(...command), /name_replaced/);
   assert.equal((await onComputer('accesses')).complete, false);
-  assert.doesNotMatch(JSON.stringify(await onComputer('records', '--offline')), /Follow-up/);
+  assert.doesNotMatch(JSON.stringify(await onComputer('records', '--offline')), /Follow-up|old card/);
   for (const grant of grants) assert.match((await net.fetch(grant, 'too-late')).err, /grant_/);
   await assert.rejects(open(), /card/);
   await assert.rejects(recoverOnComputer(net, 'thief', code), /was replaced/);
   await assert.rejects(net.of('thief', 'patient', 'replace-keys', '--old', net.path(patient)), /name_replaced/);
-  await assert.rejects(net.write(net.card, 'Late.txt', 'late'), /scan the new code/);
-  await assert.rejects(net.ask(net.card, 'late'), /scan the new code/);
 }
 
 async function checkNothingIsLost(code, accessesBefore) {
@@ -127,6 +125,11 @@ await runWithPhones(net, async (newPhone, wrong) => {
 
   await net.of('h4', 'hospital', 'answer', '--dispute', before.dispute, '--words', 'We are sorry.');
   await checkNothingIsLost(tab.code, accesses);
+  await net.write(net.card, 'By the old card.txt', 'late');
+  await net.ask(net.card, 'second opinion');
+  await tab.to('Home');
+  await tab.sees('second opinion');
+  await seesRecords(tab, 'By the old card');
   await checkOldKeysGetNothing(before);
   await (await restart(lost)).sees('This device was signed out');
   console.log('ok      nothing is lost, and the old keys get nothing');

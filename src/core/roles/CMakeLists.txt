@@ -96,7 +96,7 @@ caduceus_test(roles
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp patient/consents_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
-          patient/emergency_scan_test.cpp
+          patient/emergency_scan_test.cpp patient/earlier_logs_test.cpp hospital/retired_names_test.cpp
           catalogue_request_test.cpp doctor/vectors_catalogue_test.cpp hospital/hospital_professions_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp hospital/anchored_blocks_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hidden_records_test.cpp
