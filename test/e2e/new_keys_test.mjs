@@ -15,11 +15,14 @@ const invite = async (hospital, ...args) => (await net.of(hospital, 'hospital', 
 const inviteAgain = (hospital, patient) => invite(hospital, '--patient', patient, '--reason', 'passport shown');
 const emergency = (doctor, ...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
 const open = (doctor, card) => emergency(doctor, 'open', '--card', card, '--reason', '1');
-const has = (folder, { htxm }) => until(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));
+const has = (folder, { htxm }) =>
+  until(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));
 const patientsOf = async (doctor) => (await net.of(doctor, 'doctor', 'patients')).patients.map((one) => [one.patient, one.name]);
 
 async function expectRefused(folder, hospital) {
-  await until(`${hospital} refuses ${folder}`, async () => /name_replaced/.test((await net.attemptOf(folder, 'patient', 'visit', '--hospital', hospital)).err));
+  await until(`${hospital} refuses ${folder}`, async () =>
+    /name_replaced/.test((await net.attemptOf(folder, 'patient', 'visit', '--hospital', hospital)).err),
+  );
 }
 
 const confirmed = (folder) =>
@@ -58,7 +61,9 @@ async function checkOldCardUntilNewOne(before, renewed) {
   assert.match(JSON.stringify(early.entries), /Knee/);
   assert.doesNotMatch(JSON.stringify(early.entries), /Letter/);
   assert.match(JSON.stringify(early.hospitals), /has new keys at/);
-  assert.ok((await app('new', 'accesses')).accesses.some((one) => one.doctor.startsWith('dr-garcia') && one.kind === 'opened' && one.on_sup));
+  assert.ok(
+    (await app('new', 'accesses')).accesses.some((one) => one.doctor.startsWith('dr-garcia') && one.kind === 'opened' && one.on_sup),
+  );
 
   const card = await setUpEmergency('new');
   const opened = await open('dr-garcia', card);

@@ -1,6 +1,7 @@
 // Writes the seeds of catalogue_targets.cpp.
 #include "core/roles/catalogue_request.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/new_keys_request.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sharing_world.h"
 
@@ -22,6 +23,8 @@ void add_catalogues(const Corpus& corpus) {
   corpus.add_value("catalogue_grant", content);
   content.grant.terms.topics = 3;
   corpus.add_value("catalogue_grant", content, "widened");
+  corpus.add_value("new_keys_question", roles::NewKeysQuestion(roles::AskEarlierLog{{{roles::EarlierName{patient}}}}), "valid");
+  corpus.add_value("retirement_notices", roles::RetirementNotices{{{roles::RetirementNotice{{patient, patient}, patient}}}, 1}, "valid");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, terms}), "valid_held_back");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, content.grant.terms}), "widened");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskTeamGrants{w.licence, patient}), "valid_team");

@@ -1,6 +1,7 @@
 // Fuzzes the messages of docs/protocol.md §17, as they are once they have been unsealed.
 #include "core/roles/catalogue_request.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/new_keys_request.h"
 #include "test/fuzz/mutator.h"
 #include "test/fuzz/sharing_world.h"
 
@@ -35,6 +36,9 @@ FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
   const auto* const asked = std::get_if<roles::AskHeldBack>(&value);
   if (asked != nullptr && asked->terms) accepted = check_terms(asked->policy, *asked->terms).has_value();
 }
+
+FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
+FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 
 }  // namespace
 }  // namespace caduceus::fuzz

@@ -29,7 +29,10 @@ Result<std::vector<std::string>> list_case(DoctorSession& session, roles::Emerge
   opened = session.step().get(roles::doctor_cases, opened.htxu()).value();
   std::vector<std::string> troubles;
   troubles.reserve(outcome.failures.size());
-  for (const auto& [hospital, why] : outcome.failures) troubles.push_back(session.say(why));
+  for (const auto& [hospital, why] : outcome.failures) {
+    // The standings explain an entry without a token.
+    if (const auto* const one = opened.find(hospital); one == nullptr || !one->has_unmoved()) troubles.push_back(session.say(why));
+  }
   return troubles;
 }
 

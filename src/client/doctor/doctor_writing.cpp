@@ -218,6 +218,7 @@ Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const 
   if (const auto good = roles::meet(view, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
   if (replaced) roles::forget_facts(view, patient, *replaced);
   Chart chart{card, known_patient(view, patient), "", given};
+  chart.is_old_card = patient != scanned.patient.identity;
   clinical::Person& person = chart.known.person;
   if (!given.empty()) person.names = {given};
   if (person.birth_date.empty() && roles::facts_of(view, patient).empty()) {
@@ -246,6 +247,7 @@ void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources)
   }
   release_moved_numbers(session, chart.patient(), subjects);
   Judgement& judged = chart.judged = judge(session.step(), chart.known, subjects, session.language());
+  if (chart.is_old_card) judged.warnings.push_back(session.say(Phrase::card_is_old));
   const bool is_guess = !judged.is_recognised && judged.names.empty() && std::ranges::any_of(sources.left_out, &LeftOut::is_of_stranger);
   if (is_guess && judged.refusal.empty()) judged.refusal = session.say(Phrase::records_of_strangers);
 }

@@ -90,6 +90,7 @@ struct Chart {
   std::string name;  // as the agent knows it after the operation; empty when nobody said it
   std::string given_name;  // by --patient-name
   Judgement judged{};
+  bool is_old_card = false;
 
   [[nodiscard]] const Identity& patient() const { return known.identity; }
 };

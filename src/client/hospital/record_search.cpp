@@ -181,11 +181,22 @@ Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, cons
   return roles::ConsolePage<roles::FoundPatient>{{std::move(found)}, {}};
 }
 
+// A person has one entry. After a restore that is the former one, until the successor has linked again.
+Result<void> drop_former_entries(Desk& desk, std::vector<roles::FoundPatient>& rows) {
+  std::set<Identity> successors, registered;
+  for (const roles::FoundPatient& one : rows) {
+    if (one.replaced_by) successors.insert(*one.replaced_by);
+  }
+  if (successors.empty()) return {};
+  TRY(const auto described, described_patients(desk, successors));
+  for (const roles::FoundPatient& one : described) registered.insert(one.patient);
+  std::erase_if(rows, [&](const roles::FoundPatient& one) { return one.replaced_by && registered.contains(*one.replaced_by); });
+  return {};
+}
+
 Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& input) {
   TRY(auto found, chosen_patients(desk, input));
-  // A person has one entry. A former identity is found by its id.
-  if (input.ids.empty() && input.patient.empty())
-    std::erase_if(found.rows.items, [](const roles::FoundPatient& one) { return one.replaced_by.has_value(); });
+  if (input.ids.empty() && input.patient.empty()) TRY_VOID(drop_former_entries(desk, found.rows.items));
   std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
   Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;

@@ -119,15 +119,16 @@ void RecordNewKeys::read(const Identity& sender, const roles::RetirementNotices&
 }
 
 void RecordNewKeys::take(const Identity& sender, std::uint64_t next, std::vector<roles::CheckedNotice> notices) {
-  reading_.erase(sender);
   roles::WriteSet step = context_.step();
   for (roles::CheckedNotice& one : notices) {
     const auto account = context_.chains().sup().patient_account(one.admitted_account);
-    if (!account) return;  // SUP is behind here, or the sender lies.
+    // SUP is behind here, or the sender lies.
+    if (!account) return context_.after(std::chrono::seconds(10), [this, sender] { reading_.erase(sender); });
     std::optional<roles::Card>& card = one.notice.card;
     if (card && account->key_hash != patient_key_hash(one.notice.admitted, card->patient.public_point)) card.reset();
     roles::take_retirement(step, sender, one, admitters(), context_.now());
   }
+  reading_.erase(sender);
   step.put(roles::heard_name_moves, sender, next);
   context_.write(step, [] {});
 }
