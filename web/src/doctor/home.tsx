@@ -8,7 +8,7 @@ import { Button, Card, Empty, List, Loading, Messages, Notice, Page, TextField, 
 import { addressOf, go, useKept } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say, tell } from "../words/doctor.ts";
-import { RequestLine } from "./ask.tsx";
+import { RequestLine } from "./requests.tsx";
 import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
 import { countChosen, isUnread, readGrants } from "./grant.tsx";

@@ -1,3 +1,4 @@
 // The pages that neither a chart nor an emergency needs. They have a script of their own.
 export { Agent } from "./agent.tsx";
+export { Ask } from "./ask.tsx";
 export { Write } from "./write.tsx";

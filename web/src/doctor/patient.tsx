@@ -6,7 +6,7 @@ import { addressOf, type Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
-import { Notified, Requests } from "./ask.tsx";
+import { Notified, Requests } from "./requests.tsx";
 import { CardButtons } from "./card.tsx";
 import { ChartPage } from "./chart/page.tsx";
 import { useRefresh } from "./chart/news.tsx";

@@ -6,10 +6,6 @@ export const { say, tell, table } = wordsOf({
     "One request covers all of the patient's hospitals. The patient chooses what to share, and you are not told what was left out.",
     "一次请求即可涵盖患者的所有医院。共享哪些病历由患者决定，未共享的内容不会告知您。",
   ],
-  notified_waiting: ["The patient has not been notified yet.", "尚未通知到患者。"],
-  notified_sent: ["A notification was sent to the patient.", "已向患者发送通知。"],
-  notified_failed: ["The notification could not be delivered. Tell the patient yourself.", "通知未能送达，请您自行告知患者。"],
-  notified_off: ["The patient gets no notifications. Tell them yourself.", "患者未开启通知，请您自行告知。"],
   need: ["What do you need?", "需要哪些内容？"],
   summary: ["The summary", "摘要"],
   summary_hint: [
@@ -53,11 +49,4 @@ export const { say, tell, table } = wordsOf({
     "仅当患者的应用版本较旧时才需指定医院，并请在留言中说明所需内容。",
   ],
   send: ["Send request", "发送请求"],
-  waits: ["No answer yet", "尚未答复"],
-  denied: ["The patient declined", "患者已拒绝"],
-  granted: ["The answer is incomplete", "答复不完整"],
-  asked: ["Requested on {time}: {what}. Purpose: {purpose}", "{time} 请求查看：{what}。用途：{purpose}"],
-  records_at: ["records at {hospital}", "{hospital} 的病历"],
-  passed_by: ["Passed on to you by {doctor}.", "由 {doctor} 转交给您。"],
-  passed_to: ["Passed on to {doctor}", "已转交给 {doctor}"],
 });

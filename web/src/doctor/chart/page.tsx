@@ -11,7 +11,6 @@ import { Warnings } from "../../records/line.tsx";
 import { addressOf, type Path, scrollBack } from "../../route.ts";
 import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
-import { Ask } from "../ask.tsx";
 import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
 import { call, useReport } from "../operations.ts";
@@ -44,7 +43,8 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
   const { isKnown } = usePatient(patient);
   const content = () => {
     if (tab === "access") return access;
-    if (tab === "ask") return <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />;
+    if (tab === "ask")
+      return <Later draw={({ Ask }) => <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />} />;
     if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write patient={patient} corrects={rest[0]} />} />;
     if (!chart) return !error && <Loading />;
     if (tab === "results") return <Results scope={scope} chosen={rest[0]} />;
