@@ -18,7 +18,7 @@ export function laterModule(): WebAssembly.Module {
     request.send();
     compiled = new WebAssembly.Module(request.response as ArrayBuffer);
     return compiled;
-  } catch {
-    throw new Fault("no_module");
+  } catch (error) {
+    throw new Fault("stopped", (error as Error).message); // the next call tries again
   }
 }

@@ -96,7 +96,8 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
     replaceAndClose(await openFile(folder, name), bytesOf(input));
     return done;
   }
-  if (name === "open") await preloaded; // offline, not every browser gives a blocking request to the service worker
+  // Offline, not every browser gives a blocking request to the service worker.
+  if (name === "open") await Promise.race([preloaded, new Promise((done) => setTimeout(done, 5000))]);
   const isNew = !instance;
   instance ??= instantiate(module, laterModule, new Log(...log), (progress) => tell({ progress }));
   if (isNew || spoken !== words) instance("words", (spoken = words), bytesOf(), isChinese);
