@@ -33,7 +33,7 @@ seconds wait_of(const Allowance& allowance, SignInLimits::Clock::duration whole)
 
 std::string SignInLimits::persons_key(const std::string& address, const std::string& person) const {
   const std::string here = person + " at " + address;
-  return known_.contains(here) ? here : person;
+  return known_.contains(address) ? here : person;
 }
 
 seconds SignInLimits::begin(const std::string& address, const std::string& person, Clock::time_point now) {
@@ -60,7 +60,7 @@ void SignInLimits::succeeded(const std::string& address, const std::string& pers
   give_back("address " + network, of_address.pause);
   if (person.empty()) return;
   give_back(persons_key(network, person), of_person.pause);
-  known_.insert(person + " at " + network);
+  known_.insert(network);
 }
 
 HousePeople::HousePeople(const HouseSettings& settings, std::function<void()> again)

@@ -17,7 +17,7 @@
 namespace caduceus {
 
 // Slows down who guesses passphrases. Each address, and each person, has some attempts, which come back one by one; a
-// right passphrase costs none. Attempts from where a person has signed in before count apart: whoever guesses elsewhere
+// right passphrase costs none. Attempts from where anybody has signed in before count apart: whoever guesses elsewhere
 // does not keep him out there.
 class SignInLimits {
  public:
@@ -34,7 +34,7 @@ class SignInLimits {
 
   std::mutex mutex_;
   std::map<std::string, Clock::time_point> whole_at_;  // when all attempts are back; those that are back have none
-  std::set<std::string> known_;  // persons with the addresses where they signed in
+  std::set<std::string> known_;  // the addresses where somebody has signed in
 };
 
 // What a browser signed in with. Its session lasts only while the person still has all of it.

@@ -47,6 +47,14 @@ TEST_F(SignInLimitsTest, nobody_is_kept_out_where_he_has_signed_in_before) {
   EXPECT_EQ(limits.begin("10.0.0.7", "dr-lee", now), seconds(0));
 }
 
+TEST_F(SignInLimitsTest, a_colleague_cannot_keep_a_doctor_out_at_another_staff_computer) {
+  limits.succeeded("10.0.0.1", "ann");
+  EXPECT_EQ(guesses("10.0.0.1", "dr-lee"), 10U);
+  limits.succeeded("10.0.0.7", "dr-kim");
+  EXPECT_EQ(guesses("10.0.0.2", "dr-lee"), 10U);
+  EXPECT_EQ(limits.begin("10.0.0.7", "dr-lee", now), seconds(0));
+}
+
 TEST_F(SignInLimitsTest, a_right_passphrase_costs_nothing) {
   for (int i = 0; i < 100; ++i) {
     ASSERT_EQ(limits.begin("10.0.0.7", "dr-lee", now), seconds(0)) << i;

@@ -89,11 +89,14 @@ PageFiles::~PageFiles() {
   fs::remove(sent_, ignored);  // unless another program has files there
 }
 
-std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng) {
+std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng, std::size_t most) {
   remove_old(sent_);
+  std::error_code error;
+  // A secret upload leaves its directory empty once it is used.
+  std::erase_if(begun_, [&](const fs::path& one) { return fs::remove(one, error) || !fs::exists(one, error); });
+  if (begun_.size() >= most) return nullptr;
   auto file = std::make_shared<SentFile>();
   file->id = to_hex(rng.bytes<16>());
-  std::error_code error;
   const fs::path& folder = begun_.emplace_back(sent_ / file->id);
   if (!fs::create_directory(folder, error)) return nullptr;
   file->bytes.open(folder / plain_name(name), std::ios::binary);
@@ -175,16 +178,16 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
   const std::string_view type = request.header("content-type");
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
   if (is_form) return refused(415, Phrase::page_wants_type, {"application/octet-stream"});
-  request.file = files_.begin(request.argument("name").value_or(""), random_);
+  request.file = files_.begin(request.argument("name").value_or(""), random_, settings_.most_uploads);
   if (!request.file) return refused(507, Phrase::page_no_room, {settings_.folder.string()});
-  return most_file;
+  return settings_.most_file;
 }
 
 HttpResponse PageService::refuse(const HttpRequest& request, unsigned status) {
   const auto detail = [&] {
     const bool is_file = request.path == "/api/v1/files";
     switch (status) {
-      case 413: return say(language_of(request), Phrase::page_too_long, {std::to_string(is_file ? most_file : most_input)});
+      case 413: return say(language_of(request), Phrase::page_too_long, {std::to_string(is_file ? settings_.most_file : most_input)});
       case 431: return say(language_of(request), Phrase::page_header_too_long);
       case 507: return say(language_of(request), Phrase::page_no_room, {settings_.folder.string()});
       default: return say(language_of(request), Phrase::page_malformed);

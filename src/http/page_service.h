@@ -48,8 +48,8 @@ class PageFiles final : public InputFiles {
   ~PageFiles() override;  // removes the files that were sent to it
 
   // Begins a file that a browser sends. Of its name stays what is plain. Files that were sent more than an hour ago go.
-  // Returns nothing if the disk takes none.
-  [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng);
+  // Returns nothing if the disk takes none, or `most` are kept already.
+  [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng, std::size_t most = SIZE_MAX);
   [[nodiscard]] std::optional<std::filesystem::path> sent(std::string_view id) const override;
   [[nodiscard]] std::optional<std::filesystem::path> made(std::string_view name) const override;
 
@@ -83,6 +83,8 @@ struct PageSettings {
   // Whether the session has a role's rights; it waits for nothing. Uploads need a clerk's. Operations refuse by themselves, and this
   // gives their refusal its status.
   std::function<bool(LeastRole)> allows = [](LeastRole /*least*/) { return true; };
+  std::uint64_t most_file = 1U << 30U;  // bytes of one upload
+  std::size_t most_uploads = SIZE_MAX;  // that are kept at a time
   // Both are called on threads that work.
   std::function<void(const Result<Report>&)> on_round;
   std::function<void(const std::string&)> on_progress;
@@ -90,7 +92,7 @@ struct PageSettings {
 
 class PageService final : public HttpService {
  public:
-  static constexpr std::uint64_t most_input = 1U << 20U, most_file = 1U << 30U;  // bytes
+  static constexpr std::uint64_t most_input = 1U << 20U;  // bytes
 
   // Nothing is answered until start(). REQUIRES: session and server outlive the service, and nobody else uses the
   // session meanwhile.

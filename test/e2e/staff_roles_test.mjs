@@ -137,6 +137,12 @@ async function powers() {
   assert.equal((await clerk.call('finger-touch', { picture: net.path('h1', 'member') })).status, 400);
 }
 
+async function uploadsAreBounded() {
+  await create('uploader');
+  const clerk = await signIn('uploader');
+  for (let i = 0; i <= 64; ++i) assert.equal((await clerk.request('files?name=file', 'text')).status, i < 64 ? 200 : 507);
+}
+
 async function logins() {
   const clerk = await signIn('clerk');
   for (const name of ['..', '.', '.hospital']) {
@@ -185,7 +191,7 @@ async function requiredKeysOutlastARestore() {
 
 await runAndReset(net, async () => {
   await net.up();
-  for (const step of [createAccounts, everyRole, powers, logins, givingARole, requiredKeysOutlastARestore]) {
+  for (const step of [createAccounts, everyRole, powers, uploadsAreBounded, logins, givingARole, requiredKeysOutlastARestore]) {
     await step();
     console.log(`ok      ${step.name}`);
   }

@@ -69,6 +69,9 @@ PageSettings desk_settings(const Desk& desk, const fs::path& own_folder) {
   settings.person = desk.actor().person();
   settings.account = desk.actor().account.value;
   settings.role = roles::role_name(desk.actor().role);
+  // Staff upload only fingerprint images and public files, to a disk that stops the node when it is full.
+  settings.most_file = 16U << 20U;
+  settings.most_uploads = 64;
   settings.allows = [&desk](LeastRole least) { return desk.allows(least); };
   return settings;
 }
