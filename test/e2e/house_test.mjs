@@ -80,6 +80,30 @@ async function aClerk() {
   await inAnotherTab.getByText('Sign in to the staff portal').waitFor();
 }
 
+async function aKeptForm() {
+  const ann = await comes();
+  const endSession = async () => {
+    await ann.page.evaluate(() => fetch('/api/v1/house/sign-out', { method: 'POST' }));
+    await ann.page.getByText('Your form is kept').waitFor();
+    expect(!(await ann.page.locator('nav').isVisible()), 'the page is shown without a session');
+  };
+  const signInOver = async (name) => {
+    await ann.page.getByLabel('Your name here').fill(name);
+    await ann.page.locator('input[type=password]').fill(passphrase);
+    await ann.page.keyboard.press('Enter');
+    await ann.page.locator('nav').waitFor();
+  };
+  await signsIn(ann, 'ann');
+  await ann.follow('Invite a patient');
+  await ann.fill("Patient's name", 'Rosa Lindqvist');
+  await endSession();
+  await signInOver('ann');
+  expect((await ann.field("Patient's name").inputValue()) === 'Rosa Lindqvist', 'the form is lost');
+  await endSession();
+  await signInOver(doctor);
+  expect((await ann.page.getByLabel("Patient's name").count()) === 0, 'another person sees the form');
+}
+
 async function aNewcomer() {
   const { invitation } = await net.of(hospital, 'hospital', 'invite', '--role', 'doctor', '--name', 'dr-new.h4');
   const { invitation: elsewhere } = await net.of('h1', 'hospital', 'invite', '--role', 'doctor', '--name', 'dr-new.h1');
@@ -171,6 +195,7 @@ try {
   await step('a devnet', () => net.settle());
   browser = await openBrowser();
   await step('a clerk signs in and out', aClerk);
+  await step('a form outlasts its session', aKeptForm);
   await step('a newcomer begins', aNewcomer);
   await step('a security key', aSecurityKey);
   await step('a required security key', aRequiredKey);

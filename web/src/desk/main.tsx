@@ -1,6 +1,7 @@
 // The admin console, for a hospital's clerks and privacy officers.
 import "./style.css";
 import type { ComponentChildren } from "preact";
+import { keepFormsAtSignOut } from "../house/sign_in_again.tsx";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { laterFrom } from "../parts/later.tsx";
@@ -73,3 +74,4 @@ function Desk() {
 }
 
 start(() => <Desk />);
+void keepFormsAtSignOut();

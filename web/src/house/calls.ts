@@ -26,7 +26,7 @@ export async function ask<Answer>(what: string, body?: string | object): Promise
     throw new CallError(0, say("no_answer"));
   });
   if (response.ok) return (await response.json()) as Answer;
-  if (response.status === 401) location.reload(); // signed out meanwhile: the page that comes says so
+  if (response.status === 401 && body !== undefined) location.reload(); // signed out meanwhile: the page that comes says so
   throw problemOf(response.status, await response.text());
 }
 
@@ -54,9 +54,16 @@ function toFirstPage(): void {
   else location.assign("/");
 }
 
+let staying = "";
+
+// Signing in to this account no longer reloads the page.
+export function stayOnPageFor(account: string): void {
+  staying = account;
+}
+
 async function enter(what: string, body: string | object): Promise<Question | undefined> {
-  const answer = await ask<Partial<Question>>(what, body);
-  if (!answer.question) toFirstPage();
+  const answer = await ask<Partial<Question> & { name?: string }>(what, body);
+  if (!answer.question && answer.name !== staying) toFirstPage();
   return answer.question ? (answer as Question) : undefined;
 }
 

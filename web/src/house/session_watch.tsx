@@ -1,5 +1,6 @@
 // Keeps a staff portal session alive while the person uses the page, and warns before it ends.
 import { useEffect, useState } from "preact/hooks";
+import { me } from "../api.ts";
 import { Notice } from "../parts/content.tsx";
 import { ask } from "./calls.ts";
 
@@ -20,9 +21,9 @@ export function SessionWatch() {
     let reported = Number.NEGATIVE_INFINITY;
     const poll = async () => {
       const session = await ask<{ ends_in: number; warning?: string }>("/session").catch(() => undefined);
-      if (!session) return;
-      setWarning(session.warning);
+      setWarning(session?.warning);
       clearTimeout(closing);
+      if (!session) return void me().catch(() => {}); // by which the page learns that it is signed out
       closing = setTimeout(closeForInput, session.ends_in - savingMs);
     };
     const onActivity = () => {
