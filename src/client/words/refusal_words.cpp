@@ -72,7 +72,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"order_closed", "this order has been decided or has ended: check the list"},
     {"order_own", "you made this order: ask a colleague or the operator to approve it"},
     {"order_objected", "the patient's app has objected: check with the patient before you approve with --despite-objection"},
-    {"order_limit", "this person has too many open orders: ask the operator"},
+    {"order_limit", "too many orders are open: have some approved or cancelled, or ask the operator"},
     {"invitation_cancelled", "the invitation was cancelled: ask the hospital for a new one, or to renew your licence"},
     {"representation_none", "nobody acts for this patient, so there is nothing to end: check the patient and the dates"},
     {"representation_ended",

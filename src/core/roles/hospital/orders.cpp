@@ -17,6 +17,7 @@ constexpr Table<OrderId, Order> stored_orders{hospital_table::orders};
 constexpr Table<std::pair<OrderList, OrderId>, Byte> order_lists{hospital_table::order_lists};
 // Has open orders and objections to re-admissions, under each of people_in_order().
 constexpr Table<std::pair<Identity, OrderId>, Byte> orders_by_person{hospital_table::orders_by_person};
+constexpr Table<Text<0, 64>, std::uint32_t> pending_order_counts{hospital_table::pending_order_counts};  // by login
 constexpr Table<Byte, std::uint64_t> order_changes{hospital_table::order_changes};  // the revision, under 0
 
 constexpr std::uint64_t doctor_code_watch = 2 * order_life;  // outlasts a token that is made later
@@ -40,10 +41,15 @@ Identity newcomer_of_order(const Order& order) {
 
 std::array<Identity, 3> people_in_order(const Order& order) { return {order.subject, order.told(), newcomer_of_order(order)}; }
 
+std::uint32_t pending_orders_by(const WriteSet& step, const StaffActor& actor) {
+  return step.get(pending_order_counts, actor.account).value_or(0);
+}
+
 void forget_order(WriteSet& step, OrderId id) {
   const auto order = step.get(stored_orders, id);
   if (!order) return;
   step.erase(stored_orders, id);
+  if (order->state == OrderState::pending) step.put(pending_order_counts, order->by.account, pending_orders_by(step, order->by) - 1);
   step.erase(order_lists, {list_of_order(*order), id});
   for (const Identity& who : people_in_order(*order)) step.erase(orders_by_person, {who, id});
 }
@@ -53,6 +59,7 @@ void store_order(WriteSet& step, const Order& order) {
   step.put(order_changes, Byte{0}, std::max(order_revision(step) + 1, order.id));
   if (!order.is_open() && !order.needs_approval) return;
   step.put(stored_orders, order.id, order);
+  if (order.state == OrderState::pending) step.put(pending_order_counts, order.by.account, pending_orders_by(step, order.by) + 1);
   step.put(order_lists, {list_of_order(order), order.id}, Byte{0});
   if (!order.is_open() && !is_objected_readmission(order)) return;
   for (const Identity& who : people_in_order(order)) step.put(orders_by_person, {who, order.id}, Byte{0});
@@ -203,6 +210,7 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
   const ChangeNeeds needs = is_immediate
                                 ? ChangeNeeds::nothing
                                 : needs_of_change(step, request.change, has_valid_code_for(step, request.by, subject), context.now);
+  if (needs != ChangeNeeds::nothing && pending_orders_by(step, request.by) >= most_pending_orders) return reject(Reject::order_limit);
   const PendingTables tables(step);
   WriteSet begun(tables);
   TRY_VOID(begin_change(begun, context, request));

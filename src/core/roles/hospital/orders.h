@@ -12,6 +12,8 @@ namespace caduceus::roles {
 constexpr std::uint64_t readmission_wait = 72 * std::uint64_t{3'600'000};  // ms
 constexpr std::uint64_t order_life = 7 * std::uint64_t{86'400'000};  // also the time in which an erasure can be undone
 constexpr std::uint64_t closed_order_stay = 30 * std::uint64_t{86'400'000};  // from when it was made
+// Of one account, which could otherwise hide all records, or re-admit so many patients that some miss the notice.
+constexpr std::uint32_t most_pending_orders = 50;
 
 struct OrderContext {
   Identity hospital;

@@ -264,9 +264,18 @@ TEST_F(OrdersTest, ARestoreRevivesNothing) {
   EXPECT_TRUE(waits(again(tom.patient)));
 }
 
+TEST_F(OrdersTest, AnAccountHasOnlySoManyPendingOrders) {
+  OrderId last = 0;
+  for (std::uint32_t i = 0; i < most_pending_orders; ++i) last = place(colin, ResetPinKey{{Role::doctor, somebody().name, 1}});
+  EXPECT_EQ(place_order(view, context, {colin, erasure()}).error(), Reject::order_limit);
+  EXPECT_FALSE(waits(first(toms_name)));
+  EXPECT_TRUE(approve(mei, last));
+  EXPECT_TRUE(waits(erasure()));
+}
+
 TEST_F(OrdersTest, WorkDoesNotGrowWithOtherOrders) {
   const auto reads_after = [&](std::size_t more) {
-    for (std::size_t i = 0; i < more; ++i) place(colin, ResetPinKey{{Role::doctor, somebody().name, 1}});
+    for (std::size_t i = 0; i < more; ++i) place(clerk(std::to_string(i)), ResetPinKey{{Role::doctor, somebody().name, 1}});
     MemoryTables stored;
     stored.apply(view);
     const CountingTables counter(stored);
