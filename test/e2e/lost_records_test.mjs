@@ -87,6 +87,7 @@ await runAndReset(net, async () => {
   await until('h2 has caught up', async () => (await hospital('status')).votes_again === 0);
   await patient('sync');
   expectChart(await patient('summary'), ['Digoxin?', 'Insulin?', 'Lithium?', 'Warfarin'], 3);
+  assert.match((await patient('summary')).completeness.join(), /was restored from a backup/);
   // The hospital has also lost its log of this fetch, and still answers by the grant.
   expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
   const who = 'dr-lee';

@@ -116,6 +116,11 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   }
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
+    if (const auto restored = pat::recent_restore(step, hospital, cursor.asked)) {
+      const Failure gap("{0} was restored from a backup on {1}. If you were treated there shortly before, ask whether records were lost.",
+                        {name_of(hospital), to_text(*restored)});
+      all.push_back({in_words(language, gap), true});
+    }
     if (cursor.asked == Time(0) || is_unloaded(step, hospital)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
     if (missing > 0 && !is_behind) continue;

@@ -3,6 +3,7 @@
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/record_history.h"
 #include "client/words/refusals.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_recovery.h"
 
@@ -17,6 +18,7 @@ Result<void> make_queue(Wallet& wallet, const Identity& hospital) {
   TRY(const auto order, RecordsClient::decoded<roles::OwnOrder>(hospital, response));
   roles::WriteSet step = wallet.step();
   pat::queue_records(step, hospital, order);
+  if (order.restored) pat::note_restore(step, hospital, *order.restored, wall_clock());
   return wallet.commit(step);
 }
 

@@ -13,8 +13,9 @@ struct OwnOrder {
 
   List<RecordPlace, most> records{};
   std::uint32_t urgent = 0;  // so many of the first may bear on allergies, alerts, medicines or problems
+  std::optional<Time> restored{};  // when the hospital was last restored from a backup that had records of the patient
 
-  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent); }
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.restored); }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.
 struct AskOwnOrder {

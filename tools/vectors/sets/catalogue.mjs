@@ -121,7 +121,7 @@ function questions({ policy, terms }, sealed) {
     [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
-    [optional(chosen), fields(placeList([later]), u32(1))],
+    [optional(chosen), fields(placeList([later]), u32(1), optional(null))],
     [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
     [fields(texts('ab'), u8(1), u8(0), texts('01')), fields(list([activity]), texts('cd'))],
     [fields(htxm, texts('ED-1')), texts('ED-1')],
