@@ -17,6 +17,7 @@ export interface Me {
   identity: string;
   name: string;
   version: string;
+  account?: string; // the login at a hospital
   house?: boolean; // he signed in, and can sign out
   person?: string; // who signed in to the admin console
   role?: string; // in the admin console

@@ -1,7 +1,6 @@
 // The admin console, for a hospital's clerks and privacy officers.
 import "./style.css";
 import type { ComponentChildren } from "preact";
-import { keepFormsAtSignOut } from "../house/sign_in_again.tsx";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { laterFrom } from "../parts/later.tsx";
@@ -74,4 +73,7 @@ function Desk() {
 }
 
 start(() => <Desk />);
-void keepFormsAtSignOut();
+void import("../house/sign_in_again.tsx").then(
+  (loaded) => loaded.keepFormsAtSignOut(),
+  () => {}, // the page then reloads when its session ends
+);

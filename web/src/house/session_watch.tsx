@@ -23,6 +23,7 @@ export function SessionWatch() {
       const session = await ask<{ ends_in: number; warning?: string }>("/session").catch(() => undefined);
       setWarning(session?.warning);
       clearTimeout(closing);
+      document.getElementById("face")?.removeAttribute("inert");
       if (!session) return void me().catch(() => {}); // by which the page learns that it is signed out
       closing = setTimeout(closeForInput, session.ends_in - savingMs);
     };
