@@ -59,7 +59,7 @@ async function prepare() {
 async function checkOldCardUntilNewOne(before, renewed) {
   const early = await open('dr-garcia', before.card);
   assert.match(JSON.stringify(early.entries), /Knee/);
-  assert.doesNotMatch(JSON.stringify(early.entries), /Letter/);
+  assert.match(JSON.stringify(early.entries), /Letter/);
   assert.match(JSON.stringify(early.hospitals), /has new keys at/);
   assert.ok(
     (await app('new', 'accesses')).accesses.some((one) => one.doctor.startsWith('dr-garcia') && one.kind === 'opened' && one.on_sup),

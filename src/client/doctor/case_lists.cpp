@@ -25,14 +25,17 @@ std::optional<Phrase> gap_of_new_keys(const roles::CaseHospital& hospital, const
 Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
   // The reads that follow must not wait behind a round that tries these.
   for (const Identity& hospital : options.unreachable) session.silent_since[hospital] = session.now();
-  TRY(const ListingOutcome outcome, list_rights(session, roles::agent::rights_of_case(session.step(), opened), options));
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
+  // An entry without a token only names a gap.
+  std::erase_if(rights, [&](const roles::agent::Right& right) {
+    const roles::CaseHospital* const one = opened.find(right.key.hospital);
+    return one != nullptr && one->has_unmoved() && declassify(equal_in_constant_time(one->token.expose(), Bytes32{})) != 0;
+  });
+  TRY(const ListingOutcome outcome, list_rights(session, std::move(rights), options));
   opened = session.step().get(roles::doctor_cases, opened.htxu()).value();
   std::vector<std::string> troubles;
   troubles.reserve(outcome.failures.size());
-  for (const auto& [hospital, why] : outcome.failures) {
-    // The standings explain an entry without a token.
-    if (const auto* const one = opened.find(hospital); one == nullptr || !one->has_unmoved()) troubles.push_back(session.say(why));
-  }
+  for (const auto& [hospital, why] : outcome.failures) troubles.push_back(session.say(why));
   return troubles;
 }
 

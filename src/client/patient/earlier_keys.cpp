@@ -12,6 +12,11 @@ pat::HeldEarlierLog earlier_log_at(const roles::WriteSet& step, const Identity& 
   return step.get(pat::earlier_logs, hospital).value_or(pat::HeldEarlierLog{});
 }
 
+// A write would make the next round read all records again.
+void update_earlier_log(roles::WriteSet& step, const Identity& hospital, const pat::HeldEarlierLog& log) {
+  if (encode(earlier_log_at(step, hospital)) != encode(log)) step.put(pat::earlier_logs, hospital, log);
+}
+
 Result<roles::EarlierLog> earlier_page_in(const RecordsClient::Call& call) {
   if (!call.response) return tl::unexpected(call.response.error());
   return RecordsClient::decoded<roles::EarlierLog>(call.hospital, *call.response);
@@ -32,8 +37,8 @@ Result<void> keep_earlier_page(Wallet& wallet, const Identity& hospital, const r
         pat::take_earlier_entry(step, wallet.self().ppub, keys[hospital].value_or(VerificationKey{}), one, keys[licence->doctor]);
     if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
   }
-  step.put(pat::earlier_logs, hospital, {page.standing, earlier_log_at(step, hospital).readmitted, wall_clock(), page.is_all});
-  return wallet.commit(step);
+  update_earlier_log(step, hospital, {page.standing, earlier_log_at(step, hospital).readmitted, true, page.is_all});
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
 }
 
 Result<void> take_earlier_log(Wallet& wallet, RecordsClient::Call& call) {
@@ -75,16 +80,17 @@ Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Ca
   std::vector<RecordsClient::Call> calls = ask_for_earlier_logs(wallet, wallet.chains().hospitals());
   roles::WriteSet step = wallet.step();
   wallet.step().for_each_under(pat::earlier_logs, {}, [&](const Identity& hospital, pat::HeldEarlierLog log) {
-    log.asked = wall_clock();
-    log.has_left = true;
+    if (log.has_left || std::ranges::count(calls, hospital, &RecordsClient::Call::hospital) > 0) return true;
+    log.has_left = log.is_asked = true;
     step.put(pat::earlier_logs, hospital, log);
     return true;
   });
   for (const RecordsClient::Call& call : calls) {
     const pat::HeldEarlierLog log = earlier_log_at(step, call.hospital);
-    step.put(pat::earlier_logs, call.hospital, {log.standing, log.readmitted, wall_clock(), log.is_read, call.is_unsupported});
+    update_earlier_log(step, call.hospital, {log.standing, log.readmitted, true, log.is_read, call.is_unsupported});
   }
-  TRY_VOID(wallet.commit(step));
+  if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
+  wallet.last_round.earlier_logs_asked = wall_clock();
   for (RecordsClient::Call& call : calls) {
     if (auto taken = take_earlier_log(wallet, call); outcome) outcome = std::move(taken);
   }
@@ -99,11 +105,12 @@ void look_for_earlier_keys(Wallet& wallet) {
 void refresh_earlier_logs(Wallet& wallet, bool is_forced) {
   const roles::WriteSet step = wallet.step();
   if (!step.has_under(pat::earlier_logs, {})) return;
+  const Time asked = wallet.last_round.earlier_logs_asked;
   const std::uint64_t pause = pat::earlier_keys_of(step).are_settled() ? 600'000 : 60'000;  // ms
   step.for_each_under(pat::earlier_logs, {}, [&](const Identity& /*hospital*/, const pat::HeldEarlierLog& log) {
     // The other members may not have had the notice when they were first asked.
-    const bool is_recent = distance(log.readmitted, log.asked) < 20'000;
-    is_forced = is_forced || distance(log.asked, wall_clock()) >= (is_recent ? 2000 : pause);
+    const bool is_recent = distance(log.readmitted, asked) < 20'000;
+    is_forced = is_forced || !log.is_asked || distance(asked, wall_clock()) >= (is_recent ? 2000 : pause);
     return true;
   });
   if (is_forced) static_cast<void>(read_earlier_logs(wallet));

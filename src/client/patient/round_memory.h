@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/operation/output.h"
+#include "core/base/number.h"
 #include "core/roles/directory_excerpt.h"
 
 namespace caduceus {
@@ -15,6 +16,7 @@ struct WalletStanding {
 };
 
 struct RoundMemory {
+  Time earlier_logs_asked{};
   // At these versions nothing was left to do.
   WalletVersion replicated = 0, revoked = 0, consents_checked = 0, derived = 0, indexed = 0;
 

@@ -193,6 +193,8 @@ bool names_the_end(const Right& right, const Refusal& refusal) {
   using enum Reject;
   // A hospital that has never accepted the proof may only be behind on MED.
   if (refusal.reason.value == name(emergency_marks)) return right.listing.is_shown;
+  // The old index's keywords may be all that an emergency has.
+  if (right.kind == RightKind::emergency && refusal.reason.value == name(patient_moved)) return right.listing.is_shown;
   return std::ranges::any_of(std::array{grant_revoked, name_replaced, patient_moved, representation_ended, team_other, emergency_expired},
                              [&](Reject one) { return refusal.reason.value == name(one); });
 }

@@ -85,13 +85,13 @@ void record_move(WriteSet& step, NameMove move, Time now) {
 }
 
 void list_older_moves(WriteSet& step, Time now) {
-  if (newest_move(step) != 0) return;
   std::vector<std::pair<Identity, Identity>> all;
   step.for_each_under(replaced_patients, {}, [&](const Identity& before, const Identity& successor) {
     all.emplace_back(before, successor);
     return true;
   });
   for (const auto& [before, successor] : all) {
+    if (step.get(predecessors, {successor, before})) continue;
     step.put(predecessors, {successor, before}, Byte{0});
     append_move(step, {before, present_name(step, successor)}, now);
   }

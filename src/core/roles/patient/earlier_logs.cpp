@@ -39,7 +39,9 @@ void note_readmission(WriteSet& step, const Identity& hospital, Time ordered) {
 
 bool predates_readmission(const WriteSet& step, const Policy& policy, Time read) {
   const auto log = step.get(earlier_logs, policy.hospital);
-  return log && policy.not_before < log->readmitted && read < log->readmitted + readmission_window;
+  if (!log || policy.not_before >= log->readmitted) return false;
+  // A new name has no agreement that outlasts the order.
+  return read < log->readmitted + (log->standing.names.items.empty() ? readmission_window : 0);
 }
 
 bool awaits_exclusions(const WriteSet& step, const HeldRecord& record) {
@@ -106,6 +108,15 @@ void add_earlier_entries(const WriteSet& step, std::vector<EarlierAccess>& all) 
     return true;
   };
   for (const Identity& earlier : moved_names(step)) step.for_each_under(earlier_log_entries, encode(earlier), add);
+}
+
+std::vector<Identity> hospitals_for_index(const WriteSet& step) {
+  std::vector<Identity> all = visited(step);
+  step.for_each_under(earlier_logs, {}, [&](const Identity& hospital, const HeldEarlierLog& /*log*/) {
+    if (std::ranges::count(all, hospital) == 0) all.push_back(hospital);
+    return true;
+  });
+  return all;
 }
 
 EarlierKeys earlier_keys_of(const WriteSet& step) {

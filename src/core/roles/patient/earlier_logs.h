@@ -10,13 +10,13 @@ namespace caduceus::roles::patient {
 struct HeldEarlierLog {
   EarlierStanding standing{};
   Time readmitted{};  // by the hospital's newest notice
-  Time asked{};
+  bool is_asked = false;  // since that notice
   bool is_read = false;  // to its end
   bool is_older = false;  // the hospital's release cannot answer
   bool has_left = false;
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.standing, self.readmitted, self.asked, self.is_read, self.is_older, self.has_left);
+    return visit(self.standing, self.readmitted, self.is_asked, self.is_read, self.is_older, self.has_left);
   }
 };
 inline constexpr Table<Identity, HeldEarlierLog> earlier_logs{patient_table::earlier_logs};  // by hospital
@@ -46,5 +46,7 @@ struct EarlierKeys {
   [[nodiscard]] bool are_settled() const { return waiting.empty() && unknown.empty(); }
 };
 [[nodiscard]] EarlierKeys earlier_keys_of(const WriteSet& step);
+// Lists the hospitals to which any device may have given an index entry: the linked ones, and possible gaps.
+[[nodiscard]] std::vector<Identity> hospitals_for_index(const WriteSet& step);
 
 }  // namespace caduceus::roles::patient

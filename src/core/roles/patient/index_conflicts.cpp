@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/patient_records.h"
 
 namespace caduceus::roles::patient {
@@ -24,7 +25,8 @@ bool adopt_entry(WriteSet& step, const VaultKey& vault, std::uint32_t n, const T
 // Such an entry may be wanted again by now. hospital_entries_due() sees to it.
 bool is_hospital_entry(const WriteSet& step, const EntryId& id) {
   const auto vault = vault_of(step);
-  return vault && std::ranges::any_of(visited(step), [&](const Identity& one) { return hospital_entry_id(vault->key, one) == id; });
+  return vault &&
+         std::ranges::any_of(hospitals_for_index(step), [&](const Identity& one) { return hospital_entry_id(vault->key, one) == id; });
 }
 
 }  // namespace

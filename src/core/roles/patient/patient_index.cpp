@@ -382,9 +382,8 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
 std::vector<Identity> hospital_entries_due(const WriteSet& step) {
   const auto vault = vault_of(step);
   if (!vault) return {};
-  const std::vector<Identity> gaps = earlier_keys_of(step).gaps;
-  std::set<Identity> all(gaps.begin(), gaps.end());
-  for (const Identity& hospital : visited(step)) all.insert(hospital);
+  std::set<Identity> all;
+  for (const Identity& hospital : hospitals_for_index(step)) all.insert(hospital);
   for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
   // MED would refuse a second call of the same version, and every call after it. A backup has the calls.
   const std::vector<EntryId> changing = entries_in_calls(step);

@@ -1,5 +1,6 @@
 #include "core/roles/patient/retired_vaults.h"
 
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/patient_locks.h"
 
 namespace caduceus::roles::patient {
@@ -16,7 +17,8 @@ std::uint32_t count_unknown_entries(const WriteSet& step, IndexSize size) {
 void sweep_vault(WriteSet& step, const Bytes32& slot) {
   const RetiredVault retired = step.get(retired_vaults, slot).value();
   for (std::uint32_t n = 0; n < retired.end; ++n) step.put(old_entries, entry_id(retired.key, n), TransactionHash{});
-  for (const Identity& hospital : visited(step)) step.put(old_entries, hospital_entry_id(retired.key, hospital), TransactionHash{});
+  for (const Identity& hospital : hospitals_for_index(step))
+    step.put(old_entries, hospital_entry_id(retired.key, hospital), TransactionHash{});
   step.put(swept_vaults, slot, true);
 }
 
