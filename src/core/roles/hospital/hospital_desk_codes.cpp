@@ -186,8 +186,8 @@ void forget_expired_invitations(WriteSet& step, Time now) {
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto name = step.get(names_of_patients, before), own = step.get(names_of_patients, successor);
-  // Feeds check a number against the name, so nobody may take one to another name by replacing their own keys.
-  const bool keeps_name = !is_desks_order && NumberTable(step).held_by(before).has_joined();
+  // Feeds check a number against the name, so new keys must not take one to another name.
+  const bool keeps_name = name && own && !is_same_person(*own, *name) && NumberTable(step).held_by(before).has_joined();
   if (name && (keeps_name || !own || own->born.value.empty())) set_registered_name(step, successor, name);
   pass_representation_on(step, before, successor, is_desks_order, now);
   pass_numbers_on(step, before, successor, now);

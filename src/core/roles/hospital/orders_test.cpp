@@ -166,7 +166,7 @@ TEST_F(OrdersTest, NewKeysDoNotEvadeTheRuleForNamesakes) {
   place(colin, tom);
   view.put(replaced_patients, ann, somebody());
   EXPECT_TRUE(waits(first(anns_name, "N")));
-  pass_entry_on(view, ann, tom.patient, false, now);
+  pass_entry_on(view, ann, tom.patient, true, now);
   EXPECT_EQ(view.get(names_of_patients, tom.patient), anns_name);
 }
 
