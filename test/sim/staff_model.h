@@ -34,6 +34,12 @@ struct Order {
   bool is_cancelled = false;
   std::optional<Id> approver{};
   std::set<Id> users{};  // the wallets that have spent its code; a restore can make them several
+
+  // An objection does not stop an approved re-admission, since a thief may have the phone.
+  void object() {
+    is_objected = true;
+    if (kind == Kind::erase) approver.reset();
+  }
 };
 
 struct Model {

@@ -87,7 +87,10 @@ class Story {
   bool one_in(Id times) { return below(times) == 0; }
   void log(const std::string& text) { report_.log(model_.now, text); }
   // Mostly draws a clerk's present account, and sometimes the officer's or a removed one.
-  Id any_account() { return one_in(8) ? below(std::ranges::max(accounts_) + 1) : accounts_.at(below(officer)); }
+  Id any_account() {
+    const Id present = accounts_.at(one_in(16) ? officer : below(officer));
+    return one_in(8) ? login_of(present) : present;
+  }
   Id any_wallet() { return one_in(2) ? seen_.holders.at(below(patient_count)) : below(wallets_); }
   std::optional<Id> recent_order(const auto& fits) {
     std::optional<Id> found;
@@ -163,10 +166,10 @@ class Story {
     model_.removed.insert(std::exchange(account, account + login_count));
   }
   void object() {
-    const auto o = recent_order([&](const Order& one) { return one.told && hospital_.serves(one.subject); });
+    const auto o = recent_order([&](const Order& one) { return one.told && !one.is_objected && hospital_.serves(one.subject); });
     if (!o || !hospital_.object(*o)) return;
     log("object" + field("order", o));
-    model_.orders[*o].is_objected = true;
+    model_.orders[*o].object();
   }
 
   // The clerk sees each code, and may put it into any wallet.
