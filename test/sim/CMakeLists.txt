@@ -21,6 +21,7 @@ caduceus_check(sim.both.upgrade COMMAND ${lab} sim both --upgrade --seeds 3)
 caduceus_check(sim.roles.few_seeds COMMAND ${lab} sim roles --seeds 3)
 caduceus_check(sim.roles.custody.few_seeds COMMAND ${lab} sim roles --custody)
 caduceus_check(sim.consent.few_seeds COMMAND ${lab} sim consent --seeds 30)
+caduceus_check(sim.staff.few_seeds COMMAND ${lab} sim staff --seeds 20)
 caduceus_check(sim.selfish.without_sup
   COMMAND ${lab} sim selfish --rules none --attack eyal-sirer --miners-first 5 --blocks 300 --games 8)
 
@@ -59,6 +60,7 @@ many_seeds(both.crashes both --seeds 100 --faults crash,partition)
 many_seeds(both.flood both --seeds 6 --minutes 3 --faults flood,lying,partition)
 many_seeds(roles.seeds roles --seeds 200)
 many_seeds(consent.seeds consent --seeds 2000)
+many_seeds(staff.seeds staff --seeds 1000)
 many_seeds(roles.custody.seeds roles --custody --seeds 3)
 caduceus_check(sim.sup.members SLICE simulators SEEDED COMMAND ${CMAKE_COMMAND} -D LAB=${lab} -D SEED=@SEED@ -P ${here}/members_test.cmake)
 
@@ -163,6 +165,17 @@ injected_bug(consent drop-outdated-tags 7)
 injected_bug(consent hide-outage 1)
 injected_bug(consent unlogged-read 1)
 injected_bug(consent admit-any-staff 2)
+
+injected_bug(staff approve-own-order 1)
+injected_bug(staff shorten-wait 1)
+injected_bug(staff lose-order-notice 1)
+injected_bug(staff ignore-objection 1)
+injected_bug(staff keep-removed-account 1)
+injected_bug(staff erase-early 1)
+injected_bug(staff forget-undo 1)
+injected_bug(staff bind-alone 1)
+injected_bug(staff rename-alone 1)
+injected_bug(staff revive-orders 1)
 
 # An opening costs seconds, so a bug of the master secrets gets only the people that it needs.
 set(custody --custody --hospitals 4 --jobs 1)
