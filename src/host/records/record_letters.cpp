@@ -448,9 +448,10 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   std::vector<std::uint64_t> done;
   for (auto& [notice, letter] : letters) {
     const auto kind = letter ? step.get(roles::announced_notices, notice) : std::nullopt;
-    const bool has_room = kind != roles::NotificationKind::record || mailbox(step).has_room_for_records(patient);
+    const bool may_be_dropped = roles::is_left_to_pages(step, notice);
+    const bool has_room = !may_be_dropped || mailbox(step).has_room_for_records(patient);
     const bool is_done = !letter || (has_room && mailbox(step).deposit(*std::move(letter), std::nullopt, context_.now()));
-    if (!is_done && !roles::is_left_to_pages(step, notice)) {
+    if (!is_done && !may_be_dropped) {
       break;  // Her mailbox is full until she collects it.
     }
     if (kind) roles::raise_notification(step, context_.self(), patient, *kind, context_.now());
@@ -476,8 +477,13 @@ void RecordLetters::on_response(PeerId from, const roles::NumberedResponse& resp
   sent_.erase(found);
   if (std::holds_alternative<roles::Done>(response.response)) return arrived(patient, {&notice, 1}, {});
   if (const auto* refusal = std::get_if<Refusal>(&response.response)) {
-    if (refusal->reason.value == name(Reject::mailbox_full) && roles::is_left_to_pages(context_.step(), notice))
-      return arrived(patient, {&notice, 1}, {});
+    if (refusal->reason.value == name(Reject::mailbox_full)) {
+      roles::WriteSet step = context_.step();
+      if (roles::is_left_to_pages(step, notice)) return arrived(patient, {&notice, 1}, {});
+      // Without its notification, a record that has to be mailed may use the mailbox's reserve.
+      if (step.get(roles::announced_notices, notice) == roles::NotificationKind::record) step.erase(roles::announced_notices, notice);
+      context_.write(step, [] {});
+    }
     std::clog << "a message to " << logged_name(patient) << " waits: " << refusal->explanation.value << '\n';
   }
 }
