@@ -1,5 +1,5 @@
 // Keeps each right's catalogue as a chain of changes, and answers queries from it (docs/protocol.md §17, "Catalogues").
-// A query without news reads a fixed number of rows, and writes none.
+// A query without news reads the patient's choices and erasures but no record, and writes nothing.
 #pragma once
 
 #include "core/roles/hospital/console_page.h"
