@@ -2,6 +2,7 @@
 
 #include "client/patient/patient_operations.h"
 #include "core/roles/patient/consents.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_error_reports.h"

@@ -9,9 +9,6 @@ namespace {
 
 constexpr std::uint64_t readmission_window = 7 * std::uint64_t{86'400'000};  // ms from an order to its link, at most
 
-// By earlier name and H(entry).
-constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_log_entries{patient_table::earlier_log_entries};
-
 // Only a move makes a name the patient's: any hospital's notice can name anybody as a successor.
 std::set<Identity> moved_names(const WriteSet& step) {
   std::set<Identity> all;

@@ -20,6 +20,8 @@ struct HeldEarlierLog {
   }
 };
 inline constexpr Table<Identity, HeldEarlierLog> earlier_logs{patient_table::earlier_logs};  // by hospital
+// By earlier name and H(entry).
+inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_log_entries{patient_table::earlier_log_entries};
 
 // Takes note of a front desk's notice of this time.
 void note_readmission(WriteSet& step, const Identity& hospital, Time ordered);
