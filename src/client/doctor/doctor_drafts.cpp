@@ -46,7 +46,7 @@ Result<Reported<NoOutput>> save_draft(DoctorSession& session, const DraftInput& 
   TRY(const Identity patient, input.patient.read_identity(session));
   const DraftKey key{patient, {input.form}};
   roles::WriteSet step = session.step();
-  const NameHistory history = name_history_of(step, patient);
+  const roles::NameHistory history = name_history_of(step, patient);
   for (const Identity& earlier : history.earlier.items) step.erase(doctor_drafts, {earlier, key.second});
   input.text.empty() ? step.erase(doctor_drafts, key) : step.put(doctor_drafts, key, {Bytes(input.text.begin(), input.text.end())});
   TRY_VOID(session.write(step));

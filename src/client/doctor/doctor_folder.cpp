@@ -14,6 +14,7 @@
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/doctor_restore.h"
 #include "core/roles/doctor/doctor_rights.h"
+#include "core/roles/doctor/name_history.h"
 #include "core/roles/doctor/older_tables.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/runtime/system.h"

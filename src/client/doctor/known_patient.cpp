@@ -154,7 +154,7 @@ ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patie
   Person& person = known.person;
   person.id = patient_id(patient);
   person.identifiers.push_back({std::string(network_system), certificate_name(patient), {}});
-  const NameHistory history = name_history_of(view, patient);
+  const roles::NameHistory history = name_history_of(view, patient);
   for (const Identity& one : history.earlier.items) person.identifiers.push_back({std::string(network_system), certificate_name(one), {}});
   person.birth_date = view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value;
   if (const auto name = view.get(roles::patient_names, patient)) person.names.push_back(name->value);

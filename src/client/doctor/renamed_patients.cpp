@@ -7,7 +7,8 @@
 namespace caduceus {
 namespace {
 
-constexpr roles::Table<Identity, NameHistory> name_histories{roles::doctor_table::name_histories};
+using roles::name_histories;
+using roles::NameHistory;
 
 bool is_shared_under(const roles::WriteSet& view, const Identity& patient, Time now) {
   return std::ranges::any_of(roles::agent::rights_of(view, patient), [&](const roles::agent::Right& one) {

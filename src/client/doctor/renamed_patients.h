@@ -3,20 +3,11 @@
 #pragma once
 
 #include "client/doctor/doctor_session.h"
-#include "core/roles/doctor/doctor_tables.h"
-#include "core/roles/new_keys_request.h"
+#include "core/roles/doctor/name_history.h"
 
 namespace caduceus {
 
-struct NameHistory {
-  Identity present{};
-  Identity first{};  // under which the doctor first wrote, so that a repeated record is still recognised
-  List<Identity, roles::most_earlier_names> earlier{};
-  bool is_retired = false;  // and the doctor knows its successor
-
-  static auto fields(auto& self, auto visit) { return visit(self.present, self.first, self.earlier, self.is_retired); }
-};
-[[nodiscard]] NameHistory name_history_of(const roles::WriteSet& view, const Identity& patient);
+[[nodiscard]] roles::NameHistory name_history_of(const roles::WriteSet& view, const Identity& patient);
 
 [[nodiscard]] roles::Card present_card(const roles::WriteSet& view, const roles::Card& card);
 // Returns the name under which the patient's chart is. An earlier name keeps its own while a grant or emergency under it is in force.

@@ -52,7 +52,7 @@ caduceus_library(hospital_roles
   USES roles)
 
 caduceus_library(doctor_roles
-  HEADERS doctor/doctor.h doctor/case_handover.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
+  HEADERS doctor/doctor.h doctor/case_handover.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/name_history.h doctor/patient_names.h
           doctor/patient_index.h doctor/doctor_restore.h doctor/doctor_tables.h doctor/case_records.h doctor/rights_overview.h doctor/paging.h
           doctor/record_catalogue.h doctor/catalogue_grants.h doctor/catalogue_refresh.h doctor/chart_basis.h doctor/chart_looks.h
           doctor/older_hospitals.h doctor/older_tables.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
