@@ -44,7 +44,8 @@ async function atTheDesk() {
   for (let i = 0; i < 5; ++i) {
     assert.equal((await clerk('records', { title: 'Serology' })).records.length, 1);
     assert.equal((await clerk('staff-log')).status, 403);
-    await clerk('status');
+    const [, names] = await Promise.all([clerk('status'), clerk('directory', { offline: true, known: 'an earlier version' })]);
+    assert.equal(names.status, 200);
   }
   assert.deepEqual(await outcomes('--account', 'colin'), [
     'staff-log refused',

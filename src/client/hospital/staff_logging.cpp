@@ -8,7 +8,7 @@ namespace caduceus {
 namespace {
 
 // These say nothing about what was done, or differ between the pages of one view.
-constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline cursor quick newest most id ";
+constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
     " account action after before born dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
@@ -76,11 +76,12 @@ Result<Report> run_logged_view(Desk& desk, const std::string& action, const Logg
   const std::string details = options.details();
   if (patients.empty() && details.empty()) return report;
   // An error, too, can tell who is registered, but not if the node is down.
-  if (!report && !desk.records().is_reached(desk.self())) return report;
+  if (!report && (options.is_offline() || !desk.records().is_reached(desk.self()))) return report;
   if (action == "staff-log") patients.clear();  // or each look at the log would copy the log
   patients.merge(options.patients());
   const auto outcome = report ? roles::StaffOutcome::done : roles::StaffOutcome::failed;
-  TRY_VOID(write_staff_event(desk, staff_event(desk.actor(), roles::StaffKind::view, action, outcome, details), patients));
+  TRY_VOID(
+      write_staff_event(desk, staff_event(desk.actor(), roles::StaffKind::view, action, outcome, details), patients, options.is_offline()));
   return report;
 }
 
@@ -97,14 +98,15 @@ void note_staff_outcome(const Report& report, const LoggedOptions& options, role
 Result<Report> run_logged_change(Desk& desk, const std::string& action, const LoggedOptions& options, const Operation<Desk>::Run& run) {
   roles::StaffEvent event = staff_event(desk.actor(), roles::StaffKind::change, action, roles::StaffOutcome::started, options.details());
   std::set<Identity> patients = options.patients();
-  TRY_VOID(write_staff_event(desk, event, patients));
+  TRY_VOID(write_staff_event(desk, event, patients, options.is_offline()));
   Result<Report> report = run(desk);
   event.outcome = roles::StaffOutcome::failed;
   if (report) {
     note_staff_outcome(*report, options, event);
     patients.merge(patients_shown_in(*report, "namesakes"));  // an invitation only warns of those
   }
-  if (const auto logged = write_staff_event(desk, event, patients); !logged && report) report->troubles.push_back(logged.error().message);
+  if (const auto logged = write_staff_event(desk, event, patients, options.is_offline()); !logged && report)
+    report->troubles.push_back(logged.error().message);
   return report;
 }
 
@@ -148,8 +150,8 @@ std::string LoggedOptions::value_of(std::string_view key) const {
   return values.empty() ? "" : values.front();
 }
 
-Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients) {
-  bool has_node = desk.check_node().has_value();
+Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients, bool is_offline) {
+  bool has_node = !is_offline && desk.check_node().has_value();
   for (auto next = patients.begin();; ++event.id) {
     event.patients.items.clear();
     while (next != patients.end() && event.patients.items.size() < roles::StaffEvent::most_patients)
@@ -167,7 +169,7 @@ Result<Report> LoggedCall::run(Desk& desk, const Operation<Desk>::Run& work) con
 
 void LoggedCall::refuse(Desk& desk) const {
   const roles::StaffEvent event = staff_event(desk.actor(), kind, action, roles::StaffOutcome::refused, options.details());
-  std::ignore = write_staff_event(desk, event, options.patients());  // it is refused either way
+  std::ignore = write_staff_event(desk, event, options.patients(), options.is_offline());  // it is refused either way
 }
 
 Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id) {

@@ -20,6 +20,8 @@ class LoggedOptions {
   [[nodiscard]] std::set<Identity> patients() const;
   // Returns an option's first value, or an empty text if it was not given.
   [[nodiscard]] std::string value_of(std::string_view key) const;
+  // A web app's offline call runs beside the thread that owns the desk's connection, and must not touch that.
+  [[nodiscard]] bool is_offline() const { return !value_of("offline").empty(); }
 
  private:
   struct Known {
@@ -44,7 +46,8 @@ struct LoggedCall {
 };
 
 // Gives the event to the node, or else to the queue. More patients than an event holds get further events.
-[[nodiscard]] Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients);
+[[nodiscard]] Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients,
+                                             bool is_offline = false);
 
 // Returns the patients of an error report or an emergency, for an operation's output. A node without a staff log names none.
 [[nodiscard]] Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id);
