@@ -13,7 +13,9 @@ class Story {
     constexpr int steps = 96;
     const std::vector<Event> events = draw_mix();
     for (int step = 0; step < steps && report_.why.empty(); ++step) run(events[below(events.size())]);
-    run(&Story::readmit_honestly);
+    if (hospital_.serves(seen_.holders.at(0))) {
+      for (const Event event : {&Story::invite_again, &Story::link_an_hour_early, &Story::approve_and_link}) run(event);
+    }
     return std::move(report_);
   }
 
@@ -34,6 +36,7 @@ class Story {
   void run(Event event) {
     ++model_.now;
     hospital_.run_timers();
+    hospital_.write_journal();
     if (is_mail_up_) deliver_notices();
     check_erasures(hospital_.holdings());
     may_change_entries_ = false;
@@ -235,12 +238,17 @@ class Story {
   }
 
   // A hospital that refused everything would keep most other promises.
-  void readmit_honestly() {
-    const Id before = seen_.holders.at(0);
-    if (!hospital_.serves(before)) return;
-    if (place({Kind::invite, accounts_[0], model_.now, before, wallets_})) approve_as(model_.orders.size() - 1, accounts_[1], true);
+  void invite_again() {
+    report_.expect(place({Kind::invite, accounts_[0], model_.now, seen_.holders.at(0), wallets_}), "a clerk can order a re-admission", 0);
+  }
+  void link_an_hour_early() {
+    model_.now += wait_hours - 1;
     link_as(wallets_);
-    report_.expect(hospital_.holdings().holders.at(0) == wallets_, "two clerks re-admit a patient at once", before);
+  }
+  void approve_and_link() {
+    approve_as(model_.orders.size() - 1, accounts_[1], true);
+    link_as(wallets_);
+    report_.expect(hospital_.holdings().holders.at(0) == wallets_, "two clerks re-admit a patient at once", 0);
   }
 
   SeededRng rng_;
