@@ -146,6 +146,9 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
   code.used_by = user;
   step.put(desk_codes, desk_code_locator(code.key), code);
   if (user != code.newcomer) {
+    // Numbers that came with a re-admission's code are for that patient alone.
+    const auto own = desk_code_of_newcomer(step, user);
+    if (own && own->is_returning() && !own->used_by && !NumberTable(step).held_by(user).has_joined()) store_numbers(step, user, {});
     // The code with which the user enrolled may have lapsed before the link was made.
     if (!step.has_under(visits, encode(user))) step.erase(codes_by_newcomer, user);
     if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);

@@ -53,7 +53,10 @@ class ApprovalRules {
     const PatientName person = invited_name(step_, change);
     if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
     if (!are_free(change.numbers, change.patient, person)) return ChangeNeeds::approval;
-    return change.patient == change.newcomer || is_unclaimed(change.patient) ? ChangeNeeds::nothing : ChangeNeeds::approval_or_wait;
+    if (change.patient == change.newcomer || is_unclaimed(change.patient)) return ChangeNeeds::nothing;
+    // A new number waits under the newcomer, who has no name that a feed could check.
+    const auto is_held = [&](const MedicalRecordNumber& one) { return numbers_.holders_of({{one}}).contains(change.patient); };
+    return std::ranges::all_of(change.numbers.items, is_held) ? ChangeNeeds::approval_or_wait : ChangeNeeds::approval;
   }
 
   ChangeNeeds operator()(const NamePatient& change) const {

@@ -170,6 +170,21 @@ TEST_F(OrdersTest, NewKeysDoNotEvadeTheRuleForNamesakes) {
   EXPECT_EQ(view.get(names_of_patients, tom.patient), anns_name);
 }
 
+TEST_F(OrdersTest, AReadmissionsNewNumberNeedsApprovalAndGoesToNobodyElse) {
+  InvitePatient code = again(ann);
+  code.numbers.items.push_back(mrn("N"));
+  const OrderId id = place(colin, code);
+  EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).empty());
+  pass(readmission_wait);
+  EXPECT_EQ(usable(code), reject(Reject::order_pending));
+  EXPECT_TRUE(approve(mei, id));
+  EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).contains(code.newcomer));
+  const InvitePatient tom = first(toms_name);
+  place(colin, tom);
+  spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, tom.newcomer).value(), code.newcomer, context.now);
+  EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).empty());
+}
+
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
   const InvitePatient own = first(infant, "K"), tom = first(toms_name, "T");
   EXPECT_FALSE(waits(own) || waits(again(own.patient)) || waits(UnbindNumber{own.patient}));
