@@ -9,18 +9,25 @@ import { useReport } from "./operations.ts";
 
 export const isOpen = ({ state }: OrderRow) => state === "pending" || state === "approved";
 
-function explanations({ state, kind, due, expires }: OrderRow): string[] {
+function explanations({ state, kind, due, expires, may_approve: mayApprove }: OrderRow): string[] {
   const time = due ? formatTime(due) : "";
   if (state === "outdated") return [say("outdated_why")];
   if (state === "approved" && kind === "erasure") return [say("hidden_meanwhile"), say("undo_until", { time })];
   if (state !== "pending") return [];
-  const pending = say("pending_why", { time: formatTime(expires) });
+  const pending = say(mayApprove ? "yours_to_approve" : "pending_why", { time: formatTime(expires) });
   if (kind === "erasure") return [say("hidden_meanwhile"), pending, say("returns_unapproved")];
   if (kind === "doctor") return [pending, say("approver_hands_over")];
   return due ? [pending, say("works_from", { time })] : [pending];
 }
 
-const tones = { pending: "info", approved: "good", done: "good", cancelled: "warning", expired: "warning", outdated: "warning" } as const;
+const tones = {
+  pending: "warning",
+  approved: "good",
+  done: "good",
+  cancelled: "warning",
+  expired: "warning",
+  outdated: "warning",
+} as const;
 
 export function OrderStatus({ of }: { of: OrderRow }) {
   const order = useReport("orders", { order: of.order }).report?.orders[0] ?? of;

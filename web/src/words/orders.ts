@@ -32,6 +32,7 @@ export const { say, tell, table } = wordsOf({
     "A colleague can approve it under Today, with their own account, until {time}.",
     "同事可在 {time} 之前用自己的账户在“今日”中批准。",
   ],
+  yours_to_approve: ["You can approve it until {time}.", "您可在 {time} 之前批准。"],
   outdated_why: [
     "The person's details or keys have changed since. If it is still needed, request it again.",
     "此人的信息或密钥已变更。如仍有需要，请重新申请。",
