@@ -1,6 +1,7 @@
 // The admin console, for a hospital's clerks and privacy officers.
 import "./style.css";
 import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { laterFrom } from "../parts/later.tsx";
@@ -72,8 +73,17 @@ function Desk() {
   );
 }
 
-start(() => <Desk />);
-void import("../house/sign_in_again.tsx").then(
-  (loaded) => loaded.keepFormsAtSignOut(),
-  () => {}, // the page then reloads when its session ends
-);
+// Without its script, the page reloads when the session ends.
+function FormKeeper() {
+  const account = useAccount()?.account;
+  const [loaded, setLoaded] = useState<typeof import("../house/sign_in_again.tsx")>();
+  useEffect(() => void import("../house/sign_in_again.tsx").then(setLoaded, () => {}), []);
+  return loaded && account ? <loaded.KeptForm account={account} /> : null;
+}
+
+start(() => (
+  <>
+    <Desk />
+    <FormKeeper />
+  </>
+));

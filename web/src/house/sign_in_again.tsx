@@ -1,6 +1,5 @@
 // Keeps a half-filled form when its session ends. The page is hidden behind the sign-in, and returns only for the same account.
-import { render } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { me } from "../api.ts";
 import { keepPageIf, onNews } from "../live.ts";
 import { Notice } from "../parts/content.tsx";
@@ -36,25 +35,23 @@ function SignInAgain({ account, onBack }: { account: string; onBack: () => void 
   );
 }
 
-export async function keepFormsAtSignOut(): Promise<void> {
-  const account = (await me().catch(() => undefined))?.account;
-  const page = document.getElementById("face");
-  if (!account || !page) return;
-  stayOnPageFor(account);
-  const cover = document.body.appendChild(document.createElement("div"));
-  let edited: Element | null = null;
-  page.addEventListener("input", ({ target }) => {
-    edited = (target as Element).closest("form") ?? edited;
-  });
-  const uncover = () => {
-    render(null, cover);
-    page.style.display = "";
-    page.inert = false;
-  };
-  keepPageIf(() => {
-    if (!edited?.isConnected) return false;
-    page.style.display = "none";
-    render(<SignInAgain account={account} onBack={uncover} />, cover);
-    return true;
-  });
+// REQUIRES: it is a sibling of the Shell. In a render tree of its own, its fields would get the ids of the hidden ones.
+export function KeptForm({ account }: { account: string }) {
+  const [isSignedOut, setSignedOut] = useState(false);
+  useEffect(() => {
+    stayOnPageFor(account);
+    let edited: Element | null = null;
+    addEventListener("input", ({ target }) => {
+      edited = (target as Element).closest(".shell form") ?? edited;
+    });
+    keepPageIf(() => {
+      if (edited?.isConnected) setSignedOut(true);
+      return !!edited?.isConnected;
+    });
+  }, [account]);
+  useLayoutEffect(() => {
+    document.querySelector<HTMLElement>(".shell")?.style.setProperty("display", isSignedOut ? "none" : "");
+    document.getElementById("face")?.removeAttribute("inert");
+  }, [isSignedOut]);
+  return isSignedOut ? <SignInAgain account={account} onBack={() => setSignedOut(false)} /> : null;
 }
