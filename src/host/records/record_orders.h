@@ -17,13 +17,14 @@ class RecordOrders {
   RecordOrders(RecordContext& context, RecordEndings& endings, RecordVisits& visits, RecordLetters& letters)
       : context_(context), endings_(endings), visits_(visits), letters_(letters) {}
 
-  // Brings a page of each list up to date, every few seconds.
   void start();
   void on(const RecordCall& call, roles::AskOrders ask);
 
  private:
   using Placing = std::shared_ptr<const roles::PlaceOrder>;
 
+  // Brings a page of each list up to date, every few seconds.
+  void sweep();
   // An order that needs a notice takes the patient's turn, has the notice written, and is then placed anew.
   void place(const RecordCall& call, const Placing& request, const std::optional<roles::UploadedRecord>& notice);
   template <class Answer>

@@ -107,8 +107,7 @@ std::string describe_change(const OrderedChange& change, Language language) {
 }
 
 std::string describe_to_patient(const Order& order, Language language) {
-  constexpr Wording second_entry =
-      "Give a medical record number to another entry, which has your date of birth and may be mistaken for yours."_t;
+  constexpr Wording second_entry = "Give a medical record number to another entry, which may be mistaken for yours."_t;
   if (order.namesake) return std::string(second_entry.in(language));
   return describe_change(order.change, language);
 }

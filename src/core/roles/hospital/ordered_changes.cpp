@@ -10,6 +10,8 @@
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/register_search.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -22,23 +24,40 @@ PatientName invited_name(const WriteSet& step, const InvitePatient& invitation) 
   return invitation.patient == invitation.newcomer ? invitation.name.value_or(PatientName{}) : entry_name(step, invitation.patient);
 }
 
+// Returns the entries with this birth date or none. Where those fill more than a page, the name finds the rest.
+std::set<Identity> possible_namesakes(const WriteSet& step, const PatientName& person) {
+  std::set<Identity> all;
+  ConsoleCursor more;
+  for (const Text<0, 10>& born : {person.born, Text<0, 10>{}}) {
+    for (const auto& row : read_page(step, patients_by_birth, encode(born), {}, more)) all.insert(row.first.second);
+  }
+  SearchPatients search{.name = {person.known_as.value}};
+  for (bool is_all = more.value.empty() || !has_search_index(step); !is_all; is_all = search.cursor.value.empty()) {
+    const auto page = search_patients(step, search);
+    for (const FoundPatient& one : page.rows.items) all.insert(one.patient);
+    search.cursor = page.next;
+  }
+  return all;
+}
+
 std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& patient, const PatientName& person) {
-  if (person.born.value.empty()) return std::nullopt;
-  std::vector<Identity> others;
-  step.for_each_under(patients_by_birth, encode(person.born), [&](const auto& key, Byte /*unused*/) {
-    if (key.second != patient) others.push_back(key.second);
-    return true;
-  });
+  if (person.known_as.value.empty()) return std::nullopt;
+  std::set<Identity> others = possible_namesakes(step, person);
+  others.erase(patient);
   std::optional<Identity> found;
   for (const Identity& other : others) {
     const PatientName known = entry_name(step, other);
+    const std::string& theirs = known.known_as.value;
+    const bool is_dated = !known.born.value.empty();
+    if (is_dated && known.born != person.born) continue;
+    // Without a date, a variant could be anybody with the same given name.
+    if (!clinical::is_similar_name(person.known_as.value, theirs) && !(is_dated && has_name_variant(person.known_as.value, {&theirs, 1})))
+      continue;
     // After a restore, the entry stays with replaced keys until the new ones have linked.
     const Identity present = present_name(step, other);
-    const bool is_former = present != other && step.get(names_of_patients, present);
-    if (known.born != person.born || is_former || !has_link_or_records(step, other)) continue;
-    if (is_same_person(person, known)) return other;
-    const std::string& theirs = known.known_as.value;
-    if (clinical::is_similar_name(person.known_as.value, theirs) || has_name_variant(person.known_as.value, {&theirs, 1})) found = other;
+    if ((present != other && step.get(names_of_patients, present)) || !has_link_or_records(step, other)) continue;
+    if (is_dated && is_same_person(person, known)) return other;
+    found = other;
   }
   return found;
 }

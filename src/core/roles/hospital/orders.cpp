@@ -19,6 +19,7 @@ constexpr Table<std::pair<OrderList, OrderId>, Byte> order_lists{hospital_table:
 constexpr Table<std::pair<Identity, OrderId>, Byte> orders_by_person{hospital_table::orders_by_person};
 constexpr Table<Text<0, 64>, std::uint32_t> pending_order_counts{hospital_table::pending_order_counts};  // by login
 constexpr Table<Byte, std::uint64_t> order_changes{hospital_table::order_changes};  // the revision, under 0
+constexpr Byte last_running_key = 1;  // of that table: when the node was last known to run
 
 constexpr std::uint64_t doctor_code_watch = 2 * order_life;  // outlasts a token that is made later
 
@@ -367,6 +368,24 @@ std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& contex
     if (is_final_erasure(order, context.now)) due.push_back(std::get<EraseRecord>(order.change));
   }
   return due;
+}
+
+void note_node_running(WriteSet& step, Time now) {
+  constexpr std::uint64_t minute = 60'000;
+  const Time noted(step.get(order_changes, last_running_key).value_or(0));
+  if (distance(noted, now) >= minute && step.has_under(order_lists, encode(OrderList::pending)))
+    step.put(order_changes, last_running_key, now.value());
+}
+
+void extend_waits_by_downtime(WriteSet& step, Time now) {
+  const Time noted(step.get(order_changes, last_running_key).value_or(0));
+  for (Order& order : indexed_orders(step, order_lists, OrderList::pending)) {
+    const Time stopped = std::max(noted, order.made);
+    if (!order.may_wait || order.due <= stopped || now <= stopped) continue;
+    order.due = *order.due + distance(stopped, now);
+    store_order(step, order);
+    step.put(order_changes, last_running_key, now.value());
+  }
 }
 
 void cancel_restored_orders(WriteSet& step, Time now) {

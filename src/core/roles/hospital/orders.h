@@ -54,6 +54,10 @@ void settle_orders_of(WriteSet& step, const OrderContext& context, const Identit
 // Returns the oldest erasures that are approved and can no longer be undone. An order ends once its record has a receipt.
 [[nodiscard]] std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& context);
 
+// Nobody can object while the node is down. It calls the first every few seconds, and the second before it serves.
+void note_node_running(WriteSet& step, Time now);
+void extend_waits_by_downtime(WriteSet& step, Time now);
+
 // Cancels the orders whose cancellation, or an objection to which, a restore may have lost.
 void cancel_restored_orders(WriteSet& step, Time now);
 

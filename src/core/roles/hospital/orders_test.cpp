@@ -15,6 +15,7 @@
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/retired_names.h"
+#include "core/roles/hospital/search_index.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
@@ -183,6 +184,30 @@ TEST_F(OrdersTest, AReadmissionsNewNumberNeedsApprovalAndGoesToNobodyElse) {
   place(colin, tom);
   spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, tom.newcomer).value(), code.newcomer, context.now);
   EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).empty());
+}
+
+TEST_F(OrdersTest, AMemberWithoutABirthDateIsANamesakeByNameAlone) {
+  ASSERT_TRUE(name_patient(view, {ann, {anns_name.known_as, {}}}, now));
+  EXPECT_EQ(shown(place(colin, first({{"LEE Ann Mary"}, anns_name.born}, "N"))).told(), ann);
+  EXPECT_FALSE(waits(first({{"Ann Poe"}, anns_name.born}, "P")));
+  // These ids are shorter, so they fill the first page.
+  for (int i = 0; i < 1100; ++i) set_registered_name(view, {Role::patient, {std::to_string(i)}, 1}, PatientName{{"X"}, {}});
+  while (!build_search_index(view, rng)) {
+  }
+  EXPECT_EQ(shown(place(colin, first(anns_name, "N"))).told(), ann);
+}
+
+TEST_F(OrdersTest, TheWaitStandsStillWhileTheNodeIsDown) {
+  const InvitePatient code = again(ann);
+  place(colin, code);
+  pass(readmission_wait / 2);
+  note_node_running(view, context.now);
+  pass(readmission_wait);
+  for (int start = 0; start < 2; ++start) extend_waits_by_downtime(view, context.now);
+  pass(readmission_wait / 2 - 1);
+  EXPECT_EQ(usable(code), reject(Reject::order_pending));
+  pass(1);
+  EXPECT_TRUE(usable(code));
 }
 
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
