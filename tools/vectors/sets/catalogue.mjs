@@ -70,7 +70,7 @@ function listing(grant) {
   const query = fields(H('grant right', C, H(grant.policy)), u64(0), Buffer.alloc(32), optional(right), list([htxm]), u16(128));
   const signed = fields(A, u64(asked), licence, t_b, list([query]), u8(1));
   const request = fields(signed, signature(otherDoctor, 'catalogue', signed));
-  const description = fields(text('Allergy'), text('application/fhir+json'), u64(700), u8(3), list([u32(2)]), list([]));
+  const description = fields(text('Allergy'), text('application/fhir+json'), u64(700), u8(3), list([u32(2)]), list([]), u8(0));
   const item = fields(later, u8(1), optional(fields(B, A, bytesOf('hEMR'), u64(asked))), list([htxm]), optional(null), description);
   const tag = H('outdated', H(grant.policy), 'ab/0').subarray(0, 2);
   const page = fields(u8(1), list([item]), list([]), u64(1), bytesOf('cursor'), u8(0), list([htxm]), list([tag]), u32(4));

@@ -42,8 +42,9 @@ std::vector<RecordPlace> chosen_for(const WriteSet& view, const Right& right) {
 }
 
 // An erasure was undone, or rejected in a restore. That holds under every right.
-void take_return(Row& row) {
-  const bool was_erased = row.state == ItemState::erased;
+// Only a catalogue from the beginning takes back an erasure that was complete.
+void take_return(Row& row, const RightId& right) {
+  const bool was_erased = row.state == ItemState::erased && row.cover(right).standing != Standing::listed;
   if (was_erased) row.state.reset();
   for (Cover& cover : row.covers.items) {
     if (std::exchange(cover.is_hidden, false) || was_erased) cover.was_missed = false;
@@ -62,7 +63,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   const TransactionHash htxm = hash_of(*item.terms);
   if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
-  if (!item.is_hidden && item.state != ItemState::erased) take_return(row);
+  if (!item.is_hidden && item.state != ItemState::erased) take_return(row, right.key.id);
   row.take_state(item.state);
   if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
