@@ -314,7 +314,7 @@ async function paging() {
   assert.deepEqual({ ...rest, records: [...first.records, ...rest.records] }, await hospital('records', '--newest', '1000'));
   await assert.rejects(hospital('records', '--newest', '1', '--cursor', 'page two'), /--cursor takes/);
 
-  await account('noor');
+  await account('noor', '--role', 'operator'); // a clerk cannot register an id without an invitation
   const clerk = await signIn('noor');
   const id = Array.from({ length: 200 }, (_, i) => `abcdef${String(i).padStart(14, '0')}`);
   for (const one of id.slice(0, 53)) await post(clerk, 'hospital/name-patient', { patient: one, 'known-as': 'Inés Quiroga' });
