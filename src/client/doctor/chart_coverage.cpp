@@ -23,7 +23,8 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
   if (frozen.empty()) return std::nullopt;
   const clinical::Seconds seconds = seconds_at(cutoff);
   const auto later = std::ranges::count_if(basis.records, [&](const roles::agent::ReadableRow& one) {
-    return seconds_at(one.row.written) > seconds && !one.row.has_ended() && !following.contains(one.row.key.hospital);
+    const bool is_here = !one.is_hidden && (one.is_own || !one.row.copies.items.empty());
+    return is_here && seconds_at(one.row.written) > seconds && !one.row.has_ended() && !following.contains(one.row.key.hospital);
   });
   const std::string text = later == 0 ? say(language, Phrase::chart_cutoff, {to_text(cutoff)})
                                       : say(language, Phrase::chart_cutoff_except, {to_text(cutoff), std::to_string(later)});

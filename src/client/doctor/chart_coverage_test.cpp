@@ -23,6 +23,8 @@ TEST_F(ChartCoverage, the_earliest_cutoff_decides_and_counts_later_records) {
   at("h1").cutoff = march(8);
   at("h2").cutoff = march(3);
   for (const std::uint64_t day : {3U, 8U, 19U}) basis.records.emplace_back().row.written = march(day);
+  EXPECT_EQ(said().at(0).text, "Records after 2026-03-03 12:00:00 UTC are not included.") << "none has been fetched";
+  for (roles::agent::ReadableRow& one : basis.records) one.row.copies.items.emplace_back();
   EXPECT_EQ(said().at(0).text, "Records after 2026-03-03 12:00:00 UTC are not included, except for 2 in this chart.");
 }
 
