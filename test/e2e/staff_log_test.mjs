@@ -90,8 +90,9 @@ async function acrossNewKeys() {
   await net.of('new-phone', 'patient', 'start', invitation);
   const { identity } = await net.of('new-phone', 'patient', 'status', '--offline');
   for (const id of [ann, identity])
-    assert.deepEqual(await outcomes('--patient', id, '--action', 'invite'), ['invite ordered', 'invite done']);
-  assert.equal((await activity('new-phone', '--changes')).filter((one) => one.action === 'invite').length, 2);
+    assert.deepEqual(await outcomes('--patient', id, '--action', 'invite-again'), ['invite-again ordered']);
+  assert.equal((await entries('--action', 'invite-again'))[0].patients.length, 1);
+  assert.equal((await activity('new-phone', '--changes')).filter((one) => one.action.startsWith('invite')).length, 2);
 }
 
 async function asTheyCome() {
@@ -119,7 +120,7 @@ async function withTheNodeStopped() {
   await net.start('h1');
   await until('the node empties the queue', () => readdirSync(queue()).join() === '0.damaged');
   const newest = await outcomes('--kind', 'change', '--newest', '5');
-  assert.deepEqual(newest, ['damaged-entry failed', 'serve started', 'name-patient failed', 'token make done', 'clerk done']);
+  assert.deepEqual(newest, ['damaged-entry failed', 'serve done', 'name-patient failed', 'token make done', 'clerk done']);
   assert.equal((await entries('--action', 'clerk'))[0].details, 'name="colin" remove');
   assert.equal(follow('staff').length, (await hospital('audit')).staff_entries);
 }

@@ -12,6 +12,8 @@ Result<void> run_logged_command(const std::string& action, const LoggedOptions& 
   const std::filesystem::path hospital = options.value_of("dir");
   if (hospital.empty() || !options.value_of("check").empty()) return work();
   roles::StaffEvent event = staff_event({}, roles::StaffKind::change, action, roles::StaffOutcome::started, options.details());
+  if (action == "backup") event.kind = roles::StaffKind::view;  // hourly, it would bury the changes
+  if (action == "serve") event.outcome = roles::StaffOutcome::done;  // the start is the change
   const auto log = [&] {
     const auto self = load_member(MemberFolder(hospital).known());
     if (!self || self->identity.role != Role::hospital) return;  // as before a restore
@@ -21,6 +23,7 @@ Result<void> run_logged_command(const std::string& action, const LoggedOptions& 
   };
   log();
   Result<void> done = work();
+  if (action == "serve") event = staff_event({}, event.kind, "stop", event.outcome);
   event.outcome = done ? roles::StaffOutcome::done : roles::StaffOutcome::failed;
   log();
   return done;

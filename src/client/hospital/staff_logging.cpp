@@ -51,11 +51,11 @@ void add_named_patient(std::string_view text, std::set<Identity>& patients) {
   if (const auto patient = text.starts_with("patient:") ? patient_in(text) : std::nullopt) patients.insert(*patient);
 }
 
-std::set<Identity> patients_shown_in(const Report& report, std::string_view skipped_key = {}) {
+std::set<Identity> patients_shown_in(const Report& report, std::string_view skipped_keys = {}) {
   std::set<Identity> patients;
   std::vector<const nlohmann::json*> left;
   for (const Shown& one : report.shown) {
-    if (!one.key.empty() && one.key != skipped_key) left.push_back(&one.value.json());
+    if (!one.key.empty() && !is_listed_option(skipped_keys, one.key)) left.push_back(&one.value.json());
     if (one.key != "csv" || !one.value.json().is_string()) continue;
     for (const auto cell : std::views::split(one.value.json().get_ref<const std::string&>(), '"'))
       add_named_patient({cell.begin(), cell.end()}, patients);
@@ -97,13 +97,16 @@ void note_staff_outcome(const Report& report, const LoggedOptions& options, role
 
 Result<Report> run_logged_change(Desk& desk, const std::string& action, const LoggedOptions& options, const Operation<Desk>::Run& run) {
   roles::StaffEvent event = staff_event(desk.actor(), roles::StaffKind::change, action, roles::StaffOutcome::started, options.details());
+  if (action == "invite" && !options.value_of("patient").empty()) event.action.value = "invite-again";
   std::set<Identity> patients = options.patients();
   TRY_VOID(write_staff_event(desk, event, patients, options.is_offline()));
   Result<Report> report = run(desk);
   event.outcome = roles::StaffOutcome::failed;
   if (report) {
     note_staff_outcome(*report, options, event);
-    patients.merge(patients_shown_in(*report, "namesakes"));  // an invitation only warns of those
+    // An invitation only warns of namesakes, and its `identity` is no second person if it is for a registered patient.
+    patients.merge(patients_shown_in(*report, " namesakes identity "));
+    if (patients.empty()) patients = patients_shown_in(*report, " namesakes ");
   }
   if (const auto logged = write_staff_event(desk, event, patients, options.is_offline()); !logged && report)
     report->troubles.push_back(logged.error().message);

@@ -145,12 +145,13 @@ Bytes32 entry_hash(const StaffEntry& entry) { return HashChain::hash_of(encode(e
 
 void log_staff_event(WriteSet& step, StaffEvent event) {
   const StaffPosition position(~event.time.value(), event.id);
-  if (const auto indexed = step.get(staff_lists, StaffKey(staff_list(StaffFacet::all), position))) {
+  const auto indexed = step.get(staff_lists, StaffKey(staff_list(StaffFacet::all), position));
+  if (indexed) {
     const auto earlier = step.get(staff_entries, indexed->number);
     if (event.outcome == StaffOutcome::started || (earlier && earlier->event.outcome != StaffOutcome::started)) return;
   }
   const bool may_repeat = event.kind == StaffKind::view || (event.kind == StaffKind::change && event.outcome == StaffOutcome::refused);
-  if (may_repeat && !drop_repeats(step, event)) return;
+  if (may_repeat && !indexed && !drop_repeats(step, event)) return;
 
   const LogHead head = staff_chain.head(step);
   const IndexedStaffEntry row{head.number + 1, likeness_of(event)};

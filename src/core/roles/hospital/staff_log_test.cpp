@@ -74,6 +74,17 @@ TEST_F(StaffLog, ChangesAndSignInsAreNeverRepeats) {
   }
 }
 
+TEST_F(StaffLog, AViewThatHasStartedAlwaysGetsItsOutcome) {
+  for (int i = 0; i < 2; ++i) {
+    StaffEvent backup = event("", StaffKind::view, "backup", {});
+    for (const StaffOutcome outcome : {StaffOutcome::started, StaffOutcome::done}) {
+      backup.outcome = outcome;
+      add(backup);
+    }
+  }
+  EXPECT_EQ(found({}), (Numbers{4, 2}));
+}
+
 TEST_F(StaffLog, FiltersCombineAcrossPages) {
   add(event("colin", StaffKind::change, "invite", {ann}));
   const Time first = now;
