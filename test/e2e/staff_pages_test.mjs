@@ -127,6 +127,7 @@ async function objection() {
   const link = await orderReadmission(markup);
   await rosa.sees('move your records to another phone');
   await rosa.sees('Entered by Ann Okoro');
+  await rosa.page.locator('nav .count').getByText('1').waitFor();
   await lookInBothLanguages(rosa, 'home-order');
   await openOrder(ann, 'Re-admission');
   assert.deepEqual(await ann.page.locator('main button').allInnerTexts(), ['Cancel the order']);
@@ -139,6 +140,7 @@ async function objection() {
   await lookInBothLanguages(ben, 'order-objected');
   await mei.go('today');
   await rowsOf(mei, 'Pending orders').getByText('Objection').waitFor();
+  await mei.link('Rosa Marin', rowsOf(mei, 'Staff log').filter({ hasText: 'New code for' }).first()).waitFor();
   await lookInBothLanguages(mei, 'today-officer');
   await ben.press('Reject');
   await ann.sees('Cancelled');

@@ -70,10 +70,12 @@ export function LatestStaffChanges({ patient }: { patient?: string }) {
 }
 
 function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]; empty: string; hasPatients?: boolean }) {
-  const what = ({ action, outcome }: StaffLogRow) => (
+  const what = ({ action, outcome, details }: StaffLogRow) => (
     <>
-      {staffWord("action", action) || <code>{action}</code>}{" "}
-      {outcome !== "done" && <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>}
+      {staffWord("action", action === "invite" && /(^| )patient="/.test(details) ? "invite-again" : action) || <code>{action}</code>}{" "}
+      {outcome !== "done" && !(action === "serve" && outcome === "started") && (
+        <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>
+      )}
     </>
   );
   return (
@@ -105,7 +107,10 @@ function Actor({ of: { account, full_name: name, role, channel } }: { of: StaffL
 }
 
 // Uses the log's own names: looking each patient up would be logged as a view of them.
-function LoggedPatients({ of: { patients } }: { of: StaffLogRow }) {
+function LoggedPatients({ of }: { of: StaffLogRow }) {
+  // A re-admission's code has an id of its own, which is the same person.
+  const invited = of.action === "invite" && of.patients.find((one) => of.details.includes(`patient="${one.patient}"`));
+  const patients = invited ? [invited] : of.patients;
   const links = patients.map((one) => (
     <div key={one.patient}>
       <a href={addressOf("patients", one.patient)}>
@@ -113,5 +118,5 @@ function LoggedPatients({ of: { patients } }: { of: StaffLogRow }) {
       </a>
     </div>
   ));
-  return patients.length > 1 ? <Details summary={say("patient_count", { n: patients.length })}>{links}</Details> : links;
+  return patients.length > 2 ? <Details summary={say("patient_count", { n: patients.length })}>{links}</Details> : links;
 }

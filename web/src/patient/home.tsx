@@ -9,20 +9,20 @@ import { AccessCard, Completeness, isAlarm, sentenceOf, whenAndWhere } from "./a
 import { EarlierGaps, useHasEarlierGaps } from "./earlier_keys.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
-import { call, described, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
-import { PendingOrders } from "./orders.tsx";
+import { call, described, isOrderNotice, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
+import { PendingOrders, useUnansweredOrders } from "./orders.tsx";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
 
 const few = 3;
-const useNewRecords = () => useReport("records", { ...described, new: true, newest: few + 1 });
+const useNewRecords = () => useReport("records", { ...described, new: true, newest: 3 * few });
 
 // Counts what waits for an answer or has to be read.
 export function useWaiting(): number {
   const requests = useReport("requests", { offline: true }).report?.requests ?? [];
-  return requests.length + useHistory().emergencies.filter((one) => one.isWaiting).length + useUnreadErrorAnswers();
+  return requests.length + useHistory().emergencies.filter((one) => one.isWaiting).length + useUnreadErrorAnswers() + useUnansweredOrders();
 }
 
 export function HomePage() {
@@ -104,15 +104,17 @@ function NewRecords() {
     if (records.length > 0) await call("seen", { records: records.map(nameOfRecord) });
   };
   const records = report?.records ?? [];
+  // Notices must not push medical records out. One stays, since an order that is carried out has no card any more.
+  const shown = [...records.filter((one) => !isOrderNotice(one)).slice(0, few), ...records.filter(isOrderNotice).slice(0, 1)];
   return (
     <Section title={say("new_records")}>
       <Troubles of={{ error }} />
       {!report && !error && <Loading />}
       {report && records.length === 0 && <p class="quiet">{say("nothing_new")}</p>}
-      <RecordList of={records.slice(0, few)} />
+      <RecordList of={shown} />
       {records.length > 0 && (
         <div class="actions">
-          {records.length > few && (
+          {records.length > shown.length && (
             <a class="button plain" href={addressOf("health", "records")}>
               {say("see_more")}
             </a>

@@ -23,10 +23,20 @@ interface Checked {
 const checked = new Map<string, Checked>(); // by hospital
 onPersonChange(() => checked.clear());
 
+let recount = () => {};
+
+// Counts the orders that Home has found, and that the patient has not objected to.
+export function useUnansweredOrders(): number {
+  const [, draw] = useState(0);
+  recount = () => draw((n) => n + 1);
+  return [...checked.values()].flatMap((one) => one.orders).filter((one) => one.outcome !== "objected").length;
+}
+
 async function check(hospital: string, state: Checked, object?: string): Promise<void> {
   state.at = Date.now();
   const { entries } = (await call("staff-activity", { hospital, changes: true, object })).report;
   Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false }).redraw?.();
+  recount();
 }
 
 export function PendingOrders({ newRecords }: { newRecords: readonly HeldRecord[] }) {

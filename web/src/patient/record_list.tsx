@@ -7,7 +7,7 @@ import { OriginMark } from "../records/origin.tsx";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/patient.ts";
 import { Menu, MenuLink } from "./menu.tsx";
-import { described, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useReport } from "./operations.ts";
+import { described, type HeldRecord, isCurrent, isOrderNotice, nameOfRecord, recordAddress, useReport } from "./operations.ts";
 
 const isWithdrawnUpload = (record: HeldRecord) => record.origin === "patient" && record.state === "erased";
 
@@ -20,7 +20,7 @@ function RecordLink({ of: record }: { of: HeldRecord }) {
   return (
     <MenuLink
       href={recordAddress(nameOfRecord(record))}
-      title={record.heading}
+      title={isOrderNotice(record) ? say("order_notice") : record.heading}
       tone={isCurrent(record) ? "" : "ended"}
       hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}
     >

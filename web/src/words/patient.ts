@@ -52,6 +52,7 @@ export const { say, tell, table } = wordsOf({
   not_all_asked: ["Some hospitals did not answer, so this list may be incomplete", "部分医院没有回应，此列表可能不完整"],
   ask_again: ["Ask again", "重新询问"],
   earlier_missing: ["This list may lack entries from before you changed phones.", "此列表可能缺少您更换手机之前的记录。"],
+  order_notice: ["The front desk has requested a change", "服务台申请了一项变更"],
   nobody_read: ["Nobody has read your records", "没有人看过您的病历"],
   nobody_read_why: ["When a doctor does, you will see who it was and why.", "一旦有医生查看，这里会显示是谁、为什么。"],
   read_consented: ["{doctor} of {hospital} read {n} {n|record|records}", "{hospital}的{doctor}查看了 {n} 份病历"],
