@@ -174,7 +174,7 @@ async function readmission() {
   await look(rosa, 'home-readmitted');
   await rosa.follow('read 1 record');
   await rosa.unfold('What staff at');
-  await rosa.page.locator('li', { hasText: 'Re-admission' }).getByText('Ann Okoro').waitFor();
+  await rosa.page.locator('li', { hasText: 'Re-admission: records moved' }).getByText('Ann Okoro').waitFor();
   await rosa.field('Also show what they looked at').check();
   await rosa.sees('Viewed the titles of records');
   await lookInBothLanguages(rosa, 'history');
@@ -184,7 +184,7 @@ async function readmission() {
 async function whoReadmitted() {
   const clicks = await clicksFromToday(mei, async () => {
     await openPatient(mei);
-    await rowsOf(mei, 'Staff log').filter({ hasText: 'Re-admission' }).getByText('Ann Okoro').waitFor();
+    await rowsOf(mei, 'Staff log').filter({ hasText: 'Re-admission: records moved' }).getByText('Ann Okoro').waitFor();
     await rowsOf(mei, 'Staff log').filter({ hasText: 'change approved' }).getByText('Ben Sato').waitFor();
   });
   assert.equal(clicks, 2);
