@@ -273,7 +273,10 @@ Result<Reported<HospitalErasure>> order_erasure(Desk& desk, const roles::EraseRe
 }
 
 Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
-  const std::string by = desk.actor().person().empty() || input.reason.empty() ? "" : " (" + desk.actor().person() + ")";
+  // The patient reads the reason, so the login stays in the staff log.
+  const std::string& full_name = desk.actor().full_name.value;
+  const bool is_signed = desk.actor().channel == roles::StaffChannel::portal && !full_name.empty() && !input.reason.empty();
+  const std::string by = is_signed ? " (" + full_name + ")" : "";
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
