@@ -140,7 +140,7 @@ async function objection() {
   await lookInBothLanguages(ben, 'order-objected');
   await mei.go('today');
   await rowsOf(mei, 'Pending orders').getByText('Objection').waitFor();
-  await mei.link('Rosa Marin', rowsOf(mei, 'Staff log').filter({ hasText: 'New code for' }).first()).waitFor();
+  await mei.link('Rosa Marin', rowsOf(mei, 'Staff log').filter({ hasText: 'Re-admission: code for a new app' }).first()).waitFor();
   await lookInBothLanguages(mei, 'today-officer');
   await ben.press('Reject');
   await ann.sees('Cancelled');

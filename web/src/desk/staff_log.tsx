@@ -70,12 +70,10 @@ export function LatestStaffChanges({ patient }: { patient?: string }) {
 }
 
 function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]; empty: string; hasPatients?: boolean }) {
-  const what = ({ action, outcome, details }: StaffLogRow) => (
+  const what = ({ action, outcome }: StaffLogRow) => (
     <>
-      {staffWord("action", action === "invite" && /(^| )patient="/.test(details) ? "invite-again" : action) || <code>{action}</code>}{" "}
-      {outcome !== "done" && !(action === "serve" && outcome === "started") && (
-        <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>
-      )}
+      {staffWord("action", action) || <code>{action}</code>}{" "}
+      {outcome !== "done" && <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>}
     </>
   );
   return (
@@ -107,10 +105,7 @@ function Actor({ of: { account, full_name: name, role, channel } }: { of: StaffL
 }
 
 // Uses the log's own names: looking each patient up would be logged as a view of them.
-function LoggedPatients({ of }: { of: StaffLogRow }) {
-  // A re-admission's code has an id of its own, which is the same person.
-  const invited = of.action === "invite" && of.patients.find((one) => of.details.includes(`patient="${one.patient}"`));
-  const patients = invited ? [invited] : of.patients;
+function LoggedPatients({ of: { patients } }: { of: StaffLogRow }) {
   const links = patients.map((one) => (
     <div key={one.patient}>
       <a href={addressOf("patients", one.patient)}>

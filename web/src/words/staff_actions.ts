@@ -19,7 +19,6 @@ export const { say, table } = wordsOf({
   "kind sign_in": ["Sign-in settings", "登录设置"],
 
   "action invite": ["Invitation", "发出邀请"],
-  "action invite-again": ["New code for a registered patient's records", "为已登记患者的病历生成新邀请码"],
   "action cancel-invitation": ["Invitation cancelled", "作废邀请"],
   "action invite-again": ["Re-admission: code for a new app", "恢复访问：为新的应用发码"],
   "action stop": ["Stop of the server", "停止服务器"],
