@@ -144,6 +144,7 @@ async function objection() {
   await lookInBothLanguages(mei, 'today-officer');
   await ben.press('Reject');
   await ann.sees('Cancelled');
+  await rosa.sees('Requested change cancelled');
   await assert.rejects(net.of('stranger', 'patient', 'start', link), /expired/);
 }
 
@@ -211,6 +212,10 @@ async function undoneErasure() {
   await look(ann, 'patient-clerk');
   await rosa.sees('Doctors cannot read this record now');
   await look(rosa, 'home-erasure');
+  await rosa.page.goto(`${net.origin}/wallet/#/emergency/preview`);
+  await rosa.seesNoMore('New records');
+  await rosa.sees('Doctors cannot read this record now');
+  assert.equal(await ann.button('Erase The front desk').count(), 0);
   await openOrder(ben, 'Erasure');
   await ben.sees('Clinic letter');
   await ben.press('Approve');

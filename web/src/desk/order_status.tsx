@@ -34,7 +34,10 @@ export function OrderStatus({ of }: { of: OrderRow }) {
   return (
     <>
       {order.objected && (
-        <Notice tone="bad" title={say("objected_at", { time: formatTime(order.objected) })}>
+        <Notice
+          tone="bad"
+          title={say(order.objected < order.made ? "objected_earlier" : "objected_at", { time: formatTime(order.objected) })}
+        >
           {isOpen(order) && say("objected_why")}
         </Notice>
       )}

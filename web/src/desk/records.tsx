@@ -123,8 +123,10 @@ function Title({ of }: { of: KeptRecord }) {
 
 function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people: People; erase: (record: KeptRecord) => void }) {
   const mayChange = useMay("erase");
+  const isPortal = useAccount()?.house;
+  const mayErase = (one: KeptRecord) => !one.erased && !one.hidden && !(isPortal && plainName(one.doctor) === "desk");
   const eraser = (one: KeptRecord) =>
-    !one.erased && !one.hidden && (
+    mayErase(one) && (
       <button type="button" class="plain" aria-label={say("erase_this", { title: titleOf(one) })} onClick={() => erase(one)}>
         {say("erase")}
       </button>

@@ -16,6 +16,7 @@ import { Fingers } from "./fingers.tsx";
 import { type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, recordAddress, useChart, useReport } from "./operations.ts";
+import { PendingOrders } from "./orders.tsx";
 
 export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
@@ -87,6 +88,7 @@ export function PreviewPage() {
   const isOff = useReport("status", { offline: true }).report?.has_biometrics === false;
   return (
     <Page title={say("would_see")} up={["emergency"]} lead={isOff && say("preview_needs_card")}>
+      <PendingOrders />
       <Troubles of={{ error }} />
       {chart ? <ChartView of={chart} sourceAddress={recordAddress} /> : !error && <Loading />}
     </Page>

@@ -31,7 +31,7 @@ export function HomePage() {
   const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
   return (
     <Page title={say("home")}>
-      <PendingOrders newRecords={newRecords ?? []} />
+      <PendingOrders newRecords={newRecords} />
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
       <ErrorAnswers />

@@ -11,14 +11,20 @@ import { language } from "../words/language.ts";
 import { staffWord } from "../words/staff_actions.ts";
 import { say, tell } from "../words/staff_activity.ts";
 import { call, type HeldRecord, isOrderNotice, useReport } from "./operations.ts";
+import { describeActivity } from "./staff_activity.tsx";
 
 interface Checked {
   occasion: string;
   at: number;
   orders: StaffActivityRow[];
+  outcomes?: StaffActivityRow[];
   hasFailed?: boolean;
   redraw?: () => void;
 }
+
+const outcomeActions = ["approve", "cancel-order", "order-executed", "order-lapsed", "readmission"];
+const month = 30 * 86_400_000;
+const isOutcome = (one: StaffActivityRow) => one.outcome === "done" && outcomeActions.includes(one.action) && Date.now() - one.time < month;
 
 const checked = new Map<string, Checked>(); // by hospital
 onPersonChange(() => checked.clear());
@@ -35,11 +41,12 @@ export function useUnansweredOrders(): number {
 async function check(hospital: string, state: Checked, object?: string): Promise<void> {
   state.at = Date.now();
   const { entries } = (await call("staff-activity", { hospital, changes: true, object })).report;
+  state.outcomes = entries.filter(isOutcome);
   Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false }).redraw?.();
   recount();
 }
 
-export function PendingOrders({ newRecords }: { newRecords: readonly HeldRecord[] }) {
+export function PendingOrders({ newRecords = [] }: { newRecords?: readonly HeldRecord[] }) {
   const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
   const noticeFrom = (hospital: string) => newRecords.find((one) => one.hospital === hospital && isOrderNotice(one));
   return hospitals.map((one) => <OrdersAt key={one} hospital={one} notice={noticeFrom(one)?.htxm} />);
@@ -73,6 +80,17 @@ function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
           <Button onPress={() => check(hospital, state)}>{sayCommon("try_again")}</Button>
         </Notice>
       )}
+      {notice && !state.hasFailed && state.orders.length === 0 && !!state.outcomes?.length && (
+        <Card title={tell("outcomes", { hospital: hospitalName(hospital) })}>
+          <List
+            name={`outcomes at ${hospital}`}
+            step={3}
+            of={state.outcomes}
+            keyOf={(one) => `${one.time} ${one.action}`}
+            each={describeActivity}
+          />
+        </Card>
+      )}
       {state.orders.length > 0 && <List name={`orders at ${hospital}`} step={3} of={state.orders} keyOf={(one) => one.order} each={card} />}
     </>
   );
@@ -101,7 +119,11 @@ function Order({ of: order, hospital, onObject }: { of: StaffActivityRow; hospit
       {whatFollows(order).map((text) => (
         <p key={text}>{text}</p>
       ))}
-      {hasObjected ? <Notice title={say("objected")}>{say("objected_next")}</Notice> : <p>{say("if_yours")}</p>}
+      {hasObjected ? (
+        <Notice title={say(wasSent || kind !== "readmission" ? "objected" : "objected_before")}>{say("objected_next")}</Notice>
+      ) : (
+        <p>{say("if_yours")}</p>
+      )}
       {(hasObjected || order.outcome === "approved") && <HospitalContact hospital={hospital} />}
     </Card>
   );

@@ -38,22 +38,28 @@ function Entries(input: { hospital: string; changes: boolean; cursor?: string })
   return (
     <>
       <Troubles of={{ error }} />
-      {entries.length > 0 && <ol class="history">{entries.map(entry)}</ol>}
+      {entries.length > 0 && (
+        <ol class="history">
+          {entries.map((one) => (
+            <li>{describeActivity(one)}</li>
+          ))}
+        </ol>
+      )}
       {entries.length === 0 && !report.next && !input.cursor && <p>{say(report.supported ? "no_activity" : "unsupported")}</p>}
       {report.next && older}
     </>
   );
 }
 
-function entry({ action, kind, outcome, who, role, time }: StaffActivityRow) {
+export function describeActivity({ action, kind, outcome, who, role, time }: StaffActivityRow) {
   return (
-    <li>
+    <>
       {[staffWord("action", action) || staffWord("kind", kind), staffWord("outcome", outcome)].filter(Boolean).join(" · ")}
       <span class="hint">
         <bdi>{who}</bdi>
         {who && " · "}
         {staffWord("role", role)} · {formatTime(time)}
       </span>
-    </li>
+    </>
   );
 }

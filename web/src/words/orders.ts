@@ -59,8 +59,12 @@ export const { say, tell, table } = wordsOf({
 
   objected: ["Objection", "有异议"],
   objected_at: ["The patient's app objected on {time}", "患者的应用已于 {time} 提出异议"],
+  objected_earlier: [
+    "The patient's app objected to an earlier re-admission on {time}",
+    "患者的应用曾于 {time} 对此前的一次恢复访问申请提出异议",
+  ],
   objected_why: [
-    "Either the patient does not want this, or someone else has their phone. Speak to the patient, and tell the privacy officer.",
+    "Either the patient did not want it, or someone else has their phone. Speak to the patient, and tell the privacy officer.",
     "可能是患者不同意，也可能是手机在他人手中。请向患者本人核实，并告知隐私专员。",
   ],
   despite_objection: ["I have looked into the objection, and approve anyway", "我已核实此异议，仍然批准"],
