@@ -57,7 +57,9 @@ void say_order(const Desk& desk, const OrderRow& row, Report& report) {
   line("Ordered by {0} on {1}."_t, {row.by, to_text(row.made)});
   line(states.at(static_cast<std::size_t>(std::ranges::find(names, row.state.text()) - names.begin())),
        {to_text(row.expires), row.decided_by});
-  if (row.objected) line("The patient's app objected on {0}."_t, {to_text(*row.objected)});
+  if (row.objected)
+    line(*row.objected < row.made ? "The patient's app objected to an earlier order on {0}."_t : "The patient's app objected on {0}."_t,
+         {to_text(*row.objected)});
   if (!row.due) return;
   line(row.record.empty() ? "Without approval or objection, the code works from {0}."_t : "It can be undone until {0}."_t,
        {to_text(*row.due)});

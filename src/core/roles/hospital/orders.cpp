@@ -325,9 +325,9 @@ std::vector<Order> open_orders_of(const WriteSet& step, const Identity& patient)
 Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId id, Time now) {
   auto order = step.get(stored_orders, id);
   if (!order || present_name(step, order->told()) != patient || !order->needs_approval) return reject(Reject::order_unknown);
-  if (order->objected) return {};
+  if (order->objected >= order->made) return {};  // an older objection was to an earlier order
   if (!order->is_open() || is_final_erasure(*order, now)) return reject(Reject::order_closed);
-  order->objected = now;
+  order->objected = std::max(now, order->made);
   log_order(step, *order, "order-objected", now);
   // Nothing is destroyed by an approval that has not seen the objection.
   if (is_erasure_order(*order)) {

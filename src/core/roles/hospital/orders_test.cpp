@@ -119,6 +119,8 @@ TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
   pass(readmission_wait);
   EXPECT_EQ(usable(next), reject(Reject::order_pending));
   EXPECT_EQ(approve(mei, repeated), reject(Reject::order_objected));
+  EXPECT_TRUE(shown(repeated).objected == now && object_to_order(view, ann, repeated, context.now));
+  EXPECT_EQ(shown(repeated).objected, context.now);
   EXPECT_TRUE(approve(mei, repeated, true));
   EXPECT_TRUE(usable(next));
 }

@@ -126,7 +126,7 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
   std::vector<StaffActivity> rows;
   for (const Order& order : open_orders_of(step, patient)) {
     if (rows.size() == most_rows) break;
-    const std::string_view waiting = order.objected ? "objected" : "pending";
+    const std::string_view waiting = order.objected >= order.made ? "objected" : "pending";
     StaffActivity& row = rows.emplace_back(activity_row(order.made, order.by, "order", order_kind_name(order_kind(order.change)),
                                                         order.state == OrderState::approved ? "approved" : waiting));
     row.order.value = to_hex(encode(order.id));
