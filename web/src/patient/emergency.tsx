@@ -8,6 +8,7 @@ import { Button, Card, List, Loading, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
+import { say as sayStaff } from "../words/staff_activity.ts";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
@@ -16,7 +17,7 @@ import { Fingers } from "./fingers.tsx";
 import { type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, recordAddress, useChart, useReport } from "./operations.ts";
-import { PendingOrders } from "./orders.tsx";
+import { PendingOrders, useReplacedAt } from "./orders.tsx";
 
 export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
@@ -49,6 +50,7 @@ export function EmergencyPage() {
 // Shows only the most urgent state that applies.
 function State({ status, onChange }: Setup) {
   const wasUsed = useIsLockUsed();
+  if (useReplacedAt()) return null; // the notice above every page says why
   const warning = (title: string, text: string, step?: ComponentChildren) => (
     <Card tone="warning" title={title} actions={step}>
       <p role="status">{text}</p>
@@ -57,6 +59,8 @@ function State({ status, onChange }: Setup) {
   const hospitals = formatList(status.unconfirmed_choices.map(hospitalName));
   if (hospitals) return warning(say("not_active"), say("choices_wait", { hospitals }));
   if (status.locks_pending) return warning(say("not_active"), whyPending(status));
+  if (!status.has_biometrics && status.earlier_keys)
+    return warning(sayStaff("no_new_card"), sayStaff("new_card"), <MakeCard status={status} onChange={onChange} />);
   if (!status.has_biometrics)
     return warning(say("would_see_nothing"), say("first_card_why"), <MakeCard status={status} onChange={onChange} />);
   if (status.enrol_again) {

@@ -7,6 +7,7 @@ import { Labels, Warnings } from "../records/line.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/health.ts";
 import { say as sayPatient } from "../words/patient.ts";
+import { EarlierGaps } from "./earlier_keys.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { described, recordAddress, useChart, useReport } from "./operations.ts";
 import { NamedRecords, RecordList } from "./record_list.tsx";
@@ -59,6 +60,7 @@ export function HealthPage() {
   return (
     <Page title={sayPatient("health")}>
       <TextField label={say("search")} type="search" value={text} onValue={setText} />
+      <EarlierGaps />
       {search && <MatchingResults search={search} />}
       {search ? <RecordsByYear key={search} search={search} /> : <Overview />}
     </Page>
@@ -140,6 +142,7 @@ export function TopicPage({ topic }: { topic: Topic }) {
   return (
     <Page title={say(topic)} up={["health"]}>
       <Troubles of={{ error }} />
+      <EarlierGaps />
       {chart ? <TopicContent topic={topic} chart={chart} /> : !error && <Loading />}
     </Page>
   );

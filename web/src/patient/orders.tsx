@@ -18,6 +18,7 @@ interface Checked {
   at: number;
   orders: StaffActivityRow[];
   outcomes?: StaffActivityRow[];
+  refused?: string; // the identity that the hospital says was replaced
   hasFailed?: boolean;
   redraw?: () => void;
 }
@@ -42,8 +43,35 @@ async function check(hospital: string, state: Checked, object?: string): Promise
   state.at = Date.now();
   const { entries } = (await call("staff-activity", { hospital, changes: true, object })).report;
   state.outcomes = entries.filter(isOutcome);
-  Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false }).redraw?.();
+  Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false, refused: undefined }).redraw?.();
   recount();
+}
+
+function noteFailure(state: Checked, error: Error, identity?: string): void {
+  const isReplaced = error.message.includes("name_replaced");
+  Object.assign(state, isReplaced ? { refused: identity, orders: [], outcomes: [] } : {}, { hasFailed: !isReplaced }).redraw?.();
+  recount();
+}
+
+const useIdentity = () => useReport("status", { offline: true }).report?.identity;
+
+// Returns a hospital that has said that this app's keys were replaced.
+export function useReplacedAt(): string | undefined {
+  const identity = useIdentity();
+  return identity && [...checked].find(([, one]) => one.refused === identity)?.[0];
+}
+
+export function ReplacedNotice() {
+  const hospital = useReplacedAt();
+  if (!hospital) return null;
+  return (
+    <div class="app-news">
+      <Notice tone="bad" title={tell("replaced", { hospital: hospitalName(hospital) })}>
+        <p>{say("replaced_next")}</p>
+        <HospitalContact hospital={hospital} />
+      </Notice>
+    </div>
+  );
 }
 
 export function PendingOrders({ newRecords = [] }: { newRecords?: readonly HeldRecord[] }) {
@@ -58,13 +86,14 @@ function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
   const state: Checked = checked.get(hospital) ?? { occasion: "", at: 0, orders: [] };
   checked.set(hospital, state);
   state.redraw = () => draw((n) => n + 1);
-  const occasion = `${language()} ${notice}`;
+  const identity = useIdentity();
+  const occasion = `${identity} ${language()} ${notice}`;
   useEffect(() => {
     const checkIfDue = () => {
       const pause = state.orders.length > 0 ? 20_000 : 300_000;
       if (document.hidden || (state.occasion === occasion && Date.now() - state.at < pause)) return;
       state.occasion = occasion;
-      check(hospital, state).catch(() => Object.assign(state, { hasFailed: true }).redraw?.());
+      check(hospital, state).catch((error: Error) => noteFailure(state, error, identity));
     };
     checkIfDue();
     const timer = setInterval(checkIfDue, 5000);
@@ -119,11 +148,7 @@ function Order({ of: order, hospital, onObject }: { of: StaffActivityRow; hospit
       {whatFollows(order).map((text) => (
         <p key={text}>{text}</p>
       ))}
-      {hasObjected ? (
-        <Notice title={say(wasSent || kind !== "readmission" ? "objected" : "objected_before")}>{say("objected_next")}</Notice>
-      ) : (
-        <p>{say("if_yours")}</p>
-      )}
+      {hasObjected ? <Notice title={say("objected")}>{say("objected_next")}</Notice> : <p>{say("if_yours")}</p>}
       {(hasObjected || order.outcome === "approved") && <HospitalContact hospital={hospital} />}
     </Card>
   );

@@ -5,6 +5,7 @@ import type { Path } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
+import { ReplacedNotice } from "./orders.tsx";
 import { useEarlierName, useOwnName } from "./own_name.tsx";
 
 export type LaterPages = typeof import("./later_pages.tsx");
@@ -36,6 +37,7 @@ export function PatientPages({ later, news, switcher, ...more }: Input) {
       news={
         <>
           {news}
+          <ReplacedNotice />
           <LoadingNotice />
         </>
       }

@@ -20,7 +20,6 @@ export const { say, tell, table } = wordsOf({
   if_yours: ["If you asked for this, you need not do anything.", "如果是您本人申请的，则无需操作。"],
   object: ["I object", "我不同意"],
   objected: ["The hospital has your objection", "医院已收到您的异议"],
-  objected_before: ["The hospital has your objection to this or an earlier request", "医院已收到您对此次或此前申请的异议"],
   outcomes: ["What became of recent requests at {hospital}", "{hospital}近期申请的处理结果"],
   objected_next: [
     "Staff can still go ahead, so please also call and ask for the privacy officer.",
@@ -34,6 +33,15 @@ export const { say, tell, table } = wordsOf({
   no_activity: ["Nothing has been logged.", "暂无记录。"],
   unsupported: ["This hospital's system does not keep this list yet.", "该院的系统尚不提供此记录。"],
 
+  replaced: [
+    "{hospital} no longer accepts this app: your records were moved to another one",
+    "{hospital}已停用本应用：您的病历已转入另一个应用",
+  ],
+  replaced_next: [
+    "What you see here is out of date, and your emergency card may not work. If you did not ask for this, call the hospital now and ask for the privacy officer.",
+    "这里显示的内容已不再更新，急救卡也可能失效。如果不是您本人申请的，请立即致电医院，联系隐私专员。",
+  ],
+  no_new_card: ["This app has no emergency card yet", "本应用还没有急救卡"],
   not_moved: ["Your records at {hospital} have not moved to this app yet", "您在{hospital}的病历尚未转入本应用"],
   not_moved_next: [
     "They are missing here, and so is the list of who read them. Take your identity document to its front desk, and ask for a code.",
@@ -49,7 +57,7 @@ export const { say, tell, table } = wordsOf({
     "如要停用，请到最初为您开通的医院领取邀请码。",
   ],
   new_card: [
-    "Make a new emergency card. An old one no longer opens the records here, but may show their titles until you do.",
-    "请制作新的急救卡。旧卡已无法打开这里的病历，但在制作新卡前仍可能显示病历标题。",
+    "Make a new emergency card. Until you do, an old one may still show titles, and open records that have not moved to this app.",
+    "请制作新的急救卡。在此之前，旧卡仍可能显示病历标题，并打开尚未转入本应用的病历。",
   ],
 });
