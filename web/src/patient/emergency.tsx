@@ -13,6 +13,7 @@ import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.t
 import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
+import { EarlierGaps } from "./earlier_keys.tsx";
 import { Fingers } from "./fingers.tsx";
 import { type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
@@ -31,6 +32,8 @@ export function EmergencyPage() {
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
+      <PendingOrders />
+      <EarlierGaps />
       <div ref={state}>{status && <State status={status} onChange={showChange} />}</div>
       {status?.has_biometrics && <EmergencyCard status={status} onChange={showChange} />}
       <Menu>

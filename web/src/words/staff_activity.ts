@@ -44,8 +44,8 @@ export const { say, tell, table } = wordsOf({
   no_new_card: ["This app has no emergency card yet", "本应用还没有急救卡"],
   not_moved: ["Your records at {hospital} have not moved to this app yet", "您在{hospital}的病历尚未转入本应用"],
   not_moved_next: [
-    "They are missing here, and so is the list of who read them. Take your identity document to its front desk, and ask for a code.",
-    "这里还看不到这些病历及其查看记录。请携带证件到该院服务台领取邀请码。",
+    "They are missing here, and so is the list of who read them. A new emergency card does not open them. Take your identity document to its front desk, and ask for a code.",
+    "这里还看不到这些病历及其查看记录，新的急救卡也无法打开它们。请携带证件到该院服务台领取邀请码。",
   ],
   unconfirmed: [
     "If you were a patient at {hospitals}, your earlier records and who read them may be missing here. The app keeps checking.",
