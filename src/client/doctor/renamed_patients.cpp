@@ -75,9 +75,11 @@ Result<void> adopt_names(DoctorSession& session, const Identity& patient, const 
     if (one.is_moved) moved.push_back(one.name);
     if (!one.is_moved && !std::exchange(history.is_retired, true)) step.put(name_histories, one.name, history);
   }
+  const bool is_waiting = std::ranges::count(names.earlier.items, present, &roles::EarlierName::name) > 0;
+  const NameHistory known = name_history_of(step, present);
   // The front desk may have undone a replacement.
-  if (NameHistory own = name_history_of(step, present); own.present != present || own.is_retired)
-    step.put(name_histories, present, {present, own.first, std::move(own.earlier)});
+  const NameHistory stated{present, known.first, known.earlier, known.is_retired && is_waiting, is_waiting};
+  if (encode(stated) != encode(known)) step.put(name_histories, present, stated);
   if (!moved.empty() && names.present && !step.has_under(roles::doctor_patients, encode(present))) {
     if (const auto met = roles::meet(step, session.self(), *names.present); !met) return session.refused(Phrase::the_card, met.error());
   }

@@ -15,6 +15,7 @@
 #include "core/clinical/plain_names.h"
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
@@ -114,6 +115,9 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
                       {std::to_string(missing)});
     all.push_back({in_words(language, gap), true});
   }
+  const pat::EarlierKeys earlier = pat::earlier_keys_of(step);
+  for (const Identity& one : earlier.waiting) all.push_back({say(language, Phrase::earlier_waiting, {name_of(one)}), true});
+  for (const Identity& one : earlier.unknown) all.push_back({say(language, Phrase::earlier_unknown, {name_of(one)}), true});
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     if (const auto restored = pat::recent_restore(step, hospital, cursor.asked)) {

@@ -118,6 +118,9 @@ std::vector<EarlierName> earlier_names_of(const WriteSet& step, const Identity& 
 PersonNames names_of_person(const WriteSet& step, const Identity& patient) {
   const Identity present = present_name(step, patient);
   PersonNames names{{}, {earlier_names_of(step, present)}};
+  // A name whose records wait here is listed as its own earlier name.
+  if (retirement_of(step, present) && names.earlier.items.size() < most_earlier_names)
+    names.earlier.items.push_back({present, false, true});
   if (names.earlier.items.empty()) return names;
   const auto link = active_visit_of(step, present);
   names.present = link ? std::optional(link->card) : step.get(slot_cards, present);

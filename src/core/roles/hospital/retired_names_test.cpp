@@ -77,7 +77,8 @@ TEST_F(RetiredNamesTest, ANoticeEndsKeysAndGrantsAndMovesNothing) {
   EXPECT_EQ(is_next_meeting(read(), {card(), patient_side.hello()}, now), reject(Reject::name_replaced));
   EXPECT_EQ(present_name(read(), old), old);
   EXPECT_TRUE(record_at(read(), old, {1, 1}));
-  EXPECT_FALSE(names_of_person(read(), old).present);
+  EXPECT_EQ(names_of_person(read(), old).present.value().patient.identity, old);
+  EXPECT_TRUE(names_of_person(read(), old).earlier.items.at(0).is_retired);
   EXPECT_TRUE(std::holds_alternative<NameRetired>(read().get(queued_endings, std::uint64_t{1}).value()));
 }
 
