@@ -90,7 +90,8 @@ async function lostPhone() {
   await net.start('h3');
   await has('new', before.letter);
   const partial = await confirmed('new');
-  assert.deepEqual([partial.complete, partial.earlier_keys], [false, { waiting: ['h2'], unknown: [], retired: true }]);
+  assert.equal(partial.complete, false);
+  assert.deepEqual(partial.earlier_keys, { waiting: ['h2'], unknown: [], retired: true, identities: [before.identity] });
   assert.doesNotMatch(JSON.stringify(partial.accesses.filter((one) => one.kind !== 'opened')), /"hospital":"h2"/);
   for (const hospital of hospitals) await expectRefused('dan', hospital);
   assert.notEqual((await fetch(net, before.grants.h2)).status, 0);

@@ -123,6 +123,13 @@ Omittable<EarlierKeysOutput> say_earlier_keys(const Wallet& wallet, Report& repo
   output.emplace().retired = keys.are_retired;
   for (const Identity& one : keys.waiting) report.say(wallet.say(Phrase::earlier_waiting, {output->waiting.emplace_back(short_name(one))}));
   for (const Identity& one : keys.unknown) report.say(wallet.say(Phrase::earlier_unknown, {output->unknown.emplace_back(short_name(one))}));
+  for (const Identity& hospital : keys.waiting) {
+    const pat::HeldEarlierLog log = earlier_log_at(wallet.step(), hospital);
+    for (const roles::EarlierName& one : log.standing.names.items) {
+      if (std::ranges::count(output->identities, to_string(one.name)) == 0)
+        report.say(wallet.say(Phrase::earlier_identity), output->identities.emplace_back(to_string(one.name)));
+    }
+  }
   if (!keys.are_retired) report.say(wallet.say(Phrase::earlier_in_force));
   return output;
 }

@@ -18,7 +18,8 @@ void refresh_earlier_logs(Wallet& wallet, bool is_forced);
 struct EarlierKeysOutput {
   std::vector<std::string> waiting{}, unknown{};
   bool retired = false;
-  CADUCEUS_KEYS(EarlierKeysOutput, waiting, unknown, retired);
+  std::vector<std::string> identities{};  // by which those front desks find the waiting records
+  CADUCEUS_KEYS(EarlierKeysOutput, waiting, unknown, retired, identities);
 };
 [[nodiscard]] Omittable<EarlierKeysOutput> say_earlier_keys(const Wallet& wallet, Report& report);
 

@@ -278,6 +278,7 @@
   X(earlier_waiting,                                                                                                                                                                                          \
     "Your records and history at {0} are still under your old keys, so allergies and medicines may be missing here. Ask its front desk for a code.")                                                          \
   X(earlier_unknown, "{0} has not confirmed your new keys yet. If you were a patient there, records and history may be missing.")                                                                             \
+  X(earlier_identity, "your old id")                                                                                                                                                                          \
   X(earlier_in_force, "Your old keys and card still work at other hospitals. Go to the hospital where you first signed up.")                                                                                  \
   X(replace_unread, "The last entries of your earlier access history at {0} could not be read. Its front desk can show them to you.")                                                                         \
   X(replace_nothing, "No hospital knows the old keys, so there is nothing to move. Continue with this new wallet.")                                                                                           \

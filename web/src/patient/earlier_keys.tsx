@@ -26,6 +26,9 @@ export function EarlierGaps() {
       {keys.waiting.map((hospital) => (
         <Notice key={hospital} tone="warning" title={tell("not_moved", { hospital: hospitalName(hospital) })}>
           <p>{say("not_moved_next")}</p>
+          <p>
+            {say("old_id")} {formatList(keys.identities)}
+          </p>
           <HospitalContact hospital={hospital} />
         </Notice>
       ))}

@@ -43,6 +43,7 @@ export const { say, tell, table } = wordsOf({
   ],
   no_new_card: ["This app has no emergency card yet", "本应用还没有急救卡"],
   not_moved: ["Your records at {hospital} have not moved to this app yet", "您在{hospital}的病历尚未转入本应用"],
+  old_id: ["If they cannot find your name, show them your old id:", "如果服务台查不到您的姓名，请出示旧编号："],
   not_moved_next: [
     "They are missing here, and so is the list of who read them. A new emergency card does not open them. Take your identity document to its front desk, and ask for a code.",
     "这里还看不到这些病历及其查看记录，新的急救卡也无法打开它们。请携带证件到该院服务台领取邀请码。",

@@ -36,7 +36,7 @@ Checked<void> count_lookup(WriteSet& step, const Identity& by, std::uint32_t mos
 }
 
 Candidates candidates_for(const WriteSet& step, const Identity& sought, const HasKeyslot& has_keyslot) {
-  constexpr std::size_t most_read = 8 * Candidates::most;
+  constexpr std::size_t most_read = 4 * Candidates::most;  // leaves room for entries that have ended
   Candidates found;
   std::vector<Identity>& all = found.patients.items;
   step.for_each_under(findable, encode(sought), [&](const Findable& one, Byte /*nothing*/) {

@@ -1,6 +1,7 @@
 #include "core/roles/patient/consents.h"
 
 #include "core/crypto/hash.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/record_queue.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -332,6 +333,11 @@ Checked<CatalogueGrantContent> grant_content(const WriteSet& step, const GrantVi
     if (other.made == grant.held.made && consent_id(other) == content.consent) hospitals.insert(other.policy.hospital);
   }
   content.hospitals.items.assign(hospitals.begin(), hospitals.end());
+  // Records under earlier keys count as a further grant, which the reader's chart names as missing.
+  const EarlierKeys earlier = earlier_keys_of(step);
+  for (const Identity& one : hospitals) {
+    if (std::ranges::count(earlier.waiting, one) + std::ranges::count(earlier.gaps, one) > 0) content.hospitals.items.push_back(one);
+  }
   return content;
 }
 
