@@ -478,13 +478,16 @@ std::vector<med::SignedCall> calls_to_submit(const WriteSet& step) {
 }
 
 void calls_are_final(WriteSet& step, std::uint64_t next) {
-  for (const med::SignedCall& call : calls_to_submit(step)) {
+  const std::vector<med::SignedCall> waiting = calls_to_submit(step);
+  for (const med::SignedCall& call : waiting) {
     if (call.call.number < next) step.erase(calls, call.call.number);
   }
   if (auto vault = vault_of(step); vault && vault->call && *vault->call < next && !vault->is_on_med) {
     vault->is_on_med = true;
     step.put(vaults, only, *vault);
   }
+  // A round that only waits for a block reads no entry.
+  if (!waiting.empty() && waiting.front().call.number >= next) return;
   for (auto& [htxm, record] : all_indexed(step)) {
     if (record.is_on_med || record.call >= next) continue;
     record.is_on_med = true;
