@@ -1,4 +1,5 @@
 #include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/grant_audit.h"
 #include "core/roles/patient/lost_records.h"
 #include "test/consenting_wallet.h"
@@ -265,6 +266,15 @@ TEST_F(Consents, name_to_a_team_the_hospital_that_cannot_serve_it) {
   ASSERT_EQ(given.size(), 1U);
   const auto named = must(grant_content(view(), given[0])).hospitals.items;
   EXPECT_EQ(std::set(named.begin(), named.end()), choice.followed);
+}
+
+TEST_F(Consents, lack_a_grant_where_records_are_under_earlier_keys) {
+  const auto given = must(give(choice_of({}, clinical::all_topics)));
+  HeldEarlierLog waiting;
+  waiting.standing.names.items.push_back({{Role::patient, {"earlier"}, 1}, true});
+  waiting.standing.has_waiting_file = true;
+  change([&](WriteSet& one) { one.put(earlier_logs, hospital_id, waiting); });
+  EXPECT_EQ(must(grant_content(view(), given.at(0))).hospitals.items, std::vector(2, hospital_id));
 }
 
 TEST_F(Consents, are_not_needed_by_an_author_whose_read_is_listed) {
