@@ -1,8 +1,8 @@
 // caduceus hospital error-reports, answer-report: the errors that patients have reported in their records.
 #include "client/hospital/console_client.h"
 #include "client/hospital/record_search.h"
-#include "client/operation/origin_output.h"
 #include "client/hospital/staff_logging.h"
+#include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
 #include "core/roles/record_origin.h"
 

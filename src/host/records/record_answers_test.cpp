@@ -62,12 +62,15 @@ TEST_F(record_answers, an_entry_is_on_disk_before_the_patient_hears_of_it) {
   EXPECT_EQ(log().size(), 1U);
   store_.hold();
   auto answer = std::async(std::launch::async, [&] { return ask(guest().identity(), second); });
-  EXPECT_TRUE(until([&] { return log().size() == 2; }));
+  EXPECT_TRUE(until([&] { return get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).log.number == 2; }));
   auto accesses = std::async(std::launch::async, [&] { return get<roles::Accesses>(patient(), roles::AskAccesses{}); });
   std::this_thread::sleep_for(std::chrono::milliseconds(2'500));  // notices are looked for every two seconds, besides
   EXPECT_EQ(accesses.wait_for(std::chrono::seconds(0)), std::future_status::timeout);
   EXPECT_EQ(get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).letters, 2U);
+  auto followed = std::async(std::launch::async, [&] { return log(); });
+  EXPECT_EQ(followed.wait_for(std::chrono::milliseconds(200)), std::future_status::timeout);
   store_.release();
+  EXPECT_EQ(followed.get().size(), 2U);
   EXPECT_TRUE(std::holds_alternative<Answer>(answer.get()));
   EXPECT_EQ(accesses.get().entries.items.size(), 2U);
   EXPECT_TRUE(until([&] { return letters().size() == 3; }));
