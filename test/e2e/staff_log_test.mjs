@@ -89,8 +89,7 @@ async function acrossNewKeys() {
   await hospital('approve', '--order', order.order);
   await net.of('new-phone', 'patient', 'start', invitation);
   const { identity } = await net.of('new-phone', 'patient', 'status', '--offline');
-  for (const id of [ann, identity])
-    assert.deepEqual(await outcomes('--patient', id, '--action', 'invite-again'), ['invite-again ordered']);
+  for (const id of [ann, identity]) assert.deepEqual(await outcomes('--patient', id, '--action', 'invite-again'), ['invite-again ordered']);
   assert.equal((await entries('--action', 'invite-again'))[0].patients.length, 1);
   assert.equal((await activity('new-phone', '--changes')).filter((one) => one.action.startsWith('invite')).length, 2);
 }
