@@ -21,6 +21,17 @@ std::set<Identity> moved_names(const WriteSet& step) {
   return all;
 }
 
+// Says whether each name has this flag at some member.
+bool is_said_of_all(const WriteSet& step, std::set<Identity> names, bool EarlierName::* flag) {
+  step.for_each_under(earlier_logs, {}, [&](const Identity& /*hospital*/, const HeldEarlierLog& log) {
+    for (const EarlierName& one : log.standing.names.items) {
+      if (one.*flag) names.erase(one.name);
+    }
+    return !names.empty();
+  });
+  return names.empty();
+}
+
 bool is_same_access(const Access& passed_on, const Access& logged) {
   if (passed_on.doctor != logged.doctor || passed_on.htxu != logged.htxu || passed_on.grant != logged.grant) return false;
   if (passed_on.is_in_log) return passed_on.htxu || (passed_on.time == logged.time && passed_on.hospital == logged.hospital);
@@ -119,20 +130,13 @@ std::vector<Identity> hospitals_for_index(const WriteSet& step) {
 EarlierKeys earlier_keys_of(const WriteSet& step) {
   constexpr std::size_t most_gaps = 32;  // fit the index's reserve
   const std::set<Identity> names = moved_names(step);
-  std::set<Identity> unretired = names, by_desk = names;
-  step.for_each_under(earlier_logs, {}, [&](const Identity& /*hospital*/, const HeldEarlierLog& log) {
-    for (const EarlierName& one : log.standing.names.items) {
-      if (one.is_retired) unretired.erase(one.name);
-      if (one.is_own) by_desk.erase(one.name);
-    }
-    return true;
-  });
+  const bool are_own = is_said_of_all(step, names, &EarlierName::is_own);
   EarlierKeys keys;
   step.for_each_under(earlier_logs, {}, [&](const Identity& hospital, const HeldEarlierLog& log) {
     if (log.has_left) return true;
     const auto known = std::ranges::count_if(log.standing.names.items, [&](const EarlierName& one) { return names.contains(one.name); });
     // The wallet has taken its own order to each hospital of an earlier release.
-    const bool has_confirmed = log.is_older ? by_desk.empty() : names.empty() || (log.is_read && std::cmp_equal(known, names.size()));
+    const bool has_confirmed = log.is_older ? are_own : names.empty() || (log.is_read && std::cmp_equal(known, names.size()));
     if (log.standing.has_waiting_file && known > 0) {
       keys.waiting.push_back(hospital);
       if (!log.standing.is_excluded) keys.gaps.insert(keys.gaps.begin(), hospital);
@@ -144,7 +148,7 @@ EarlierKeys earlier_keys_of(const WriteSet& step) {
   });
   keys.gaps.resize(std::min(keys.gaps.size(), most_gaps));
   keys.exist = !names.empty() || !keys.are_settled();
-  keys.are_retired = unretired.empty() || keys.unknown.empty();
+  keys.are_retired = is_said_of_all(step, names, &EarlierName::is_retired) || keys.unknown.empty();
   return keys;
 }
 

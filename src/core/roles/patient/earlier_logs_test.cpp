@@ -84,5 +84,16 @@ TEST_F(EarlierLogsTest, AMovedRecordIsNotIndexedBeforeItsExclusionsAreKnown) {
   EXPECT_EQ(indexable_records(writes).size(), 1U);
 }
 
+TEST_F(EarlierLogsTest, ANewDeviceKnowsWhichExclusionsASilentHospitalHasAcknowledged) {
+  WriteSet writes = view();
+  choose_exclusion(writes, hospital_id, {7}, true, Sharing::now);
+  EXPECT_TRUE(may_list_excluded(writes, hospital_id));
+  exclusion_is_told(writes, hospital_id, exclusions_to_tell(writes, hospital_id).at(0));
+  writes.erase(hospital_cursors, hospital_id);
+  EXPECT_FALSE(may_list_excluded(writes, hospital_id));
+  choose_exclusion(writes, hospital_id, {8}, true, Sharing::now);
+  EXPECT_TRUE(may_list_excluded(writes, hospital_id));
+}
+
 }  // namespace
 }  // namespace caduceus::roles::patient

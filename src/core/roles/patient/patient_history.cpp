@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/sort_by.h"
+#include "core/crypto/hash.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_letters.h"
 
@@ -28,6 +29,23 @@ bool is_of_another(const WriteSet& step, const Identity& keeper, const Bytes32& 
   return std::ranges::any_of(visited(step), [&](const Identity& hospital) {
     return subject_of(hospital) == subject && !keeps_records_of(step, keeper, hospital);
   });
+}
+
+// An acknowledgement is kept among the own choices, under this subject, so that every device has it.
+Bytes32 acknowledgement_of(const Identity& hospital, const Exclusion& exclusion) {
+  return hash({as_bytes("acknowledged"), encode(hospital), exclusion.subject});
+}
+
+bool was_acknowledged(const WriteSet& step, const Identity& hospital, const Exclusion& exclusion) {
+  const auto known = step.get(own_choices, acknowledgement_of(hospital, exclusion));
+  return known && known->made >= exclusion.time;
+}
+
+void note_acknowledged(WriteSet& step, const Identity& hospital, const Exclusion& exclusion) {
+  const auto held = step.get(held_exclusions, exclusion.subject);
+  if (!held || held->exclusion != exclusion || !exclusion.is_excluded || !is_about_emergencies(step, exclusion)) return;
+  if (!was_acknowledged(step, hospital, exclusion))
+    step.put(own_choices, acknowledgement_of(hospital, exclusion), OwnChoice{true, exclusion.time});
 }
 
 }  // namespace
@@ -72,6 +90,7 @@ void take_history(WriteSet& step, const Identity& hospital, const AskHistory& as
     const bool is_news = !own || (own->exclusion.time < one.time && keeps_records_of(step, hospital, own->hospital));
     if (is_news && one.is_in_reach(now) && !is_of_another(step, hospital, one.subject))
       step.put(held_exclusions, one.subject, HeldExclusion{one, hospital});
+    note_acknowledged(step, hospital, one);
   }
 }
 
@@ -131,7 +150,16 @@ std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& 
   return untold;
 }
 
+bool may_list_excluded(const WriteSet& step, const Identity& hospital) {
+  const HospitalCursor cursor = cursor_at(step, hospital);
+  const bool has_compared = cursor.after || cursor.complete != Time(0);
+  return std::ranges::any_of(exclusions_to_tell(step, hospital), [&](const Exclusion& one) {
+    return one.is_excluded && is_about_emergencies(step, one) && (has_compared || !was_acknowledged(step, hospital, one));
+  });
+}
+
 void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion& exclusion) {
+  note_acknowledged(step, hospital, exclusion);
   HospitalCursor cursor = cursor_at(step, hospital);
   std::erase_if(cursor.exclusions.items, [&](const Exclusion& one) { return one.subject == exclusion.subject; });
   if (cursor.exclusions.items.size() < Exclusion::most) cursor.exclusions.items.push_back(exclusion);

@@ -56,6 +56,8 @@ void choose_exclusion(WriteSet& step, const Identity& hospital, const Bytes32& s
 [[nodiscard]] std::set<TransactionHash> excluded_records(const WriteSet& step);
 // Returns the choices that a hospital is to obey and is not known to have, those about emergencies first.
 [[nodiscard]] std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& hospital);
+// Says whether the hospital may lack an exclusion. A device that has never reached it relies on what it told another.
+[[nodiscard]] bool may_list_excluded(const WriteSet& step, const Identity& hospital);
 void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion& exclusion);
 [[nodiscard]] bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion);
 // Notes when a hospital was first known to have an OwnChoice.

@@ -177,8 +177,7 @@ std::vector<Identity> hospitals_with_entries(const WriteSet& step) {
 // Returns the token that a hospital's entry is to have. Nothing: there is to be no entry.
 std::optional<SecretKey> wanted_token(const WriteSet& step, const Vault& vault, const Identity& hospital) {
   const auto visit = visit_at(step, hospital);
-  const bool is_uninformed = std::ranges::any_of(exclusions_to_tell(step, hospital),
-                                                 [&](const Exclusion& one) { return one.is_excluded && is_about_emergencies(step, one); });
+  const bool is_uninformed = may_list_excluded(step, hospital);
   if (!visit || step.get(departures, hospital) || is_uninformed || is_excluded(step, hospital, subject_of(hospital))) return std::nullopt;
   return list_token(visit->factors(), vault.slot.hash());
 }
