@@ -39,7 +39,7 @@ struct EndingRepeater {
   WriteSet& step;
   const SigningKey& hospital;
   Time now;
-  std::uint64_t position;  // in the journal
+  std::uint64_t position = 0;  // in the journal
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
