@@ -2,7 +2,7 @@
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
-import { Notice } from "../parts/index.ts";
+import { Details, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/staff_activity.ts";
 import { useReport } from "./operations.ts";
 
@@ -26,9 +26,7 @@ export function EarlierGaps() {
       {keys.waiting.map((hospital) => (
         <Notice key={hospital} tone="warning" title={tell("not_moved", { hospital: hospitalName(hospital) })}>
           <p>{say("not_moved_next")}</p>
-          <p>
-            {say("old_id")} {formatList(keys.identities)}
-          </p>
+          <Details summary={say("old_id")}>{formatList(keys.identities)}</Details>
           <HospitalContact hospital={hospital} />
         </Notice>
       ))}
