@@ -99,6 +99,7 @@ await runAndReset(net, async () => {
   const { time } = await hospital('erase', '--record', allergy, '--reason', 'by mistake');
   assert.deepEqual((await chart()).allergies, []);
   await until('the wallet has the receipt', async () => (await inWallet(allergy)) === 'erased');
+  assert.match((await patient('summary', '--lang', 'en')).gaps.join(), /has erased are not in this summary \(1\)/);
   assert.deepEqual(verdicts(await restore()), [
     [misfiled, false],
     [allergy, false],

@@ -238,9 +238,12 @@ std::string held_text(const roles::WriteSet& step, const LongRecords& long_recor
 PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
                           const std::set<TransactionHash>& hidden, const Session* names) {
   PatientSummary summary{pat::records_of(step), std::move(long_records), {}};
+  const roles::Revisions revisions = pat::revisions_of(step);
+  const auto erased = std::ranges::count_if(summary.records, [&](const pat::HeldRecord& one) {
+    return one.erased && is_fhir(one) && !hidden.contains(one.htxm()) && pat::state_of(step, revisions, one) == roles::RecordState::current;
+  });
   std::erase_if(summary.records, [&](const pat::HeldRecord& one) { return one.erased || hidden.contains(one.htxm()); });
   put_newest_first(summary.records);
-  const roles::Revisions revisions = pat::revisions_of(step);
   clinical::ChartInput input{
       {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language, names), language, seconds_at(now)};
   for (const pat::HeldRecord& record : summary.records) {
@@ -248,6 +251,12 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);
     const bool is_away = source.content == clinical::Content::fhir && is_long(record) && !summary.long_records.contains(record.htxm());
     if (is_away) source.content = clinical::Content::not_fetched;
+  }
+  if (erased > 0) {
+    const Failure gap(
+        "Records that a hospital has erased are not in this summary ({0}). If an allergy or a medicine is wrong here, tell your doctor.",
+        {std::to_string(erased)});
+    input.coverage.push_back({in_words(language, gap), true});
   }
   summary.chart = chart_of(std::move(input));
   return summary;
