@@ -24,7 +24,9 @@ constexpr Byte last_running_key = 1;  // of that table: when the node was last k
 constexpr std::uint64_t doctor_code_watch = 2 * order_life;  // outlasts a token that is made later
 
 bool is_erasure_order(const Order& order) { return std::holds_alternative<EraseRecord>(order.change); }
-bool is_objected_readmission(const Order& order) { return order.objected && order_kind(order.change) == OrderKind::readmission; }
+bool is_objected_readmission(const Order& order) {
+  return order.objected && order.state != OrderState::done && order_kind(order.change) == OrderKind::readmission;
+}
 bool is_final_erasure(const Order& order, Time now) {
   return is_erasure_order(order) && order.state == OrderState::approved && order.due <= now;
 }
@@ -102,7 +104,9 @@ bool can_be_told(const WriteSet& step, const Identity& patient, Time now) {
 bool is_notice_undelivered(const WriteSet& step, const Order& order) { return order.notice && step.get(notices, *order.notice); }
 
 void log_order(WriteSet& step, const Order& order, const std::string& action, Time now) {
-  if (order.needs_approval) log_node_action(step, action, order.told(), now, "order=" + to_hex(encode(order.id)));
+  if (order.needs_approval)
+    log_node_action(step, action, order.told(), now,
+                    "order=" + to_hex(encode(order.id)) + " kind=" + std::string(order_kind_name(order_kind(order.change))));
 }
 
 void log_order_end(WriteSet& step, const Order& order, OrderState state, Time now) {

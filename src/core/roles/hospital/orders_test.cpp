@@ -123,6 +123,10 @@ TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
   EXPECT_EQ(shown(repeated).objected, context.now);
   EXPECT_TRUE(approve(mei, repeated, true));
   EXPECT_TRUE(usable(next));
+  spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, next.newcomer).value(), next.newcomer, context.now);
+  EXPECT_EQ(shown(repeated).state, OrderState::done);
+  pass_entry_on(view, ann, next.newcomer, true, context.now);
+  EXPECT_FALSE(shown(place(colin, again(next.newcomer))).objected) << "the old phone does not speak for the new one";
 }
 
 TEST_F(OrdersTest, NoWaitBringsAnAdultsRepresentativeOrPassesUnnoticed) {
