@@ -15,6 +15,7 @@
 #include "core/clinical/plain_names.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
@@ -267,6 +268,7 @@ OwnRecordState state_name(const pat::HeldRecord& record) {
 std::string state_in_words(Language language, const pat::HeldRecord& record, Time now) {
   constexpr std::uint64_t long_ago = 600'000;  // ms: a record is on the chain after some seconds
   if (record.erased) return say(language, Phrase::erased);
+  if (roles::is_desk_notice(record.notice.terms.doctor)) return {};  // MED never has it
   if (record.on_med) return say(language, record.on_med->is_final ? Phrase::record_confirmed : Phrase::record_in_block);
   if (record.notice.terms.written + long_ago > now) return say(language, Phrase::record_on_its_way);
   return say(language, Phrase::record_late, {short_name(record.notice.terms.hospital)});
