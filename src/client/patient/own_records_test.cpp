@@ -16,6 +16,14 @@ struct RecordWords : PatientTest {
   }
 };
 
+TEST_F(RecordWords, never_call_a_front_desks_notice_late_for_the_chain) {
+  HeldRecord record;
+  const Time later(3'600'000);
+  EXPECT_TRUE(state_in_words(Language::english, record, later).starts_with("not on the chain"));
+  record.notice.terms.doctor = {Role::doctor, {"desk"}, 1};
+  EXPECT_EQ(state_in_words(Language::english, record, later), "");
+}
+
 TEST_F(RecordWords, name_the_day_that_a_record_is_about) {
   EXPECT_EQ(day_of(titled("2016-03-11 Emergency admission")), "2016-03-11");
   EXPECT_EQ(title_after_day(titled("2016-03-11 Emergency admission")), "Emergency admission");
