@@ -222,6 +222,9 @@ async function undoneErasure() {
   await ben.sees('This can be undone until');
   await ben.press('Undo the erasure');
   await ann.seesNoMore('Hidden for erasure');
+  await rowsOf(mei, 'Staff log')
+    .filter({ hasText: /change cancelled\s*Erasure/ })
+    .waitFor();
 }
 
 async function newDoctor() {
@@ -265,6 +268,35 @@ async function caseNumber() {
   await lee.sees('ED-2291');
   await mei.go('today');
   await rowsOf(mei, 'Emergencies').getByText('Case ED-2291').waitFor();
+}
+
+async function oneOfTwoHospitals() {
+  const invite = async (...args) => (await net.of('h1', 'hospital', 'invite', '--role', 'patient', ...args)).invitation;
+  const openApp = async (name) => {
+    await net.daemon(name).start(net.program, ['patient', 'serve', '--dir', net.path(name), '--json', ...net.words]);
+    return Person.open(browsers[0], net.linkOf(name), wrong);
+  };
+  await net.of('eva-old', 'patient', 'start', await invite('--known-as', 'Eva Holm', '--born', '1961-05-04'));
+  await net.of('eva-old', 'patient', 'visit', '--hospital', 'h2');
+  await net.of('dr-chen', 'doctor', 'write', '--patient', net.path('eva-old', 'card'), net.file('Latex allergy.txt', 'Hives.\n'));
+  const { identity } = await net.of('eva-old', 'patient', 'status', '--offline');
+  await net.of('eva-new', 'patient', 'start', await invite('--patient', identity, '--reason', 'passport shown'));
+  await until('h2 is known to have records', async () => {
+    await net.of('eva-new', 'patient', 'sync');
+    return (await net.of('eva-new', 'patient', 'accesses')).earlier_keys?.waiting.includes('h2');
+  });
+  for (const [name, warning, untrue] of [
+    ['eva-old', 'no longer accepts this app', /Checked with all/],
+    ['eva-new', /Northgate.* have not moved to this app yet/, /Nobody has read|would find nothing|Checked with all/],
+  ]) {
+    const app = await openApp(name);
+    for (const page of ['home', 'health', 'emergency', 'sharing/history']) {
+      await app.go(...page.split('/'));
+      await look(app, `${name}-${page.replace('/', '-')}`);
+      await app.sees(warning);
+      assert.doesNotMatch(await app.page.innerText('main'), untrue);
+    }
+  }
 }
 
 await runAndReset(net, async () => {

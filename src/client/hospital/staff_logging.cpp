@@ -88,8 +88,12 @@ Result<Report> run_logged_view(Desk& desk, const std::string& action, const Logg
 void note_staff_outcome(const Report& report, const LoggedOptions& options, roles::StaffEvent& event) {
   if (report.missing.empty()) event.outcome = roles::StaffOutcome::done;
   const auto order = std::ranges::find(report.shown, "order", &Shown::key);
-  if (order == report.shown.end() || order->value.json().is_null() || !options.value_of("order").empty()) return;
+  if (order == report.shown.end() || order->value.json().is_null()) return;
   const nlohmann::json& made = order->value.json();
+  if (!options.value_of("order").empty()) {
+    if (made.contains("kind")) event.details.value += " kind=" + ShownValue(made.at("kind")).text();
+    return;
+  }
   event.outcome = roles::StaffOutcome::ordered;
   const std::string id = logged_detail("order", ShownValue(made.is_object() ? made.value("order", nlohmann::json()) : made).text());
   event.details.value = shown_text(id + " " + event.details.value, roles::StaffEvent::longest_details);

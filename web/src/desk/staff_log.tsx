@@ -1,11 +1,11 @@
 // The staff log: who changed or viewed what, and for whom.
-import type { StaffLogRow } from "../api_types.ts";
+import type { OrderRow, StaffLogRow } from "../api_types.ts";
 import { Button, Details, Loading, Notice, Page, Select, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say as sayAudit } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
-import { say } from "../words/orders.ts";
+import { say, table } from "../words/orders.ts";
 import { staffWord } from "../words/staff_actions.ts";
 import { useMay } from "./account.ts";
 import { TimeCell } from "./cells.tsx";
@@ -69,11 +69,18 @@ export function LatestStaffChanges({ patient }: { patient?: string }) {
   );
 }
 
+// What staff have typed is quoted, so it cannot end the details like this.
+function orderKindIn(details: string): string {
+  const kind = /^order=.* kind=([a-z_]+)$/.exec(details)?.[1] ?? "";
+  return Object.hasOwn(table, kind) ? say(kind as OrderRow["kind"]) : "";
+}
+
 function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]; empty: string; hasPatients?: boolean }) {
-  const what = ({ action, outcome }: StaffLogRow) => (
+  const what = ({ action, outcome, details }: StaffLogRow) => (
     <>
       {staffWord("action", action) || <code>{action}</code>}{" "}
       {outcome !== "done" && <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>}
+      <span class="hint">{orderKindIn(details)}</span>
     </>
   );
   return (

@@ -24,8 +24,7 @@ interface Checked {
 }
 
 const outcomeActions = ["approve", "cancel-order", "order-executed", "order-lapsed", "readmission"];
-const month = 30 * 86_400_000;
-const isOutcome = (one: StaffActivityRow) => one.outcome === "done" && outcomeActions.includes(one.action) && Date.now() - one.time < month;
+const isOutcome = (one: StaffActivityRow) => one.outcome === "done" && outcomeActions.includes(one.action);
 
 const checked = new Map<string, Checked>(); // by hospital
 onPersonChange(() => checked.clear());

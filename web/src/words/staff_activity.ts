@@ -20,7 +20,7 @@ export const { say, tell, table } = wordsOf({
   if_yours: ["If you asked for this, you need not do anything.", "如果是您本人申请的，则无需操作。"],
   object: ["I object", "我不同意"],
   objected: ["The hospital has your objection", "医院已收到您的异议"],
-  outcomes: ["What became of recent requests at {hospital}", "{hospital}近期申请的处理结果"],
+  outcomes: ["What became of the requests at {hospital}", "{hospital}各项申请的处理结果"],
   objected_next: [
     "Staff can still go ahead, so please also call and ask for the privacy officer.",
     "工作人员仍可能执行此变更，请同时致电医院，联系隐私专员。",

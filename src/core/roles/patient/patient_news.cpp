@@ -2,10 +2,14 @@
 
 #include <algorithm>
 
+#include "core/roles/desk_notice.h"
+
 namespace caduceus::roles::patient {
 
 bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now) {
-  return !record.erased && record.notice.terms.written + record_news_period > now && !step.get(seen_records, record.htxm()).has_value();
+  // A notice may be the only sign of what staff have done, however long the app was closed.
+  const bool is_news = is_desk_notice(record.notice.terms.doctor) || record.notice.terms.written + record_news_period > now;
+  return !record.erased && is_news && !step.get(seen_records, record.htxm()).has_value();
 }
 
 std::optional<TransactionHash> EmergencyGroup::main_request() const {

@@ -46,6 +46,16 @@ TEST_F(NewsTest, a_later_read_makes_an_emergency_unseen_again) {
   EXPECT_FALSE(group.is_seen(view()));
 }
 
+TEST_F(NewsTest, a_notice_of_the_front_desk_is_new_until_it_is_seen) {
+  static_cast<void>(granted());
+  HeldRecord record = records_of(view()).at(0);
+  record.notice.terms.doctor.name.value = "desk";
+  const Time later = record.notice.terms.written + 5 * record_news_period;
+  EXPECT_TRUE(is_new_record(view(), record, later));
+  change([&](WriteSet& one) { one.put(seen_records, record.htxm(), true); });
+  EXPECT_FALSE(is_new_record(view(), record, later));
+}
+
 TEST_F(NewsTest, a_record_is_new_until_it_is_seen_or_old) {
   static_cast<void>(granted());
   const HeldRecord record = records_of(view()).at(0);
