@@ -311,6 +311,7 @@ await runAndReset(net, async () => {
       undoneErasure,
       newDoctor,
       caseNumber,
+      oneOfTwoHospitals,
     ]) {
       await step();
       console.log(`ok      ${step.name}`);
@@ -322,6 +323,7 @@ await runAndReset(net, async () => {
     throw error;
   } finally {
     for (const one of browsers) await one.close();
+    for (const name of ['dr-lee', 'eva-old', 'eva-new']) await net.daemon(name).stop();
     net.proxy.closeAllConnections();
   }
 });
