@@ -21,6 +21,15 @@ void append_move(WriteSet& step, const NameMove& move, Time now) {
   step.put(last_name_move, Byte{0}, number);
 }
 
+// The hospital counts people, so a linked name counts only until it is moved.
+void count_as_patient(WriteSet& step, const Identity& patient, bool is_counted) {
+  if (!step.has_under(visits, encode(patient))) return;
+  count(step, [&](HospitalCounts& counts) {
+    if (is_counted) ++counts.patients;
+    if (!is_counted && counts.patients > 0) --counts.patients;
+  });
+}
+
 // Lists the names that lead straight to this one.
 std::vector<EarlierName> predecessors_of(const WriteSet& step, const Identity& patient) {
   std::vector<Identity> names;
@@ -77,7 +86,9 @@ void record_move(WriteSet& step, NameMove move, Time now) {
     step.put(retirements, move.successor, *undone);
   }
   if (move.is_return || move.before != move.successor) append_move(step, move, now);
+  if (step.get(replaced_patients, move.successor)) count_as_patient(step, move.successor, true);
   if (move.before == move.successor) return step.erase(replaced_patients, move.before);
+  if (!step.get(replaced_patients, move.before)) count_as_patient(step, move.before, false);
   set_successor(step, move.before, move.successor);
   step.put(predecessors, {move.successor, move.before}, Byte{0});
   if (!retirement_of(step, move.before)) step.erase(retirements, move.before);
@@ -93,6 +104,7 @@ void list_older_moves(WriteSet& step, Time now) {
   for (const auto& [before, successor] : all) {
     if (step.get(predecessors, {successor, before})) continue;
     step.put(predecessors, {successor, before}, Byte{0});
+    count_as_patient(step, before, false);
     append_move(step, {before, present_name(step, successor)}, now);
   }
 }

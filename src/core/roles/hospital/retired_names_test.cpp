@@ -170,6 +170,14 @@ TEST_F(RetiredNamesTest, TheSuccessorGetsUnlocksAtOnceAndTheRestWithTheMove) {
   EXPECT_TRUE(has_choice(read(), fresh, subject_of(here)));
 }
 
+TEST_F(RetiredNamesTest, AMovedNameNoLongerCountsAsAPatient) {
+  step([&](WriteSet& writes) { record_move(writes, {old, fresh}, now); });
+  step([&](WriteSet& writes) { list_older_moves(writes, now); });
+  EXPECT_EQ(counts_of(read()).patients, 0U);
+  step([&](WriteSet& writes) { record_move(writes, {fresh, old}, now); });
+  EXPECT_EQ(counts_of(read()).patients, 1U);
+}
+
 TEST_F(RetiredNamesTest, APageCostsTheSameAtTenTimesTheLength) {
   retire();
   const auto reads_after = [&](std::size_t added) {
