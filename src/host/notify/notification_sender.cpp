@@ -85,7 +85,8 @@ std::string helo_name(const NotificationSender::Config& config) {
   std::array<char, 256> buffer{};
   const std::string host = ::gethostname(buffer.data(), buffer.size() - 1) == 0 ? buffer.data() : "";
   std::string domain = config.from.substr(config.from.find('@') + 1);
-  for (const std::string& name : {host, host + "." + domain}) {
+  const std::string qualified = host + "." + domain;
+  for (const std::string& name : {host, qualified}) {
     if (roles::is_domain_name(name)) return name;
   }
   return domain;
