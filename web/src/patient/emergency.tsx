@@ -11,7 +11,7 @@ import { say } from "../words/patient.ts";
 import { say as sayStaff } from "../words/staff_activity.ts";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
-import { Exclusions } from "./exclusions.tsx";
+import { Exclusions, MissedHospitals } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
 import { EarlierGaps } from "./earlier_keys.tsx";
 import { Fingers } from "./fingers.tsx";
@@ -34,7 +34,10 @@ export function EmergencyPage() {
       {!status && !error && <Loading />}
       <PendingOrders />
       <EarlierGaps />
-      <div ref={state}>{status && <State status={status} onChange={showChange} />}</div>
+      <div ref={state}>
+        {status?.has_biometrics && <MissedHospitals unloaded={status.unloaded_hospitals} />}
+        {status && <State status={status} onChange={showChange} />}
+      </div>
       {status?.has_biometrics && <EmergencyCard status={status} onChange={showChange} />}
       <Menu>
         <MenuLink href={addressOf("emergency", "preview")} icon="eye" title={say("would_see")} />

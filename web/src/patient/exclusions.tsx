@@ -1,6 +1,7 @@
 // Lets the patient hide a record or a hospital from emergency access, after a warning, and undo that.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { formatList } from "../format.ts";
 import { hear } from "../live.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
@@ -63,6 +64,15 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
 
 function Confirmation({ of: { is_confirmed, hospital } }: { of: Exclusion }) {
   return <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>;
+}
+
+// The index leaves out a hospital that has not confirmed an exclusion. One that is `unloaded` may have such an exclusion, too.
+export function MissedHospitals({ unloaded }: { unloaded: readonly string[] }) {
+  const exclusions = useReport("exclusions", { offline: true }).report?.exclusions ?? [];
+  const missed = new Set([...unloaded, ...exclusions.filter((one) => !one.is_confirmed).map((one) => one.hospital)]);
+  for (const one of exclusions) if (!one.record) missed.delete(one.hospital);
+  if (missed.size === 0) return null;
+  return <Notice tone="warning">{tell("may_miss_hospital", { hospitals: formatList([...missed].map(hospitalName)) })}</Notice>;
 }
 
 // For a record's page.

@@ -327,6 +327,10 @@ export const { say, tell, table } = wordsOf({
   all_records_of: ["All records of {hospital}", "{hospital}的全部病历"],
   see_exclusions: ["See what is hidden", "查看隐藏的病历"],
   exclusion_confirmed: ["{hospital} has confirmed this.", "{hospital}已确认。"],
+  may_miss_hospital: [
+    "Until this app has reached {hospitals}, an emergency may miss your records there. Keep the app open, or open it again soon.",
+    "在本应用连上{hospitals}之前，急救时可能看不到您在该院的病历。请保持应用打开，或尽快再次打开。",
+  ],
   exclusion_waits: [
     "{hospital} has not confirmed this yet. Until it does, a doctor may still see it in an emergency.",
     "{hospital}尚未确认。确认之前，医生在急诊时仍可能看到。",
