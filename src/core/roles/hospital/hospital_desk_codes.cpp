@@ -57,6 +57,17 @@ Checked<void> check_other_user(const WriteSet& step, const DeskCode& code, const
   return is_locked_out(step, user, hello) ? reject(Reject::agreement_pinned) : Checked<void>();
 }
 
+// Feeds check a number against the name, in which even the order of words matters. So the entry's name goes along.
+void pass_numbers_with_name(WriteSet& step, const Identity& holder, const Identity& entry, const Identity& successor, Time now) {
+  auto name = step.get(names_of_patients, entry);
+  const auto own = step.get(names_of_patients, successor);
+  if (name && !NumberTable(step).held_by(holder).all().items.empty()) {
+    if (own && name->born.value.empty() && is_same_person(*own, *name)) name->born = own->born;
+    if (name != own) set_registered_name(step, successor, name);
+  }
+  pass_numbers_on(step, holder, successor, now);
+}
+
 }  // namespace
 
 bool is_in_register(const WriteSet& step, const Identity& patient) {
@@ -153,7 +164,7 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     if (!step.has_under(visits, encode(user))) step.erase(codes_by_newcomer, user);
     if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);
     step.erase(representations, code.newcomer);
-    pass_numbers_on(step, code.newcomer, user, now);
+    pass_numbers_with_name(step, code.newcomer, code.patient, user, now);
   }
   // The entry of a linked patient moves with the records.
   if (user == code.patient || active_visit_of(step, code.patient)) return;
@@ -189,11 +200,9 @@ void forget_expired_invitations(WriteSet& step, Time now) {
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto name = step.get(names_of_patients, before), own = step.get(names_of_patients, successor);
-  // Feeds check a number against the name, so new keys must not take one to another name.
-  const bool keeps_name = name && own && !is_same_person(*own, *name) && NumberTable(step).held_by(before).has_joined();
-  if (name && (keeps_name || !own || own->born.value.empty())) set_registered_name(step, successor, name);
+  if (name && (!own || own->born.value.empty())) set_registered_name(step, successor, name);
   pass_representation_on(step, before, successor, is_desks_order, now);
-  pass_numbers_on(step, before, successor, now);
+  pass_numbers_with_name(step, before, before, successor, now);
   cancel_desk_code(step, before);
 }
 

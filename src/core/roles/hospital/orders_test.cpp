@@ -216,6 +216,16 @@ TEST_F(OrdersTest, TheWaitStandsStillWhileTheNodeIsDown) {
   EXPECT_TRUE(usable(code));
 }
 
+TEST_F(OrdersTest, ANumberKeepsTheWordOrderUnderWhichItWasChecked) {
+  const PatientName variant{{"Ann Quux"}, anns_name.born}, reversed{{"Quux Ann"}, anns_name.born};
+  const InvitePatient wallet = first(variant), next = first(variant), numbered = first(reversed, "N");
+  EXPECT_FALSE(waits(wallet) || waits(next) || waits(numbered));
+  spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, numbered.newcomer).value(), wallet.patient, now);
+  EXPECT_EQ(view.get(names_of_patients, wallet.patient), reversed);
+  pass_entry_on(view, wallet.patient, next.patient, false, now);
+  EXPECT_EQ(view.get(names_of_patients, next.patient), reversed);
+}
+
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
   const InvitePatient own = first(infant, "K"), tom = first(toms_name, "T");
   EXPECT_FALSE(waits(own) || waits(again(own.patient)) || waits(UnbindNumber{own.patient}));
