@@ -34,7 +34,7 @@ export function EmergencyPage() {
       {!status && !error && <Loading />}
       <PendingOrders />
       <EarlierGaps />
-      <div ref={state}>
+      <div ref={state} class="year">
         {status?.has_biometrics && <MissedHospitals unloaded={status.unloaded_hospitals} />}
         {status && <State status={status} onChange={showChange} />}
       </div>

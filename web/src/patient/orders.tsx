@@ -10,7 +10,8 @@ import { say as sayCommon } from "../words/common.ts";
 import { language } from "../words/language.ts";
 import { staffWord } from "../words/staff_actions.ts";
 import { say, tell } from "../words/staff_activity.ts";
-import { call, type HeldRecord, isOrderNotice, useReport } from "./operations.ts";
+import { call, type HeldRecord, isOrderNotice, nameOfRecord, useReport } from "./operations.ts";
+import { NamedRecords } from "./record_list.tsx";
 import { describeActivity } from "./staff_activity.tsx";
 
 interface Checked {
@@ -110,6 +111,7 @@ function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
       )}
       {notice && !state.hasFailed && state.orders.length === 0 && !!state.outcomes?.length && (
         <Card title={tell("outcomes", { hospital: hospitalName(hospital) })}>
+          {state.outcomes.some((one) => one.action === "order-executed") && <ErasedRecords hospital={hospital} />}
           <List
             name={`outcomes at ${hospital}`}
             step={3}
@@ -122,6 +124,13 @@ function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
       {state.orders.length > 0 && <List name={`orders at ${hospital}`} step={3} of={state.orders} keyOf={(one) => one.order} each={card} />}
     </>
   );
+}
+
+// The staff log keeps no titles, but the app still has them.
+function ErasedRecords({ hospital }: { hospital: string }) {
+  const records = useReport("records", { offline: true }).report?.records ?? [];
+  const names = records.filter((one) => one.hospital === hospital && one.state === "erased").map(nameOfRecord);
+  return names.length > 0 ? <NamedRecords names={names} /> : null;
 }
 
 function whatFollows({ action, outcome, due }: StaffActivityRow): string[] {
