@@ -273,7 +273,8 @@ async function caseNumber() {
 async function oneOfTwoHospitals() {
   const invite = async (...args) => (await net.of('h1', 'hospital', 'invite', '--role', 'patient', ...args)).invitation;
   const openApp = async (name) => {
-    await net.daemon(name).start(net.program, ['patient', 'serve', '--dir', net.path(name), '--json', ...net.words]);
+    const port = net.pagesPort('pat-a'); // with a port, it says that it is ready even if no sync succeeds
+    await net.daemon(name).start(net.program, ['patient', 'serve', '--dir', net.path(name), '--port', port, '--json', ...net.words]);
     return Person.open(browsers[0], net.linkOf(name), wrong);
   };
   await net.of('eva-old', 'patient', 'start', await invite('--known-as', 'Eva Holm', '--born', '1961-05-04'));
@@ -296,6 +297,8 @@ async function oneOfTwoHospitals() {
       await app.sees(warning);
       assert.doesNotMatch(await app.page.innerText('main'), untrue);
     }
+    await app.page.close();
+    await net.daemon(name).stop();
   }
 }
 
