@@ -6,7 +6,7 @@ import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { DoctorApp } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
 
-const records = Number(process.argv[3] ?? 20_000);
+const records = Number(process.argv[3] ?? process.env.RECORDS ?? 20_000);
 const net = new Devnet(forTest('sickest'));
 
 async function fallIll(patient, count) {
@@ -21,15 +21,16 @@ await runAndReset(net, async () => {
   await fallIll('pat-b', 2);
   await fallIll('pat-a', records);
 
-  await DoctorApp.during(net, 'dr-chen', async (app) => {
+  const megabytes = await DoctorApp.during(net, 'dr-chen', async (app) => {
     const sickest = await app.unlock(net.path('pat-a.card'));
     const first = await app.firstScreen(sickest, records);
     assert(first.read <= 128, `${first.read} records came before the first screen`);
+    const peaks = { first: app.peakMegabytes };
     await app.wholeChart(sickest, records);
-    await app.openTabs(sickest);
+    console.log('peak MB:', { ...peaks, ...(await app.openTabs(sickest)) });
     await app.firstScreen(await app.unlock(net.path('pat-b.card')), 2);
     console.log(`the agent took ${Math.round(app.peakMegabytes)} MB for ${records} records`);
-    assert(app.peakMegabytes <= 500);
+    return app.peakMegabytes;
   });
   assert.doesNotMatch(net.daemon('h2').errors, /ALARM/);
 
@@ -38,4 +39,5 @@ await runAndReset(net, async () => {
   assert.deepEqual([complete, accesses.map((one) => one.concern).filter(Boolean)], [true, []]);
   assert.equal(accesses.filter((one) => one.kind === 'opened').length, 1);
   assert.equal(new Set(accesses.flatMap((one) => one.records)).size, records);
+  assert(megabytes <= 500);
 });
