@@ -205,16 +205,27 @@ struct HeldChart {
   CADUCEUS_KEYS(HeldChart, summary, records);
 };
 
+// Each thread's allocator keeps what a page or a report has freed, which would add to a large chart's memory.
+void return_free_memory(std::size_t records) {
+  if (records > roles::agent::largest_page) malloc_trim(0);
+}
+
 Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInput& input) {
   Reported<HeldChart> report;
-  TRY(const auto chart, input.read(session, report));
+  TRY(auto chart, input.read(session, report));
   std::vector<FetchedRecord> fetched;
   for (const ReadableRecord& one : chart->records) {
     if (one.fetched && !input.is_brief) fetched.push_back({one.hospital, one.title, one.file, *one.fetched, one.patient});
   }
-  report.output = {add_chart(session, *chart, report, input.is_brief ? ChartExtent::brief : ChartExtent::whole),
-                   received_rows(session, fetched, {}).records};
+  report.output.summary = add_chart(session, *chart, report, input.is_brief ? ChartExtent::brief : ChartExtent::whole);
   if (!input.is_offline) TRY_VOID(note_look(session, *chart, chart->basis.version));
+  // The JSON of a whole history takes nearly as much memory as its chart, so a long chart leaves the cache first.
+  if (fetched.size() > ChartCache::most_records / 2) {
+    chart.reset();
+    session.charts.expire(session.now() + ChartCache::life);
+    return_free_memory(fetched.size());
+  }
+  report.output.records = received_rows(session, fetched, {}).records;
   return report;
 }
 
@@ -240,11 +251,6 @@ void label_unsent(DoctorChart& made, Language language) {
     const ReadableRecord& record = made.records[entry.source];
     if (record.is_own && !record.place) entry.labels.push_back(say(language, Phrase::chart_not_sent));
   }
-}
-
-// Each thread's allocator keeps what a page or a report has freed, which would add to a large chart's memory.
-void return_free_memory(std::size_t records) {
-  if (records > roles::agent::largest_page) malloc_trim(0);
 }
 
 // A consent's limits do not apply at a hospital that the emergency has listed.
