@@ -1,6 +1,6 @@
 // The staff log: who changed or viewed what, and for whom.
 import type { OrderRow, StaffLogRow } from "../api_types.ts";
-import { doctorName } from "../names.ts";
+import { loggedName } from "../names.ts";
 import { Button, Details, Loading, Notice, Page, Select, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
@@ -104,7 +104,7 @@ function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]
 
 function Actor({ of: { account, full_name: name, role, channel } }: { of: StaffLogRow }) {
   const person = name && account ? `${name} (${account})` : account || name;
-  const parts = [role === "doctor" ? doctorName(account) : person, staffWord("role", channel === "node" ? channel : role)];
+  const parts = [role === "doctor" ? loggedName(account) : person, staffWord("role", channel === "node" && !account ? channel : role)];
   const [first, ...rest] = [...parts, channel === "command-line" && say("command_line")].filter(Boolean);
   return (
     <>
