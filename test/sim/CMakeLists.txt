@@ -43,6 +43,7 @@ caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden C
 caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim consent --seed 8300069)
 caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)
+caduceus_check(sim.staff.a_pending_code_ends_with_its_order COMMAND ${lab} sim staff --seed 7024)
 
 # Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
 function(many_seeds name)

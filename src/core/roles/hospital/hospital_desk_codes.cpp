@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/search_index.h"
@@ -161,7 +162,10 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     const auto own = desk_code_of_newcomer(step, user);
     if (own && own->is_returning() && !own->used_by && !NumberTable(step).held_by(user).has_joined()) store_numbers(step, user, {});
     // The code with which the user enrolled may have lapsed before the link was made.
-    if (!step.has_under(visits, encode(user))) step.erase(codes_by_newcomer, user);
+    if (own && own->used_by != user && !step.has_under(visits, encode(user))) {
+      end_invitation(step, user, now);  // without the index, its order could no longer hold it back
+      step.erase(codes_by_newcomer, user);
+    }
     if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);
     step.erase(representations, code.newcomer);
     pass_numbers_with_name(step, code.newcomer, code.patient, user, now);

@@ -226,6 +226,16 @@ TEST_F(OrdersTest, ANumberKeepsTheWordOrderUnderWhichItWasChecked) {
   EXPECT_EQ(view.get(names_of_patients, next.patient), reversed);
 }
 
+TEST_F(OrdersTest, APendingCodeDoesNotOutlastItsOrder) {
+  const InvitePatient pending = again(ann), other = first(anns_name);
+  const OrderId id = place(colin, pending);
+  place(colin, other);
+  const Bytes32 locator = desk_code_locator(desk_code_of_newcomer(view, pending.newcomer).value().key);
+  spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, other.newcomer).value(), pending.newcomer, now);
+  EXPECT_EQ(shown(id).state, OrderState::cancelled);
+  EXPECT_FALSE(check_desk_code(view, view.get(desk_codes, locator).value(), pending.newcomer, {}, now));
+}
+
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
   const InvitePatient own = first(infant, "K"), tom = first(toms_name, "T");
   EXPECT_FALSE(waits(own) || waits(again(own.patient)) || waits(UnbindNumber{own.patient}));
