@@ -44,6 +44,7 @@ caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim cons
 caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)
 caduceus_check(sim.staff.a_pending_code_ends_with_its_order COMMAND ${lab} sim staff --seed 7024)
+caduceus_check(sim.staff.an_expired_code_ends_with_its_account COMMAND ${lab} sim staff --seed 8069)
 
 # Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
 function(many_seeds name)

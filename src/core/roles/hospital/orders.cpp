@@ -119,9 +119,14 @@ void log_order_end(WriteSet& step, const Order& order, OrderState state, Time no
   log_node_action(step, "readmission", order.subject, now, details, order.by);
 }
 
+// A new patient who has enrolled in time may link later, so the order has to stay with the code.
+bool may_finish_late(const Order& order) {
+  return order.state == OrderState::approved && order_kind(order.change) == OrderKind::invitation;
+}
+
 void close_order(WriteSet& step, Order& order, OrderState state, Time now) {
-  // A newcomer who has enrolled in time by an approved code may finish later.
-  const bool has_lapsed = state == OrderState::expired && order.state == OrderState::approved;
+  // Other approved codes expire by themselves.
+  const bool has_lapsed = state == OrderState::expired && order.state == OrderState::approved && !may_finish_late(order);
   if (state != OrderState::done && !has_lapsed) abandon_change(step, order, now);
   order.state = state;
   store_order(step, order);
@@ -132,7 +137,8 @@ OrderState present_order_state(const WriteSet& step, const OrderContext& context
   if (!context.is_current_account(order.by) || !context.is_current_account(order.decided_by.value_or(order.by)))
     return OrderState::cancelled;
   if (has_begun_readmission(step, newcomer_of_order(order)) && order_kind(order.change) == OrderKind::readmission) return order.state;
-  if (order.expires <= context.now && list_of_order(order) != OrderList::erasures) return OrderState::expired;
+  const Time end = order.expires + (may_finish_late(order) ? expired_invitation_stay : 0);
+  if (end <= context.now && list_of_order(order) != OrderList::erasures) return OrderState::expired;
   return order.state == OrderState::pending && order.basis != order_basis(step, order) ? OrderState::outdated : order.state;
 }
 
