@@ -72,7 +72,7 @@ find_library(ROCKSDB rocksdb REQUIRED)
 caduceus_library(store
   HEADERS store/blob_store.h store/durable_file.h store/large_file.h store/memory_store.h store/passphrase.h store/public_file.h
           store/rocks_scan.h store/rocks_store.h store/s3_answer.h store/s3_blob_store.h store/s3_client.h store/store.h
-  SOURCES store/batch_number.cpp store/batch_number.h store/durable_file.cpp store/file_blob_store.cpp store/keystore_file.cpp
+  SOURCES store/batch_number.cpp store/batch_number.h store/blob_store.cpp store/durable_file.cpp store/file_blob_store.cpp store/keystore_file.cpp
           store/large_file.cpp store/manifest_check.cpp store/manifest_check.h
           store/memory_store.cpp store/passphrase.cpp store/rocks_scan.cpp store/rocks_store.cpp store/s3_answer.cpp store/s3_blob_store.cpp
           store/s3_client.cpp store/store.cpp

@@ -243,6 +243,7 @@ S3Mock::Reply S3Mock::about_upload(const Request& request) {
 
 S3Mock::Reply S3Mock::about_object(const Request& request) {
   if (request.method == "PUT") {
+    if (request.headers.contains("if-none-match") && objects_.contains(request.key)) return refusal(412, "PreconditionFailed");
     objects_[request.key] = request.body;
     return {.headers = {{"ETag", etag_of(request.body)}}};
   }

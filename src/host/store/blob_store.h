@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "core/base/bytes.h"
 #include "core/base/result.h"
@@ -31,7 +32,7 @@ class BlobWriter {
   [[nodiscard]] virtual Result<void> append(ByteView piece) = 0;
   // Ends the blob: it is there, whole, and on disk when this returns. If this fails, whether the blob is there is known
   // after opening the store again, and then it is there whole or not at all. REQUIRES: this is the last call. Failure:
-  // there is a blob of this id.
+  // there is a blob of this id (is_taken()).
   [[nodiscard]] virtual Result<void> commit() = 0;
 };
 
@@ -67,12 +68,37 @@ class BlobStore {
   [[nodiscard]] virtual Result<void> erase(const BlobId& id) = 0;
   // Visits the ids of all blobs, ascending, while visit() returns true. REQUIRES: visit() does not call the store.
   [[nodiscard]] virtual Result<void> for_each(const std::function<bool(const BlobId&)>& visit) const = 0;
+
+  // Stores a blob unless its id is taken. Returns true if the blob now has these bytes, on disk, and false if it has
+  // others. After a Failure, repeating the call is therefore safe.
+  [[nodiscard]] virtual Result<bool> create_if_absent(const BlobId& id, ByteView bytes);
+  // Returns true if only one of two simultaneous writers can win create_if_absent(). Otherwise it looks before it
+  // writes, which detects only an earlier writer. The first call may write to the service to find out.
+  [[nodiscard]] virtual Result<bool> creates_atomically() { return true; }
+};
+
+// Makes, and recognises, the Failure of BlobWriter::commit() for an id that has a blob.
+[[nodiscard]] tl::unexpected<Failure> taken_failure(const std::string& name);
+[[nodiscard]] bool is_taken(const Failure& why);
+
+// Returns a whole blob, or nothing if there is none. Failure: it has more than `limit` bytes.
+[[nodiscard]] Result<std::optional<Bytes>> read_blob(const BlobStore& blobs, const BlobId& id, std::size_t limit);
+// Returns true if the blob has exactly these bytes.
+[[nodiscard]] Result<bool> blob_equals(const BlobStore& blobs, const BlobId& id, ByteView bytes);
+// Copies a blob in constant memory, and returns false if `from` has none. A blob that `to` already has stays as it is.
+[[nodiscard]] Result<bool> copy_blob(const BlobStore& from, BlobStore& to, const BlobId& id);
+
+enum class BlobAccess : std::uint8_t {
+  exclusive,  // nobody else writes, so opening removes what a crash left unfinished
+  shared,     // other processes may be writing
+  read_only,  // as shared, but opening changes nothing
 };
 
 // Keeps blobs as files (docs/formats.md, "Blobs"): FOLDER/3f/3fa2…, named by the id in hexadecimal, of mode 0600. A
 // blob is written under FOLDER/unfinished, synced, and renamed to its place.
-// Opens the blobs in this folder. Makes the folder, with all above it, if there is none. Removes what a crash left
-// unfinished. Failure: another process has the folder open.
-[[nodiscard]] Result<std::unique_ptr<BlobStore>> open_file_blob_store(const std::filesystem::path& folder);
+// Opens the blobs in this folder. Unless read-only, makes the folder, with all above it, if there is none.
+// Failure: access is exclusive, and another process has the folder open.
+[[nodiscard]] Result<std::unique_ptr<BlobStore>> open_file_blob_store(const std::filesystem::path& folder,
+                                                                      BlobAccess access = BlobAccess::exclusive);
 
 }  // namespace caduceus::store

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <cstdio>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 #include "core/base/check.h"
@@ -60,7 +62,12 @@ class FileBlobWriter final : public BlobWriter {
     CHECK(!unfinished_.empty());
     if (::fsync(file_.get()) != 0) return cannot("write");
     TRY_VOID(make_folder(place_.parent_path()));
-    if (!rename_new(unfinished_, place_)) return cannot("create");
+    if (!rename_new(unfinished_, place_)) {
+      if (errno != EEXIST) return cannot("create");
+      give_up();
+      TRY_VOID(sync_folder(place_.parent_path()));  // its writer may have failed here
+      return taken_failure(place_.string());
+    }
     unfinished_.clear();
     return sync_folder(place_.parent_path());
   }
@@ -120,7 +127,10 @@ class FileBlobStore final : public BlobStore {
   [[nodiscard]] Result<std::unique_ptr<BlobReader>> open(const BlobId& id) const override {
     auto place = place_of(folder_, id);
     FileDescriptor file(::open(place.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.is_open() && errno == ENOENT) return nullptr;
+    if (!file.is_open() && errno == ENOENT) {
+      TRY_VOID(check_folder());
+      return nullptr;
+    }
     struct stat status{};
     if (!file.is_open() || ::fstat(file.get(), &status) != 0) return system_failure("blobs: cannot open", place);
     return std::make_unique<FileBlobReader>(std::move(file), static_cast<std::uint64_t>(status.st_size), std::move(place));
@@ -135,6 +145,7 @@ class FileBlobStore final : public BlobStore {
   }
 
   [[nodiscard]] Result<void> for_each(const std::function<bool(const BlobId&)>& visit) const override {
+    TRY_VOID(check_folder());
     bool goes_on = true;
     for (unsigned first = 0; first < 256 && goes_on; ++first) {
       const auto folder = folder_ / to_hex(ByteArray<1>{static_cast<Byte>(first)});
@@ -155,17 +166,35 @@ class FileBlobStore final : public BlobStore {
   }
 
  private:
+  // An unmounted volume must not pass for an empty one.
+  [[nodiscard]] Result<void> check_folder() const {
+    if (::access(folder_.c_str(), F_OK) != 0) return system_failure("blobs: cannot open", folder_);
+    return {};
+  }
+
   std::filesystem::path folder_;
   FileDescriptor lock_;
 };
 
+// Removes files that no writer has touched for a day. Others may be removing them, too, so errors do not count.
+void remove_abandoned(const std::filesystem::path& unfinished) {
+  const auto oldest = std::filesystem::file_time_type::clock::now() - std::chrono::hours(24);
+  std::ignore = for_each_file(unfinished, [&](const std::filesystem::path& file) {
+    std::error_code error;
+    if (std::filesystem::last_write_time(file, error) < oldest && !error) ::unlink(file.c_str());
+    return true;
+  });
+}
+
 }  // namespace
 
-Result<std::unique_ptr<BlobStore>> open_file_blob_store(const std::filesystem::path& folder) {
+Result<std::unique_ptr<BlobStore>> open_file_blob_store(const std::filesystem::path& folder, BlobAccess access) {
   const auto unfinished = folder / "unfinished";
-  TRY_VOID(make_folder(unfinished));
+  if (access != BlobAccess::read_only) TRY_VOID(make_folder(unfinished));
   FileDescriptor lock(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!lock.is_open()) return system_failure("blobs: cannot open", folder);
+  if (access == BlobAccess::shared) remove_abandoned(unfinished);
+  if (access != BlobAccess::exclusive) return std::make_unique<FileBlobStore>(folder, FileDescriptor(-1));
   if (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK) return system_failure("blobs: cannot lock", folder);
     return failure("blobs: " + folder.string() + " is in use, by another process or by this one");

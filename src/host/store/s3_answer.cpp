@@ -112,8 +112,8 @@ std::uint64_t s3_object_size(std::string_view content_range, std::string_view co
 
 bool may_pass(long status, const S3Error& error) {
   constexpr long not_implemented = 501;
-  constexpr std::array<std::string_view, 6> passing{"RequestTimeout",     "OperationAborted", "InternalError",
-                                                    "ServiceUnavailable", "SlowDown",         "Throttling"};
+  constexpr std::array<std::string_view, 7> passing{
+      "RequestTimeout", "OperationAborted", "InternalError", "ServiceUnavailable", "SlowDown", "Throttling", "ConditionalRequestConflict"};
   if (status == not_implemented || error.code == "NotImplemented") return false;
   return status == 408 || status == 429 || status >= 500 || is_among(error.code, passing);
 }

@@ -39,13 +39,19 @@ constexpr std::size_t part_size = 5U << 20U;  // the least that S3 takes, except
 constexpr std::uint64_t first_piece = 256U << 10U, longest_piece = 4U << 20U;  // of what is read
 
 // Returns the id of the blob that this object is, or nothing if it is none.
-std::optional<BlobId> id_of_key(const std::string& key) {
+std::optional<BlobId> id_of_key(const S3Service& service, std::string key) {
+  // Some services encode the slashes in a list, and others do not.
+  const std::string prefix = key.starts_with(service.prefix) ? service.prefix : s3_encoded(service.prefix);
+  if (!key.starts_with(prefix)) return std::nullopt;
+  key.erase(0, prefix.size());
   const auto bytes = from_hex(key);
   if (!bytes || bytes->size() != sizeof(BlobId) || to_hex(*bytes) != key) return std::nullopt;
   BlobId id{};
   std::ranges::copy(*bytes, id.begin());
   return id;
 }
+
+std::string object_key(const S3Client& client, const BlobId& id) { return client.service().prefix + to_hex(id); }
 
 tl::unexpected<Failure> bad_blob(const S3Client& client, const std::string& key, const std::string& why) {
   return failure("blobs: s3://" + client.service().bucket + "/" + key + " " + why);
@@ -98,7 +104,7 @@ S3Request removal(const S3Upload& upload) {
 class S3BlobWriter final : public BlobWriter {
  public:
   S3BlobWriter(const S3Client& client, GivenUp& given_up, const BlobId& id)
-      : client_(client), given_up_(given_up), upload_{to_hex(id), {}} {}
+      : client_(client), given_up_(given_up), upload_{object_key(client, id), {}} {}
   S3BlobWriter(const S3BlobWriter&) = delete;
   S3BlobWriter& operator=(const S3BlobWriter&) = delete;
   ~S3BlobWriter() override {
@@ -118,7 +124,7 @@ class S3BlobWriter final : public BlobWriter {
 
   [[nodiscard]] Result<void> commit() override {
     TRY(const S3Answer there, client_.ask({.method = S3Method::head, .key = upload_.key}));
-    if (there.is_well()) return bad_blob(client_, upload_.key, "is there already");
+    if (there.is_well()) return taken_failure("s3://" + client_.service().bucket + "/" + upload_.key);
     if (!etags_.empty()) return complete();
     return without_value(client_.ask({.method = S3Method::put, .key = upload_.key, .body = part_}));
   }
@@ -236,7 +242,7 @@ class S3BlobStore final : public BlobStore {
       auto found = parse_s3_uploads(answer.body);
       if (!found) return failure("blobs: " + client_->service().endpoint + " answers with no list of uploads: is it an S3 service?");
       for (const S3Upload& upload : found->uploads) {
-        if (id_of_key(upload.key)) TRY_VOID(client_->ask(removal(upload)));
+        if (id_of_key(client_->service(), upload.key)) TRY_VOID(client_->ask(removal(upload)));
       }
       from = std::move(found->next);
     } while (from);
@@ -257,7 +263,7 @@ class S3BlobStore final : public BlobStore {
   }
 
   [[nodiscard]] Result<std::unique_ptr<BlobReader>> open(const BlobId& id) const override {
-    std::string key = to_hex(id);
+    std::string key = object_key(*client_, id);
     TRY(S3Answer first, client_->ask({.key = key, .range = S3Range{0, first_piece}}));
     if (first.status == 404) return nullptr;
     if (first.status == 416) {  // the blob is empty
@@ -269,21 +275,23 @@ class S3BlobStore final : public BlobStore {
   }
 
   [[nodiscard]] Result<void> erase(const BlobId& id) override {
-    const std::string key = to_hex(id);
+    const std::string key = object_key(*client_, id);
     TRY(const S3Answer answer, client_->ask({.method = S3Method::remove, .key = key}));
     if (answer.is_well() || answer.status == 404) return {};
     return bad_blob(*client_, key, "cannot be erased: HTTP status " + std::to_string(answer.status));
   }
 
   [[nodiscard]] Result<void> for_each(const std::function<bool(const BlobId&)>& visit) const override {
+    const std::string& prefix = client_->service().prefix;
+    const std::string list = "encoding-type=url&list-type=2" + (prefix.empty() ? "" : "&prefix=" + s3_encoded(prefix));
     std::string from;
     do {
       const std::string where = from.empty() ? "" : "continuation-token=" + s3_encoded(from) + "&";
-      TRY(const S3Answer answer, client_->ask({.query = where + "encoding-type=url&list-type=2"}));
+      TRY(const S3Answer answer, client_->ask({.query = where + list}));
       auto objects = parse_s3_objects(answer.body);
       if (!objects) return failure("blobs: " + client_->service().endpoint + " answers with no list of objects");
       for (const std::string& key : objects->keys) {
-        const auto id = id_of_key(key);  // other objects are no blobs
+        const auto id = id_of_key(client_->service(), key);  // other objects are no blobs
         if (id && !visit(*id)) return {};
       }
       from = std::move(objects->next);
@@ -291,8 +299,36 @@ class S3BlobStore final : public BlobStore {
     return {};
   }
 
+  // Uses one PUT whatever the size, since fewer services honour the condition in a multipart upload.
+  [[nodiscard]] Result<bool> create_if_absent(const BlobId& id, ByteView bytes) override {
+    TRY(const bool is_atomic, creates_atomically());
+    if (!is_atomic) return BlobStore::create_if_absent(id, bytes);
+    const std::string key = object_key(*client_, id);
+    TRY(const S3Answer answer, client_->ask({.method = S3Method::put, .key = key, .body = bytes, .if_absent = true}));
+    if (answer.status == 412) return blob_equals(*this, id, bytes);
+    TRY_VOID(must_be_well(*client_, key, answer));
+    return true;
+  }
+
+  // The probe's object stays, because a node may lack the permission to delete.
+  [[nodiscard]] Result<bool> creates_atomically() override {
+    const std::lock_guard lock(probing_);
+    if (is_atomic_) return *is_atomic_;
+    const S3Request probe{.method = S3Method::put,
+                          .key = client_->service().prefix + "conditional-write-probe",
+                          .body = as_bytes("probe"),
+                          .may_be_unknown = true,
+                          .if_absent = true};
+    TRY_VOID(client_->ask(probe));
+    TRY(const S3Answer second, client_->ask(probe));
+    is_atomic_ = second.status == 412;
+    return *is_atomic_;
+  }
+
  private:
   std::unique_ptr<S3Client> client_;
+  std::mutex probing_;
+  std::optional<bool> is_atomic_;  // guarded by probing_
   GivenUp given_up_;
 };
 
@@ -306,6 +342,9 @@ Result<void> S3Service::check() const {
   }
   if (bucket.size() < 3 || bucket.size() > 63 || !consists_of(bucket, ".-")) {
     return failure("a bucket's name has 3 to 63 lower-case letters, digits, dots and hyphens; \"" + bucket + "\" is not valid");
+  }
+  if (prefix.size() > 255 || prefix.starts_with('/') || !consists_of(prefix, "ABCDEFGHIJKLMNOPQRSTUVWXYZ-_/")) {
+    return failure("a path in a bucket has letters, digits, hyphens, underscores and slashes; \"" + prefix + "\" is not valid");
   }
   if (region.empty() || region.size() > 63 || !consists_of(region, "-")) {
     return failure("a region's name has lower-case letters, digits and hyphens; \"" + region + "\" is not valid");
@@ -338,10 +377,10 @@ Result<S3Credentials> load_s3_credentials(const std::filesystem::path& path) {
   return found;
 }
 
-Result<std::unique_ptr<BlobStore>> open_s3_blob_store(const S3Service& service) {
+Result<std::unique_ptr<BlobStore>> open_s3_blob_store(const S3Service& service, BlobAccess access) {
   TRY(auto client, S3Client::make(service));
   auto opened = std::make_unique<S3BlobStore>(std::move(client));
-  TRY_VOID(opened->remove_unfinished());
+  TRY_VOID(access == BlobAccess::exclusive ? opened->remove_unfinished() : opened->check_bucket());
   return opened;
 }
 

@@ -27,6 +27,7 @@ struct S3Service {
   // What the service could not do is tried again for this long. A call takes no longer, except for what the service
   // says that it works on.
   std::chrono::milliseconds patience{60'000};
+  std::string prefix{};  // of every object's name, such as "h1/journal/", so that stores can share a bucket
 
   // Checks that a service can have this form. Failure: which field cannot be so, and what it should be.
   [[nodiscard]] Result<void> check() const;
@@ -43,10 +44,9 @@ struct S3Credentials {
 // others than its owner can read the file, or it has no credentials.
 [[nodiscard]] Result<S3Credentials> load_s3_credentials(const std::filesystem::path& path);
 
-// Opens the blobs in this bucket. Leaves objects of other names alone. Removes uploads that a crash left unfinished;
-// those of writers that were given up go with the next create(), or when the store is opened again. REQUIRES: the
-// bucket is no other store's. Failure: the service, the bucket or the credentials are not as they should be; the
-// message says what to do.
-[[nodiscard]] Result<std::unique_ptr<BlobStore>> open_s3_blob_store(const S3Service& service);
+// Opens the blobs in this bucket. Leaves objects of other names alone. Exclusive access removes uploads that a crash left
+// unfinished; those of writers that were given up go with the next create().
+// Failure: the service, the bucket or the credentials are not as they should be; the message says what to do.
+[[nodiscard]] Result<std::unique_ptr<BlobStore>> open_s3_blob_store(const S3Service& service, BlobAccess access = BlobAccess::exclusive);
 
 }  // namespace caduceus::store

@@ -58,6 +58,23 @@ std::string sha256_hex(ByteView bytes) {
   return to_hex(hash);
 }
 
+// A bucket with Object Lock refuses uploads without Content-MD5. Returns nothing where OpenSSL forbids MD5 (FIPS).
+std::optional<std::string> md5_base64(ByteView bytes) {
+  ByteArray<16> hash{};
+  if (EVP_Digest(bytes.data(), bytes.size(), hash.data(), nullptr, EVP_md5(), nullptr) != 1) return std::nullopt;
+  ByteArray<25> text{};
+  const int size = EVP_EncodeBlock(text.data(), hash.data(), static_cast<int>(hash.size()));
+  return std::string(text.begin(), text.begin() + size);
+}
+
+void add_checks(Headers& headers, const S3Request& request) {
+  headers.add("x-amz-content-sha256", sha256_hex(request.body));
+  if (!request.if_match.empty()) headers.add("If-Match", request.if_match);
+  if (request.if_absent) headers.add("If-None-Match", "*");
+  if (request.method != S3Method::put) return;
+  if (const auto md5 = md5_base64(request.body)) headers.add("Content-MD5", *md5);
+}
+
 const char* verb(S3Method method) {
   switch (method) {
     case S3Method::get: return "GET";
@@ -242,8 +259,7 @@ S3Client::Tried S3Client::try_it(const S3Request& request, Milliseconds left) co
   const std::string signing = "aws:amz:" + service_.region + ":s3";
   // All headers that stand here are signed. libcurl 7.88 signs an empty one, "Expect:", wrongly.
   Headers headers;
-  headers.add("x-amz-content-sha256", sha256_hex(request.body));
-  if (!request.if_match.empty()) headers.add("If-Match", request.if_match);
+  add_checks(headers, request);
   headers.add("Content-Type", "application/octet-stream");
   if (credentials->session_token.size() > 0) headers.add("x-amz-security-token", as_text(credentials->session_token.expose()));
   Incoming incoming{{}, request.most};
@@ -287,7 +303,7 @@ S3Client::Tried S3Client::try_it(const S3Request& request, Milliseconds left) co
   if (answer.is_well() && !error.code.empty()) answer.status = 500;
   const bool is_about_object = !request.key.empty() && error.code != "NoSuchBucket";
   const bool is_answer = answer.is_well() || (is_about_object && (answer.status == 404 || answer.status == 412 || answer.status == 416)) ||
-                         (request.may_be_unknown && answer.status == 501);
+                         (request.may_be_unknown && (answer.status == 501 || error.code == "NotImplemented"));
   if (is_answer) return {std::move(answer)};
   if (!is_in_host && wants_bucket_in_host(error)) {
     is_bucket_in_host_ = true;

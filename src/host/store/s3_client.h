@@ -22,7 +22,7 @@ struct S3Range {
 
 struct S3Request {
   S3Method method = S3Method::get;
-  std::string key{};    // the object's, of letters and digits; empty: the bucket itself
+  std::string key{};    // the object's, which needs no encoding; empty: the bucket itself
   std::string query{};  // "a=b&c=d", sorted by name, each percent-encoded (s3_encoded)
   ByteView body{};
   std::optional<S3Range> range{};
@@ -32,6 +32,7 @@ struct S3Request {
   // minutes, whatever its patience is.
   bool is_long = false;
   bool may_be_unknown = false;  // 501, from a service without such a request, is an answer
+  bool if_absent = false;       // 412 if the object exists
 };
 
 // Encodes text as it stands in a query.
