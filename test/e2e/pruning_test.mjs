@@ -128,7 +128,13 @@ async function proveWithoutSupBlocks(record, { height }) {
   const short = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('short'), '--short');
   assert.equal(short.standing, 'confirmed');
   assert.equal((await page(`record/${receipt.record}`)).blocks[0].height, receipt.height);
-  assert.equal((await page(`med/${receipt.height}/receipt`)).epochs.length, 2);
+  // The gateway uses the last certificate of the block's stretch, which can be from any epoch since.
+  const { above, anchor, epochs } = await page(`med/${receipt.height}/receipt`);
+  const saved = JSON.parse(readFileSync(net.path('late receipt'), 'utf8'));
+  const completed = { ...saved, above, anchor, epoch: epochs.length, epochs: epochs.length > 0 ? epochs : undefined };
+  writeFileSync(net.path('gateway receipt'), JSON.stringify(completed));
+  const verified = await net.call('verify', net.path('gateway receipt'), '--genesis', net.path('genesis'));
+  assert.equal(verified.standing, 'confirmed');
 }
 
 await runAndReset(net, async () => {
