@@ -21,7 +21,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Reading records", "records summary results seen show read receipt"},
     {"patient", "Corrections and your own documents", "error document"},
     {"patient", "Consent", "requests proposal grant deny grants shared extend take-back offers decline-offer revoke"},
-    {"patient", "Access history", "accesses staff-activity dispute"},
+    {"patient", "Access history", "accesses staff-activity object dispute"},
     {"patient", "Notifications", "notifications notify"},
     {"patient", "Emergency access", "emergency biometrics publish exclude include exclusions name"},
     {"patient", "Backup and recovery", "devices recovery recover backup restore change-passphrase replace-keys"},

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "client/doctor/renamed_patients.h"
 #include "client/operation/chart_report.h"
 #include "core/clinical/original.h"
 #include "fhir_service/fhir_answer.h"
@@ -76,9 +77,22 @@ class FhirReader {
     return all;
   }
 
+  // An id that new keys have replaced is found only by a search that names it.
+  [[nodiscard]] std::vector<ServedResource> searched_patients(const std::vector<SearchFilter>& filters) const {
+    const auto is_by_id = [](const SearchFilter& one) { return one.parameter->name == "_id" || one.parameter->name == "identifier"; };
+    std::vector<ServedResource> all = chart_.patients();
+    if (std::ranges::any_of(filters, is_by_id)) return all;
+    std::set<std::string> former;
+    for (const Identity& one : known_patients(chart_.view())) {
+      if (is_former_entry(chart_.view().tables, one, chart_.view().now)) former.insert(patient_id(one));
+    }
+    std::erase_if(all, [&](const ServedResource& one) { return former.contains(one.id); });
+    return all;
+  }
+
   [[nodiscard]] std::set<Identity> matching_patients(const std::vector<SearchFilter>& filters) const {
     std::set<Identity> found;
-    for (const ServedResource& one : chart_.patients()) {
+    for (const ServedResource& one : searched_patients(filters)) {
       const auto patient = admit_all(filters, SearchedResource(one), chart_.view().now) ? chart_.patient(one.id) : std::nullopt;
       if (patient) found.insert(*patient);
     }
@@ -147,7 +161,7 @@ class FhirReader {
     if (needs_records) TRY_VOID(chart_.bring());
     std::vector<ServedResource> all;
     if (!search.includes.empty()) types.insert({"Patient", "DocumentReference"});
-    for (const std::string& one : types) append(all, own(one));
+    for (const std::string& one : types) append(all, one == "Patient" && one == type ? searched_patients(search.filters) : own(one));
     if (type == "Patient" ? !search.includes.empty() : is_scoped) append(all, recorded());
     return fhir_response(200, page_of(search, all, request_.base, request_.language, chart_.issues()));
   }

@@ -13,8 +13,8 @@ const passphrase = 'four words nobody guesses';
 const operator = (...args) => net.of('h1', 'hospital', ...args, '--lang', 'en');
 const app = (folder, ...args) => net.of(folder, 'patient', ...args, '--lang', 'en');
 const account = (name, ...more) => net.call('hospital', 'clerk', '--dir', net.path('h1'), '--name', name, ...more);
-const openOrders = async (folder, ...more) =>
-  (await app(folder, 'staff-activity', '--hospital', 'h1', ...more)).entries.filter((one) => one.kind === 'order');
+const openOrders = async (folder) =>
+  (await app(folder, 'staff-activity', '--hospital', 'h1')).entries.filter((one) => one.kind === 'order');
 const isMailed = (folder) =>
   until('a notification', () => mail.messages.some((one) => one.to[0] === `${folder}@home.example` && /object/.test(one.body)));
 const hasRecord = (folder, title) =>
@@ -77,7 +77,8 @@ async function readmission(colin, mei) {
   await assert.rejects(app('pat-b', 'use-code', invitation, '--yes'), /does not work yet/);
   await assert.rejects(colin('approve', { order }), /you made this order/);
 
-  assert.equal((await openOrders('ann', '--object', order))[0].outcome, 'objected');
+  await app('ann', 'object', '--hospital', 'h1', '--order', order);
+  assert.equal((await openOrders('ann'))[0].outcome, 'objected');
   assert.equal((await mei('orders')).orders[0].due, null);
   await assert.rejects(mei('approve', { order }), /has objected/);
   await mei('approve', { order, 'despite-objection': true });

@@ -34,7 +34,8 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
 
 void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::agent::HospitalBasis& one, const std::string& name,
                            bool is_emergency, Language language) {
-  if (one.lacks_grant) all.push_back({say(language, Phrase::chart_lacks_grant, {name}), true});
+  // An emergency's list does not depend on grants, and names its own gaps.
+  if (one.lacks_grant && !one.is_listed_in_emergency) all.push_back({say(language, Phrase::chart_lacks_grant, {name}), true});
   if (one.unreadable > 0) all.push_back({say(language, Phrase::chart_held_unreadable, {name, std::to_string(one.unreadable)}), true});
   const bool is_said_by_case = is_emergency && !one.is_granted;
   if (!one.has_answered()) {

@@ -28,6 +28,14 @@ TEST_F(ChartCoverage, the_earliest_cutoff_decides_and_counts_later_records) {
   EXPECT_EQ(said().at(0).text, "Records after 2026-03-03 12:00:00 UTC are not included, except for 2 in this chart.");
 }
 
+TEST_F(ChartCoverage, a_missing_grant_is_no_gap_once_its_hospital_has_listed_in_an_emergency) {
+  at("h1").lacks_grant = true;
+  const auto is_about_grant = [](const clinical::Coverage& one) { return one.text.starts_with("The consent for h1"); };
+  EXPECT_TRUE(std::ranges::any_of(said(), is_about_grant));
+  at("h1").is_listed_in_emergency = true;
+  EXPECT_FALSE(std::ranges::any_of(said(), is_about_grant));
+}
+
 TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
   at("h1") = {.as_of = march(9), .topics = 1};
   at("h2") = {.as_of = march(4), .is_behind = true, .cutoff = march(3)};

@@ -1,4 +1,4 @@
-// caduceus patient staff-activity: what a hospital's staff have done or ordered about the patient. The wallet stores none of it.
+// caduceus patient staff-activity, object: what a hospital's staff have done or ordered about the patient. The wallet stores none of it.
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/patient_operations.h"
 #include "core/base/shown_text.h"
@@ -14,7 +14,15 @@ struct StaffActivityInput {
     command.add_option("--hospital", hospital, "The hospital's name").required();
     command.add_flag("--changes", ask.only_changes, "Leave out views");
     command.add_option("--cursor", ask.cursor.value, "Continue the same search where it stopped");
-    command.add_option("--object", ask.object_to.value, "Object to the pending order with this id");
+  }
+};
+
+struct ObjectionInput {
+  StaffActivityInput activity{{}, {.only_changes = true}};
+
+  void declare(const Command& command) {
+    command.add_option("--hospital", activity.hospital, "The hospital's name").required();
+    command.add_option("--order", activity.ask.object_to.value, "The order's id, from caduceus patient staff-activity").required();
   }
 };
 
@@ -68,11 +76,17 @@ Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const St
   return report;
 }
 
+Result<Reported<StaffActivityPage>> run_objection(Wallet& wallet, const ObjectionInput& input) {
+  return show_staff_activity(wallet, input.activity);
+}
+
 }  // namespace
 
 void add_staff_activity(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "staff-activity", "Show what a hospital's staff changed, viewed or ordered about you",
                             "patient staff-activity --dir ann --hospital h1", show_staff_activity));
+  table.push_back(operation(Effect::writes, "object", "Object to a pending order about you",
+                            "patient object --dir ann --hospital h1 --order 0001a2b3c4d5e600", run_objection));
 }
 
 }  // namespace caduceus

@@ -39,9 +39,9 @@ export function useUnansweredOrders(): number {
   return [...checked.values()].flatMap((one) => one.orders).filter((one) => one.outcome !== "objected").length;
 }
 
-async function check(hospital: string, state: Checked, object?: string): Promise<void> {
+async function check(hospital: string, state: Checked, order?: string): Promise<void> {
   state.at = Date.now();
-  const { entries } = (await call("staff-activity", { hospital, changes: true, object })).report;
+  const { entries } = (await (order ? call("object", { hospital, order }) : call("staff-activity", { hospital, changes: true }))).report;
   state.outcomes = entries.filter(isOutcome);
   Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false, refused: undefined }).redraw?.();
   recount();

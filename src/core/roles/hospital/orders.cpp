@@ -17,6 +17,7 @@ constexpr Table<OrderId, Order> stored_orders{hospital_table::orders};
 constexpr Table<std::pair<OrderList, OrderId>, Byte> order_lists{hospital_table::order_lists};
 // Has open orders and objections to re-admissions, under each of people_in_order().
 constexpr Table<std::pair<Identity, OrderId>, Byte> orders_by_person{hospital_table::orders_by_person};
+constexpr OrderId ordered_code_mark = 0;  // in that table, for good: this newcomer's code was made by an order
 constexpr Table<Text<0, 64>, std::uint32_t> pending_order_counts{hospital_table::pending_order_counts};  // by login
 constexpr Table<Byte, std::uint64_t> order_changes{hospital_table::order_changes};  // the revision, under 0
 constexpr Byte last_running_key = 1;  // of that table: when the node was last known to run
@@ -70,7 +71,7 @@ void store_order(WriteSet& step, const Order& order) {
 
 template <class Key>
 std::vector<Order> indexed_orders(const WriteSet& step, const Table<std::pair<Key, OrderId>, Byte>& index, const Key& key,
-                                  OrderId first = 0, std::size_t most = SIZE_MAX) {
+                                  OrderId first = ordered_code_mark + 1, std::size_t most = SIZE_MAX) {
   std::vector<OrderId> ids;
   step.for_each_from(index, encode(key), encode(std::pair(key, first)), [&](const auto& row, Byte /*unused*/) {
     ids.push_back(row.second);
@@ -230,6 +231,8 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
   if (!made) return OrderOutcome{std::nullopt, std::move(made)};
   step.add(begun);
   const Order order = new_order(step, request, subject, needs, others, context.now);
+  if (const auto* const invitation = std::get_if<InvitePatient>(&order.change))
+    step.put(orders_by_person, {invitation->newcomer, ordered_code_mark}, Byte{0});
   if (progress_of_change(step, context, order) != OrderState::done) store_order(step, order);
   return OrderOutcome{order.needs_approval ? std::optional(order) : std::nullopt};
 }
@@ -361,7 +364,8 @@ void settle_orders_of(WriteSet& step, const OrderContext& context, const Identit
 
 Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user, Time now) {
   const auto order = order_of_newcomer(step, code.newcomer);
-  if (!order) return {};
+  if (!order && !step.get(orders_by_person, {code.newcomer, ordered_code_mark})) return {};  // the command line made it
+  if (!order || !order->is_open()) return reject(Reject::token_expired);
   // The entry was only an invitation when this code was made.
   if (!order->needs_approval && !order->by.acts_alone() && code.is_returning() && has_link_or_records(step, code.patient))
     return reject(Reject::token_expired);

@@ -93,6 +93,16 @@ TEST_F(OrdersTest, OnlyAnotherClerkOrTheOperatorApproves) {
   EXPECT_TRUE(usable(code));
 }
 
+TEST_F(OrdersTest, AnAccountsCodeIsRefusedWithoutItsOrder) {
+  const InvitePatient code = again(ann);
+  const OrderId id = place(colin, code);
+  view.erase(Table<std::pair<Identity, OrderId>, Byte>{hospital_table::orders_by_person}, {code.newcomer, id});
+  EXPECT_EQ(usable(code), reject(Reject::token_expired));
+  const InvitePatient own = again(ann);
+  EXPECT_TRUE(keep_desk_code(view, context.hospital, {SecretKey(rng.bytes<32>()), own.newcomer, ann, own.reason, own.expires}, now));
+  EXPECT_TRUE(usable(own)) << "the command line's codes have no order";
+}
+
 TEST_F(OrdersTest, TheWaitCountsFromTheNoticesDelivery) {
   is_mailbox_up = false;
   const InvitePatient code = again(ann);
