@@ -72,6 +72,7 @@ void add_threshold(const Corpus& corpus) {
   corpus.add_value("custody_word", sup::CustodyWord(sup::SettingVote{}), "valid_setting");
   corpus.add_value("custody_word", sup::CustodyWord(sup::EarlierBlocks{{0, 5, {std::vector<Bytes32>(2)}}}), "valid_earlier_blocks");
   corpus.add_value("custody_word", sup::CustodyWord(sup::RegisterTlsKey{{1}}), "valid_tls_key");
+  corpus.add_value("custody_word", sup::CustodyWord(sup::Progress{.number = 1, .backup = Bytes32{1}}), "valid_progress");
   corpus.add_value("custody_word", sup::CustodyWord(sup::AppendEndings{{{sup::EncryptedEnding{1}}}}), "valid_endings");
 }
 

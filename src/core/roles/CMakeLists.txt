@@ -3,7 +3,7 @@ caduceus_library(roles
           notification_request.h
           author_request.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
-          error_report.h patient_document.h record_origin.h
+          error_report.h patient_document.h record_origin.h lost_period.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h new_keys_request.h directory_excerpt.h front_desk.h number_request.h order_request.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
@@ -30,7 +30,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
-          hospital/hidden_records.h hospital/repeated_erasures.h
+          hospital/hidden_records.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
@@ -47,7 +47,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
-          hospital/hidden_records.cpp hospital/repeated_erasures.cpp
+          hospital/hidden_records.cpp hospital/repeated_erasures.cpp hospital/hospital_progress.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
 

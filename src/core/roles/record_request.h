@@ -196,6 +196,11 @@ struct AskRecordStatus {
 struct MakeCheckpoint {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
+// Has the node state a finished backup on SUP (core/sup/progress.h). Answered by Done once that is committed.
+struct StateBackup {
+  Bytes32 manifest{};  // its SHA-256
+  static auto fields(auto& self, auto visit) { return visit(self.manifest); }
+};
 struct EraseRecord {
   TransactionHash htxm{};
   Text<1, 256> reason;
@@ -340,7 +345,7 @@ struct RecordRequestKinds {
                    AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                    AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                    ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys>;
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

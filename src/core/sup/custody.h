@@ -10,6 +10,7 @@
 
 #include "core/sup/anchored_blocks.h"
 #include "core/sup/endings.h"
+#include "core/sup/progress.h"
 #include "core/sup/seating.h"
 #include "core/sup/settings.h"
 #include "core/sup/state_entries.h"
@@ -118,7 +119,7 @@ struct Admit {
 
 // CustodyWord is what a tx_custody can say.
 using CustodyWord = std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings,
-                                 RegisterTlsKey, SettingVote, EarlierBlocks>;
+                                 RegisterTlsKey, SettingVote, EarlierBlocks, Progress>;
 
 enum class RoundPhase : Byte { keys, deals, verdicts, receipts, over };
 constexpr bool is_known(RoundPhase phase) { return phase <= RoundPhase::over; }

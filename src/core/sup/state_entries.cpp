@@ -51,6 +51,8 @@ Bytes StateKey::admitted_today(const Identity& hospital) { return key(Table::adm
 Bytes StateKey::level(const Identity& member) { return key(Table::level, hashed(member)); }
 Bytes StateKey::endings(const Identity& hospital) { return key(Table::ending, hashed(hospital)); }
 Bytes StateKey::ending(const Identity& hospital, std::uint64_t number) { return key(Table::ending, hashed(hospital), number); }
+Bytes StateKey::progress(const Identity& hospital) { return key(Table::progress, hashed(hospital)); }
+Bytes StateKey::progress(const Identity& hospital, std::uint64_t number) { return key(Table::progress, hashed(hospital), number); }
 Bytes StateKey::expired(Time expires, const Bytes32& revocation) { return key(Table::expired, expires, revocation); }
 Bytes StateKey::tls_key(const Identity& hospital) { return key(Table::tls_key, hashed(hospital)); }
 Bytes StateKey::setting(Setting setting) { return key(Table::setting, Byte{0}, static_cast<Byte>(setting)); }

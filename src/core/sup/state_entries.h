@@ -135,6 +135,7 @@ enum class Table : Byte {
   expired = 22,
   setting = 23,
   anchored = 24,
+  progress = 25,
 };
 
 enum class Setting : Byte;
@@ -177,6 +178,9 @@ struct StateKey {
   static Bytes endings(const Identity& hospital);
   static Bytes ending(const Identity& hospital, std::uint64_t number);
   static Bytes tls_key(const Identity& hospital);
+  // The next keys are those of the number of a hospital's statements, and of each StatedProgress (progress.h).
+  static Bytes progress(const Identity& hospital);
+  static Bytes progress(const Identity& hospital, std::uint64_t number);
   // The next keys are those of a setting's value, of a member's SettingVote, and of an epoch's VoteRouting (settings.h).
   static Bytes setting(Setting setting);
   static Bytes setting_vote(Setting setting, const Identity& member);

@@ -11,9 +11,9 @@ template <class T>
 constexpr bool is_sent_by(Sender sender) {
   using enum Sender;
   using namespace roles;
-  if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
-                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskNumbers, AskConsole, OfferLicence,
-                         UpdateDirectory, AskIntake, AskOrders>) {
+  if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, StateBackup, ResetPinKey,
+                         AskRecordList, NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskNumbers, AskConsole,
+                         OfferLicence, UpdateDirectory, AskIntake, AskOrders>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,

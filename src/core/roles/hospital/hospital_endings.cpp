@@ -46,6 +46,7 @@ struct EndingRepeater {
   void operator()(const ProfessionSet& ending) const { restore_profession(step, ending); }
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const InvitationCancelled& ending) const { apply_cancellation(step, ending); }
+  void operator()(const CredentialEnded& ending) const { step.put(ended_credentials, ending.file, Byte{1}); }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
 
   // The choice was within the limit when it was made. The records may have moved to a new name since.

@@ -62,8 +62,14 @@ struct ErasuresRejected {
 
   static auto fields(auto& self, auto visit) { return visit(self.first, self.end); }
 };
+// A staff account, its passphrase or an access token was removed.
+struct CredentialEnded {
+  Bytes32 file{};  // the hash of its file's name and content
+
+  static auto fields(auto& self, auto visit) { return visit(self.file); }
+};
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired>;
+                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1
@@ -77,6 +83,8 @@ inline constexpr Table<Byte, JournalPosition> journal_position{hospital_table::j
 inline constexpr Table<std::uint64_t, Ending> queued_endings{hospital_table::queued_endings};  // until the journal has them
 // Has the patients whose agreement in the tables is one that was replaced after the backup. It gives no right.
 inline constexpr Table<Identity, Byte> ended_agreements{hospital_table::ended_agreements};
+// Has the credentials that ended after the backup, until their files are deleted.
+inline constexpr Table<Bytes32, Byte> ended_credentials{hospital_table::ended_credentials};
 
 [[nodiscard]] JournalPosition position_in_journal(const WriteSet& step);
 void set_restored(WriteSet& step, bool is_restored);

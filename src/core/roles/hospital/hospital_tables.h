@@ -82,6 +82,10 @@
   X(121, holders_by_expiry, backed_up)         \
   X(122, number_table_state, backed_up)        \
   X(123, refused_merges, backed_up)            \
+  X(126, own_progress, backed_up)              \
+  X(127, lost_periods, backed_up)              \
+  X(128, mirrored_files, backed_up)            \
+  X(129, ended_credentials, backed_up)         \
   X(130, journal_position, backed_up)          \
   X(131, queued_endings, backed_up)            \
   X(132, ended_agreements, backed_up)          \

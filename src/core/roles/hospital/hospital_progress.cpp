@@ -1,0 +1,79 @@
+#include "core/roles/hospital/hospital_progress.h"
+
+#include <algorithm>
+
+#include "core/roles/hospital/hospital_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+constexpr Table<Byte, LostPeriods> lost_periods_row{hospital_table::lost_periods};  // one, under 0
+constexpr Table<Byte, OwnProgress> progress_row{hospital_table::own_progress};  // one, under 0
+
+LostPeriod spanning_period(const LostPeriod& one, const LostPeriod& other) {
+  return {std::min(one.from, other.from), std::max(one.until, other.until), one.of == other.of ? one.of : std::nullopt};
+}
+
+}  // namespace
+
+LostPeriods lost_periods_of(const WriteSet& step) { return step.get(lost_periods_row, Byte{0}).value_or(LostPeriods{}); }
+
+void add_lost_period(WriteSet& step, LostPeriod period) {
+  const LostPeriods before = lost_periods_of(step);
+  std::vector<LostPeriod> all;
+  for (const LostPeriod& one : before.items) {
+    if (one.of == period.of && one.from <= period.until && period.from <= one.until) {
+      period = spanning_period(one, period);
+    } else {
+      all.push_back(one);
+    }
+  }
+  all.push_back(std::move(period));
+  std::ranges::stable_sort(all, {}, &LostPeriod::from);
+  if (all.size() > most_lost_periods) {
+    all[1] = spanning_period(all[0], all[1]);
+    all.erase(all.begin());
+  }
+  if (all != before.items) step.put(lost_periods_row, Byte{0}, LostPeriods{std::move(all)});
+}
+
+OwnProgress own_progress(const WriteSet& step) { return step.get(progress_row, Byte{0}).value_or(OwnProgress{}); }
+
+void begin_statement(WriteSet& step, const sup::Progress& statement) {
+  step.put(progress_row, Byte{0}, OwnProgress{statement.number, statement, true, own_progress(step).doubted});
+}
+
+bool note_restored_state(WriteSet& step, const LostPeriod& period, bool has_whole_journal) {
+  OwnProgress own = own_progress(step);
+  own.doubted = spanning_period(period, own.doubted.value_or(period));
+  step.put(progress_row, Byte{0}, own);
+  if (has_whole_journal && own.newest && !own.newest->is_behind) return false;
+  add_lost_period(step, period);
+  return true;
+}
+
+ProgressVerdict compare_progress(WriteSet& step, const TrieDraft& sup, const Identity& self, Time last_run, Time now) {
+  OwnProgress own = own_progress(step);
+  const std::uint64_t count = sup::progress_count(sup, self);
+  const bool is_stated =
+      own.newest && own.newest->number < count && sup::progress_at(sup, self, own.newest->number)->progress == own.newest;
+  ProgressVerdict verdict{.is_newest = is_stated && own.newest->number + 1 == count};
+  if (count <= own.known) return verdict;
+  if (std::exchange(own.is_pending, false) && is_stated) {
+    ++own.known;
+    // A statement that came with the backup says nothing about those that the lost node made after it.
+    if (own.doubted && own.doubted->until <= own.newest->time) own.doubted.reset();
+  }
+  if (count > own.known) {
+    verdict.is_older_disk = !own.doubted;
+    const Time foreign = sup::progress_at(sup, self, own.known)->committed;
+    if (!own.doubted) own.doubted = LostPeriod{std::min({own.newest ? own.newest->time : last_run, foreign, now}), now};
+    verdict.lost = own.doubted;
+    add_lost_period(step, *own.doubted);
+    own.known = count;
+  }
+  step.put(progress_row, Byte{0}, own);
+  return verdict;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,41 @@
+// Compares a hospital's tables with its statements on SUP, and keeps the periods that it may have lost (docs/protocol.md §16,
+// "Progress"). A statement is in the tables before it is sent, so one that they lack shows that the hospital had got further.
+#pragma once
+
+#include "core/roles/lost_period.h"
+#include "core/roles/tables.h"
+#include "core/sup/progress.h"
+
+namespace caduceus::roles {
+
+[[nodiscard]] LostPeriods lost_periods_of(const WriteSet& step);
+// Joins periods that overlap. If there are too many, the two oldest become one, so no lost moment is ever left out.
+void add_lost_period(WriteSet& step, LostPeriod period);
+
+struct OwnProgress {
+  std::uint64_t known = 0;  // so many of SUP's statements have been compared
+  std::optional<sup::Progress> newest{};  // that these tables have made
+  bool is_pending = false;  // SUP may still take `newest`
+  // What a restore or an older disk may lack. It is kept until SUP has a statement of these tables.
+  std::optional<LostPeriod> doubted{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.known, self.newest, self.is_pending, self.doubted); }
+};
+[[nodiscard]] OwnProgress own_progress(const WriteSet& step);
+
+// Makes the statement the pending one. REQUIRES: SUP can no longer take the one before.
+void begin_statement(WriteSet& step, const sup::Progress& statement);
+
+// Notes that the tables were restored at `period.until` to their state at `period.from`. Returns whether that period is lost
+// whatever SUP shows: no whole journal was replayed, or it ends in an outage, or SUP could not have recorded one.
+bool note_restored_state(WriteSet& step, const LostPeriod& period, bool has_whole_journal);
+
+struct ProgressVerdict {
+  bool is_newest = false;  // SUP's newest statement is OwnProgress::newest
+  std::optional<LostPeriod> lost{};  // has been added
+  bool is_older_disk = false;  // no restore explains that
+};
+// `last_run` is when tables that have made no statement were last in use.
+[[nodiscard]] ProgressVerdict compare_progress(WriteSet& step, const TrieDraft& sup, const Identity& self, Time last_run, Time now);
+
+}  // namespace caduceus::roles
