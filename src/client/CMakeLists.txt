@@ -22,11 +22,11 @@ caduceus_library(member_client
 
 caduceus_library(network_client
   HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
-          network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
+          network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h network/successions.h
   SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
           network/med_places.cpp network/med_places_singly.cpp
           network/network_file.cpp
-          network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
+          network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp network/successions.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
 caduceus_library(directory_client
@@ -98,7 +98,7 @@ caduceus_library(hospital_client
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
-          hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
+          hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
@@ -111,7 +111,7 @@ caduceus_library(hospital_client
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/portal_note.cpp
           hospital/order_client.cpp hospital/order_commands.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp
-          hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
+          hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation scan_client directory_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 

@@ -69,6 +69,8 @@ void add_threshold(const Corpus& corpus) {
   int number = 0;
   for (const auto& moment : hand_over.moments) corpus.add_value("custody_word", moment.word, "valid_" + std::to_string(++number));
   corpus.add_value("custody_word", sup::CustodyWord(sup::AnnounceLevel{}), "valid_level");
+  const sup::Succession succession{{Role::hospital, {"h4"}, 1}, {Role::hospital, {"h1"}, 1}};
+  corpus.add_value("custody_word", sup::CustodyWord(sup::SuccessionVote{succession}), "valid_succession");
   corpus.add_value("custody_word", sup::CustodyWord(sup::SettingVote{}), "valid_setting");
   corpus.add_value("custody_word", sup::CustodyWord(sup::EarlierBlocks{{0, 5, {std::vector<Bytes32>(2)}}}), "valid_earlier_blocks");
   corpus.add_value("custody_word", sup::CustodyWord(sup::RegisterTlsKey{{1}}), "valid_tls_key");

@@ -38,7 +38,7 @@ inline std::pair<Initiator, Responder> agree(SupWorld& world, const SupWorld::Me
 // Commits a hospital's oldest queued endings, and has its tables read the whole journal.
 inline void journal_endings(roles::WriteSet& step, TrieDraft& sup, const G1& ppub, const SigningKey& hospital, Time now, Rng& rng) {
   const roles::EndingsJournal journal(ppub, hospital, SecretKey(Bytes32{1}));
-  if (const auto entries = journal.next_entries(step, rng)) CHECK(sup::append_endings(sup, hospital.identity, *entries).has_value());
+  if (const auto entries = journal.next_entries(step, rng)) CHECK(sup::append_endings(sup, hospital.identity, *entries, {}).has_value());
   CHECK(journal.replay(step, sup, SIZE_MAX, now, rng).is_all);
 }
 

@@ -3,6 +3,7 @@
 #include <future>
 
 #include "client/doctor/older_hospital_client.h"
+#include "client/network/successions.h"
 #include "core/roles/doctor/catalogue_refresh.h"
 #include "core/roles/doctor/doctor_cases.h"
 
@@ -208,15 +209,20 @@ class CatalogueLister {
   bool must_pause_ = false;
 };
 
+// What a hospital said after a break-in must not reach the successor's records, so its rows are not merged, and its grants end.
 Result<void> note_successors(DoctorSession& session, std::span<roles::agent::Right> rights) {
-  const CommitteeChain committees = session.chains().committees();
+  Successions successions(session.chains().committees());
+  const auto has_gone = [&](const roles::agent::Right& one) { return successions.find(one.key.hospital) != nullptr; };
+  if (std::ranges::none_of(rights, has_gone) || !successions.read_decisions(session.chains().sup())) return {};
   roles::WriteSet step = session.step();
   for (roles::agent::Right& right : rights) {
-    std::optional<Identity> last;
-    for (const SeatChange* gone = committees.departure_of(right.key.hospital); gone != nullptr && gone->successor;
-         gone = committees.departure_of(*gone->successor))
-      last = gone->successor;
+    const std::vector<Identity> successors = successions.successors_of(right.key.hospital);
+    if (successors.empty()) continue;
+    const auto last = successions.find(right.key.hospital)->decision ? std::nullopt : std::optional(successors.back());
     if (std::exchange(right.successor, last) != last) roles::agent::put_right(step, right);
+    if (last || right.kind != roles::agent::RightKind::grant) continue;
+    roles::agent::end_right(step, right.key);
+    right.has_ended = true;
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }
@@ -249,6 +255,7 @@ std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles:
 Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights, const ListingOptions& options) {
   std::erase_if(rights, [now = session.now()](const roles::agent::Right& one) { return !one.is_in_force(now); });
   if (!rights.empty()) TRY_VOID(note_successors(session, rights));
+  std::erase_if(rights, [](const roles::agent::Right& one) { return one.has_ended; });
   return CatalogueLister(session, options).list(std::move(rights));
 }
 

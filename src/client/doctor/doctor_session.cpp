@@ -4,6 +4,7 @@
 
 #include "client/doctor/readable_records.h"
 #include "client/doctor/referrals.h"
+#include "client/network/successions.h"
 #include "client/words/refusals.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -85,13 +86,15 @@ Result<Identity> DoctorSession::hospital_named(const std::string& name) {
 
 Checked<void> DoctorSession::check_record(const Bytes32& record, const Identity& keeper, const RecordTerms& on_chain) {
   if (on_chain.hospital == keeper) return roles::check_record(record, keeper, on_chain);
-  static_cast<void>(chains_.sup().client().catch_up());
-  const CommitteeChain committees = chains_.committees();
-  for (const SeatChange* gone = committees.departure_of(on_chain.hospital); gone != nullptr && gone->successor;
-       gone = committees.departure_of(*gone->successor)) {
-    if (gone->successor == keeper) return roles::check_record(record, on_chain.hospital, on_chain);
+  std::vector<Identity>& successors = successors_[on_chain.hospital];
+  if (std::ranges::count(successors, keeper) == 0) {
+    static_cast<void>(chains_.sup().client().catch_up());
+    Successions successions(chains_.committees());
+    static_cast<void>(successions.read_decisions(chains_.sup()));
+    successors = successions.successors_of(on_chain.hospital);
   }
-  return reject(Reject::record_hash);
+  return std::ranges::count(successors, keeper) > 0 ? roles::check_record(record, on_chain.hospital, on_chain)
+                                                    : reject(Reject::record_hash);
 }
 
 Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {

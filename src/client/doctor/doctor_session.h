@@ -99,6 +99,7 @@ class DoctorSession final : public Session {
   SecretKey copies_key_;
   RecordsClient hospitals_;
   std::map<Identity, MemberAccount> accounts_;  // that were used since the session began
+  std::map<Identity, std::vector<Identity>> successors_;  // of the hospitals whose records came from another one
   SystemRandom random_;
   std::deque<SignedLicence> licences_;
   std::deque<roles::DoctorSelf> selves_;  // one for each licence

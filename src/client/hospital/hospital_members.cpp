@@ -7,8 +7,10 @@
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
+#include "client/hospital/succession_vote.h"
 #include "client/network/consensus_keys.h"
 #include "client/network/custody_reader.h"
+#include "client/network/successions.h"
 #include "client/operation/operation.h"
 #include "core/sup/custody.h"
 #include "core/sup/levels.h"
@@ -50,11 +52,15 @@ struct AdmitInput {
 };
 struct ExpelInput {
   std::string hospital;
+  std::string successor;
+  std::optional<std::uint64_t> trusted;
   bool withdraws = false;
 
   void declare(const Command& command) {
     command.add_option("--hospital", hospital, "The member to expel, for example because its keys were stolen").required();
-    command.add_flag("--withdraw", withdraws, "Withdraw this hospital's vote");
+    Option keeper = command.add_option("--successor", successor, "The member that takes over its records; it can also be named later");
+    keeper.needs(command.add_option("--trusted-height", trusted, "The last block of SUP from before the break-in").needs(keeper));
+    command.add_flag("--withdraw", withdraws, "Withdraw this hospital's vote").excludes(keeper);
   }
 };
 struct RotateInput {
@@ -133,13 +139,16 @@ std::string in_words(const Desk& desk, const sup::Motion& motion, std::size_t ne
                   {name, ShownValue(names_of(motion.approvers)).text(), std::to_string(needed)});
 }
 
-void add_changes(const Desk& desk, const CommitteeChain& committees, Reported<ConsortiumMembers>& report) {
+void add_changes(const Desk& desk, const CommitteeChain& committees, const Successions& successions,
+                 Reported<ConsortiumMembers>& report) {
   constexpr std::array said{Phrase::seat_joined, Phrase::seat_rotated, Phrase::seat_left, Phrase::seat_expelled};
   for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
     const Closing& closing = committees.at(epoch).began->closing;
     const SeatChange& change = closing.change;
     const std::string successor = change.successor ? change.successor->name.value : "";
-    const std::string sentence = desk.say(said.at(static_cast<std::size_t>(change.action)), {change.hospital.name.value, successor});
+    std::string sentence = desk.say(said.at(static_cast<std::size_t>(change.action)), {change.hospital.name.value, successor});
+    if (const auto decision = change.unseats() ? successions.find(change.hospital)->decision : std::nullopt)
+      sentence += " " + succession_in_words(desk, *decision);
     report.output.changes.push_back({epoch, change.action, change.hospital.name.value, closing.time, closing.height.value(), sentence});
     report.say(to_text(closing.time) + "  " + sentence);
   }
@@ -235,7 +244,9 @@ Result<Reported<ConsortiumMembers>> members(Desk& desk, const MembersInput& inpu
   report.say(desk.say(Phrase::protocol_level), level);
   if (level < sup::newest_level) report.say(desk.say(Phrase::level_waits, {std::to_string(sup::newest_level)}));
   add_own_seat(desk, committees, report);
-  add_changes(desk, committees, report);
+  Successions successions(committees);
+  TRY_VOID(successions.read_decisions(desk.sup()));
+  add_changes(desk, committees, successions, report);
   for (const sup::Motion& one : motions) {
     const std::string sentence = in_words(desk, one, needed);
     output.motions.push_back({one.change.action, one.change.hospital.name.value, names_of(one.approvers), sentence});
@@ -332,8 +343,21 @@ Result<Reported<MemberVote>> admit(Desk& desk, const AdmitInput& input) {
 
 Result<Reported<MemberVote>> expel(Desk& desk, const ExpelInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
-  TRY(const Identity hospital, member_named(desk, committees, input.hospital));
-  return approve(desk, committees, {SeatAction::expel, hospital}, input.withdraws);
+  const auto named = hospital_by_name(desk.genesis(), trimmed_id(input.hospital));
+  // A thief can make the hospital leave, and the search for the last trusted block must not delay an expulsion.
+  const bool has_gone = input.trusted && named && committees.departure_of(*named) != nullptr;
+  TRY(const Identity hospital, has_gone ? *named : member_named(desk, committees, input.hospital));
+  std::optional<sup::Succession> wanted;
+  if (input.trusted) {
+    TRY(wanted, proposed_succession(desk, committees, hospital, input.successor, Height(*input.trusted)));
+  }
+  Reported report(MemberVote{hospital.name.value, {}, committees.newest().committee->quorum(), true});
+  if (!has_gone) {
+    TRY(report, approve(desk, committees, {SeatAction::expel, hospital}, input.withdraws));
+  }
+  if (input.withdraws) TRY_VOID(withdraw_succession_vote(desk, committees, hospital));
+  if (wanted) TRY_VOID(vote_for_succession(desk, *wanted, report));
+  return report;
 }
 
 struct MemberKeyRotation {

@@ -16,7 +16,7 @@ namespace caduceus {
 // Has the hospital's word for a change committed, or that it takes its approval back. Errors: it lacks a seat or the key of
 // that; SUP refuses.
 [[nodiscard]] Result<void> say_on_sup(Desk& desk, const CommitteeChain& committees, const SeatChange& change, bool withdraws = false);
-// Has the hospital's node commit an AdmitHospital or a SettingVote, and returns the height of its block. Errors: as
+// Has the hospital's node commit an AdmitHospital or a vote, and returns the height of its block. Errors: as
 // say_on_sup(); the node does not run.
 [[nodiscard]] Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const roles::IssuerRequest& word);
 // Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
@@ -30,12 +30,22 @@ struct MemberApplication {
 // Writes the hospital's application, which stays the same while its key and addresses do.
 [[nodiscard]] Result<Reported<MemberApplication>> apply_for_seat(Desk& desk, const std::filesystem::path& out);
 
+struct SuccessionTally {
+  std::string successor;
+  std::uint64_t trusted_height = 0;
+  Time trusted_time;
+  std::vector<std::string> approvers;
+  bool done = false;
+  CADUCEUS_KEYS(SuccessionTally, successor, trusted_height, trusted_time, approvers, done);
+};
+
 struct MemberVote {
   std::string hospital;
   std::vector<std::string> approvers;
   std::uint64_t quorum = 0;
   bool done = false;
-  CADUCEUS_KEYS(MemberVote, hospital, approvers, quorum, done);
+  Omittable<SuccessionTally> succession{};
+  CADUCEUS_KEYS(MemberVote, hospital, approvers, quorum, done, succession);
 };
 
 // Gives a member's word that the holders may issue keys to a new hospital (docs/protocol.md §12, "Admissions").

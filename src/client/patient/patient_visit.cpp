@@ -1,6 +1,7 @@
 // caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
 // that invites her, and the successor of one that has gone.
 #include "client/consortium/enrolling.h"
+#include "client/network/successions.h"
 #include "client/patient/access_logs.h"
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/desk_code.h"
@@ -13,6 +14,7 @@
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
 #include "core/roles/patient/emergency_scan.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
@@ -60,11 +62,25 @@ Result<T> agree(Wallet& wallet, const Identity& hospital, RecordRequest request)
 }
 
 // Returns the member that has what this hospital had. For one that went without a successor, any member does.
-Identity heir_of(const CommitteeChain& committees, Identity hospital) {
-  while (const SeatChange* const gone = committees.departure_of(hospital)) {
+Identity heir_of(const WriteSet& step, const CommitteeChain& committees, Identity hospital) {
+  while (const auto gone = step.get(pat::departures, hospital))
     hospital = gone->successor.value_or(committees.newest().seats.front().hospital);
-  }
   return hospital;
+}
+
+// The quorum may name a successor long after the departure, which is then followed again.
+Result<void> note_departure(Wallet& wallet, const DepartedHospital& gone, std::vector<std::string>& troubles) {
+  const auto known = wallet.step().get(pat::departures, gone.hospital);
+  if (known && (!gone.decision || known->successor == gone.successor)) return {};
+  // The successor gives the records other tokens. They follow even if SUP cannot be read: care comes first.
+  const auto scanned = pat::visit_at(wallet.step(), gone.hospital) ? scan_emergencies(wallet) : Result<void>();
+  if (!scanned) troubles.push_back(wallet.say(scanned.error()));
+  TRY(const Card card, wallet.card());
+  WriteSet step = wallet.step();
+  const bool had_mail = card.relay == gone.hospital || (known && known->had_mail && !known->is_followed);
+  step.put(pat::departures, gone.hospital, pat::Departure{gone.successor, had_mail, false});
+  if (gone.decision) pat::note_all_lost(step, gone.hospital);
+  return wallet.commit(step);
 }
 
 Result<void> follow(Wallet& wallet, const Identity& gone, pat::Departure departure, const Identity& heir) {
@@ -195,23 +211,13 @@ Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, c
 Result<void> follow_departures(Wallet& wallet, std::vector<std::string>& troubles) {
   wallet.chains().look_for_epochs();
   const CommitteeChain committees = wallet.chains().committees();
-  std::vector<Identity> gone;
-  for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
-    const SeatChange& change = committees.at(epoch).began->closing.change;
-    if (!change.unseats()) continue;
-    gone.push_back(change.hospital);
-    if (wallet.step().get(pat::departures, change.hospital)) continue;
-    // The successor gives the records other tokens. They follow even if SUP cannot be read: care comes first.
-    const auto scanned = pat::visit_at(wallet.step(), change.hospital) ? scan_emergencies(wallet) : Result<void>();
-    if (!scanned) troubles.push_back(wallet.say(scanned.error()));
-    roles::WriteSet noted = wallet.step();
-    TRY(const roles::Card card, wallet.card());
-    noted.put(pat::departures, change.hospital, pat::Departure{change.successor, card.relay == change.hospital, false});
-    TRY_VOID(wallet.commit(noted));
-  }
-  for (const Identity& hospital : gone) {
-    const pat::Departure departure = *wallet.step().get(pat::departures, hospital);
-    const auto done = departure.is_followed ? Result<void>() : follow(wallet, hospital, departure, heir_of(committees, hospital));
+  Successions successions(committees);
+  if (const auto read = successions.read_decisions(wallet.chains().sup()); !read) troubles.push_back(wallet.say(read.error()));
+  for (const DepartedHospital& gone : successions.all()) TRY_VOID(note_departure(wallet, gone, troubles));
+  for (const DepartedHospital& gone : successions.all()) {
+    const pat::Departure departure = *wallet.step().get(pat::departures, gone.hospital);
+    if (departure.is_followed) continue;
+    const auto done = follow(wallet, gone.hospital, departure, heir_of(wallet.step(), committees, gone.hospital));
     if (!done) troubles.push_back(wallet.say(done.error()));
   }
   return {};

@@ -13,6 +13,7 @@
 #include "core/crypto/hash.h"
 #include "core/sup/genesis.h"
 #include "core/sup/settings.h"
+#include "core/sup/succession.h"
 #include "core/threshold/issuing.h"
 
 namespace caduceus {
@@ -105,8 +106,8 @@ struct AdmitHospital {
   static auto fields(auto& self, auto visit) { return visit(self.hospital, self.seal); }
 };
 
-// IssuerRequest is the message of an AskIssuer. A SettingVote is passed on and answered as an AdmitHospital is.
-using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart, AdmitHospital, sup::SettingVote>;
+// IssuerRequest is the message of an AskIssuer. A vote is passed on and answered as an AdmitHospital is.
+using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart, AdmitHospital, sup::SettingVote, sup::SuccessionVote>;
 
 // Returns the admission that the front has committed for this request. `account` is a patient's on MED, and else the front.
 [[nodiscard]] threshold::Admission admission_of(const RegistrationRequest& request, const Identity& account);

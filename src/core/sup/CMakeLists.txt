@@ -1,10 +1,10 @@
 caduceus_library(sup
   HEADERS anchoring.h block_tree.h catching_up.h custody.h genesis.h ledger.h mempool.h message.h observations.h pacemaker.h query.h
-          quorum.h replica.h rules.h seating.h state.h state_entries.h sup_ledger.h transition.h verifier.h
+          quorum.h replica.h rules.h seating.h state.h state_entries.h succession.h sup_ledger.h transition.h verifier.h
           clock_guard.h emergency_range.h endings.h progress.h levels.h resumption.h tls_keys.h dealing_cache.h settings.h vote_routing.h fetched_dealing.h
           anchored_blocks.h
   SOURCES anchoring.cpp block_tree.cpp catching_up.cpp custody.cpp genesis.cpp mempool.cpp message.cpp observations.cpp query.cpp quorum.cpp
-          replica.cpp replica_certificates.cpp rules.cpp seating.cpp state.cpp state_entries.cpp sup_ledger.cpp transition.cpp verifier.cpp
+          replica.cpp replica_certificates.cpp rules.cpp seating.cpp state.cpp state_entries.cpp succession.cpp sup_ledger.cpp transition.cpp verifier.cpp
           clock_guard.cpp emergency_range.cpp endings.cpp progress.cpp levels.cpp replica_resumption.cpp tls_keys.cpp settings.cpp vote_routing.cpp
           fetched_dealing.cpp anchored_blocks.cpp
   USES chain threshold)

@@ -364,10 +364,11 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   if (is_authority) return apply_authority_word(state, rules, word, now);
   if (const auto* admission = std::get_if<Admit>(&word)) return admit(state, seated, terms.hospital, *admission, now);
   if (const auto* level = std::get_if<AnnounceLevel>(&word)) return announce(state, seated, terms.hospital, *level);
-  if (const auto* endings = std::get_if<AppendEndings>(&word)) return append_endings(state, terms.hospital, *endings);
+  if (const auto* endings = std::get_if<AppendEndings>(&word)) return append_endings(state, terms.hospital, *endings, now);
   if (const auto* progress = std::get_if<Progress>(&word)) return append_progress(state, terms.hospital, *progress, now);
   if (const auto* key = std::get_if<RegisterTlsKey>(&word)) return register_tls_key(state, terms.hospital, *key);
   if (const auto* vote = std::get_if<SettingVote>(&word)) return vote_on_setting(state, seated, terms.hospital, *vote, now);
+  if (const auto* vote = std::get_if<SuccessionVote>(&word)) return vote_on_succession(state, seated, terms.hospital, *vote, now);
   if (const auto* earlier = std::get_if<EarlierBlocks>(&word)) return vote_on_earlier_blocks(state, seated, *seat, *earlier);
   Dealing dealing(state, rules, now);
   if (const auto* join = std::get_if<JoinRound>(&word)) return dealing.join(terms.hospital, *join);

@@ -14,6 +14,7 @@
 #include "core/sup/seating.h"
 #include "core/sup/settings.h"
 #include "core/sup/state_entries.h"
+#include "core/sup/succession.h"
 #include "core/sup/tls_keys.h"
 #include "core/threshold/dealing.h"
 #include "core/threshold/shared_secret.h"
@@ -119,7 +120,7 @@ struct Admit {
 
 // CustodyWord is what a tx_custody can say.
 using CustodyWord = std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings,
-                                 RegisterTlsKey, SettingVote, EarlierBlocks, Progress>;
+                                 RegisterTlsKey, SettingVote, EarlierBlocks, Progress, SuccessionVote>;
 
 enum class RoundPhase : Byte { keys, deals, verdicts, receipts, over };
 constexpr bool is_known(RoundPhase phase) { return phase <= RoundPhase::over; }

@@ -17,6 +17,6 @@ struct AppendEndings {
 };
 
 // Appends to a member's own journal, whose entries count from 0. Errors: Reject::level_missing.
-[[nodiscard]] Checked<void> append_endings(TrieDraft& state, const Identity& member, const AppendEndings& word);
+[[nodiscard]] Checked<void> append_endings(TrieDraft& state, const Identity& member, const AppendEndings& word, Time now);
 
 }  // namespace caduceus::sup

@@ -16,6 +16,7 @@ constexpr Level locks_level = 3;  // keyslots of version 4, and the lookup of pa
 constexpr Level settings_level = 3;  // settings.h
 constexpr Level accumulator_level = 4;  // anchored_blocks.h
 constexpr Level progress_level = 4;  // progress.h
+constexpr Level succession_level = 4;  // succession.h
 // This program announces the highest level of which it has a rule. Level 3 is released and frozen. New rules belong to
 // level 4.
 constexpr Level newest_level = accumulator_level;

@@ -42,6 +42,13 @@ Bytes StateKey::sblock(Height height) { return key(Table::sblock, height); }
 Bytes StateKey::change_into(EpochNumber epoch) { return key(Table::change, epoch); }
 Bytes StateKey::approvals(const Identity& member) { return key(Table::approvals, hashed(member)); }
 Bytes StateKey::departure(const Identity& hospital) { return key(Table::departure, hashed(hospital)); }
+Bytes StateKey::succession(const Identity& hospital) { return key(Table::succession, Byte{0}, hashed(hospital)); }
+Bytes StateKey::succession_vote(const Identity& hospital, const Identity& member) {
+  return key(Table::succession, Byte{1}, keccak256(encode(std::pair(hospital, member))));
+}
+Bytes StateKey::ending_time(const Identity& hospital, std::uint64_t number) {
+  return key(Table::succession, Byte{2}, hashed(hospital), number);
+}
 Bytes StateKey::custody() { return key(Table::custody, Byte{0}); }
 Bytes StateKey::custody_round() { return key(Table::custody, Byte{1}); }
 Bytes StateKey::phase_end() { return key(Table::custody, Byte{2}); }

@@ -136,6 +136,7 @@ enum class Table : Byte {
   setting = 23,
   anchored = 24,
   progress = 25,
+  succession = 26,
 };
 
 enum class Setting : Byte;
@@ -161,6 +162,9 @@ struct StateKey {
   static Bytes approvals(const Identity& member);
   // Makes the key of the SeatChange by which a hospital left, or was expelled.
   static Bytes departure(const Identity& hospital);
+  // The next keys are those of a hospital's Succession, and of a member's SuccessionVote (succession.h).
+  static Bytes succession(const Identity& hospital);
+  static Bytes succession_vote(const Identity& hospital, const Identity& member);
   // The next keys are those of the records of custody.h.
   static Bytes custody();
   static Bytes custody_round();
@@ -177,6 +181,7 @@ struct StateKey {
   // The next keys are those of the length of a hospital's journal of endings, and of its entries (endings.h).
   static Bytes endings(const Identity& hospital);
   static Bytes ending(const Identity& hospital, std::uint64_t number);
+  static Bytes ending_time(const Identity& hospital, std::uint64_t number);
   static Bytes tls_key(const Identity& hospital);
   // The next keys are those of the number of a hospital's statements, and of each StatedProgress (progress.h).
   static Bytes progress(const Identity& hospital);

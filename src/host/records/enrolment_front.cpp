@@ -228,6 +228,7 @@ void EnrolmentFront::on(RecordCall call, roles::AskIssuer request) {
         if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
         if (const auto* const word = std::get_if<roles::AdmitHospital>(&*asked)) return on(call, *word);
         if (const auto* const vote = std::get_if<sup::SettingVote>(&*asked)) return speak_for(call, *vote);
+        if (const auto* const vote = std::get_if<sup::SuccessionVote>(&*asked)) return speak_for(call, *vote);
         on(call, std::get<roles::KeepToken>(*asked));
       });
 }

@@ -1,5 +1,6 @@
 #include "core/roles/patient/lost_records.h"
 
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 
@@ -73,6 +74,13 @@ bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& ask
   cursor.after.reset();
   step.put(hospital_cursors, hospital, cursor);
   return true;
+}
+
+void note_all_lost(WriteSet& step, const Identity& hospital) {
+  for (const HeldRecord& record : records_kept_at(step, hospital)) {
+    if (!is_desk_notice(record.notice.terms.doctor) && !step.get(record_losses, record.name()))
+      step.put(record_losses, record.name(), RecordLoss{});
+  }
 }
 
 void match_resent(WriteSet& step, const Identity& hospital, Time now) {

@@ -17,6 +17,8 @@ inline constexpr Table<RecordName, RecordLoss> record_losses{patient_table::reco
 [[nodiscard]] AskHistory overlapping_ask(const WriteSet& step, const Identity& hospital);
 // Notes which of the wallet's records a page lacks. Returns true, and resets the cursor, if earlier ones may be lost too.
 [[nodiscard]] bool note_losses(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page);
+// After a break-in, each record of that hospital counts as lost until its successor gives it a new number.
+void note_all_lost(WriteSet& step, const Identity& hospital);
 // Finds the lost records that were sent again, and passes their exclusions on.
 void match_resent(WriteSet& step, const Identity& hospital, Time now);
 

@@ -73,7 +73,8 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   if (record.notice.terms.hospital != from) record.keeper.value = from;
   if (moved) {
     record.on_med = moved->on_med;
-    if (!record.erased) record.erased = moved->erased;
+    // A successor that has the record overrules the receipt, which a thief may have signed.
+    if (!record.erased && moved->name().hospital == from) record.erased = moved->erased;
   }
   step.put(held_records, name, record);
   scan_for_record(step, from, htxm, moved || erased);
@@ -88,7 +89,7 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
     step.put(early_receipts, std::pair(hospital.identity, receipt.htxm), receipt);
     return {};
   }
-  if (name->hospital != hospital.identity) return reject(Reject::letter_parties);
+  if (!keeps_records_of(step, hospital.identity, name->hospital)) return reject(Reject::letter_parties);
   TRY(HeldRecord record, record_at(step, *name));
   record.erased = receipt;
   // The wallet's copy of a doctor's record is the patient's to keep. A withdrawn upload is not wanted anywhere.
