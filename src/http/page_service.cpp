@@ -164,6 +164,7 @@ Language PageService::language_of(const HttpRequest& request) const { return ask
 tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& request) {
   const Language language = language_of(request);
   const auto refused = [&](unsigned status, Phrase phrase, std::initializer_list<std::string> with = {}) {
+    if (request.path == "/api/v1/files") report_refusal("upload");
     return tl::unexpected(secured(problem(status, say(language, phrase, with))));
   };
   const std::string_view path = request.path;
@@ -183,9 +184,15 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
   return settings_.most_file;
 }
 
+void PageService::report_refusal(const std::string& action) {
+  if (!settings_.on_refused) return;
+  static_cast<void>(work_.add(SessionWork::Needs::folder, [this, action](const Result<void>& /*taken*/) { settings_.on_refused(action); }));
+}
+
 HttpResponse PageService::refuse(const HttpRequest& request, unsigned status) {
+  const bool is_file = request.path == "/api/v1/files";
+  if (is_file) report_refusal("upload");
   const auto detail = [&] {
-    const bool is_file = request.path == "/api/v1/files";
     switch (status) {
       case 413: return say(language_of(request), Phrase::page_too_long, {std::to_string(is_file ? settings_.most_file : most_input)});
       case 431: return say(language_of(request), Phrase::page_header_too_long);
@@ -272,7 +279,10 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   const auto filled = fill_input(command, request.body, language, files_);
   wipe(request.body.data(), request.body.size());  // which may hold a PIN
   const LeastRole needed = role_needed(operation.least_role, command.description());
-  if (!filled && !settings_.allows(needed)) return answer(problem(403, say(language, Phrase::staff_role_forbids)));
+  if (!filled && !settings_.allows(needed)) {
+    report_refusal(found->command.description().name);
+    return answer(problem(403, say(language, Phrase::staff_role_forbids)));
+  }
   if (!filled) return answer(problem(400, filled.error().message));
 
   auto job = [this, language, command, run, answer, needed, is_change = operation.is_change](const Result<void>& taken) {

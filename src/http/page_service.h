@@ -85,7 +85,8 @@ struct PageSettings {
   std::function<bool(LeastRole)> allows = [](LeastRole /*least*/) { return true; };
   std::uint64_t most_file = 1U << 30U;  // bytes of one upload
   std::size_t most_uploads = SIZE_MAX;  // that are kept at a time
-  // Both are called on threads that work.
+  // These are called on threads that work.
+  std::function<void(const std::string& action)> on_refused;  // an upload, or a forbidden call whose input is invalid
   std::function<void(const Result<Report>&)> on_round;
   std::function<void(const std::string&)> on_progress;
 };
@@ -156,6 +157,7 @@ class PageService final : public HttpService {
   [[nodiscard]] HttpResponse answer_at_once(const HttpRequest& request) const;
   [[nodiscard]] HttpResponse describe_session() const;
   void send_content(const HttpRequest& request, const Answer& answer);
+  void report_refusal(const std::string& action);
   void run_operation(HttpRequest& request, const Answer& answer);
   void do_round(const Result<void>& taken);
   [[nodiscard]] Language language_of(const HttpRequest& request) const;

@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { Agent, resourcesOf } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 import { loseInRestore, untilPublished, writeNote } from './notes.mjs';
 
@@ -70,6 +71,7 @@ async function checkOldCardUntilNewOne(before, renewed) {
   assert.match(JSON.stringify(opened.entries), /Letter/);
   assert.doesNotMatch(JSON.stringify(opened), /Addiction|Knee/);
   assert.match(JSON.stringify(opened.hospitals.find((one) => one.hospital === 'h2')), /earlier keys/);
+  assert.match(JSON.stringify((await net.of('dr-garcia', 'doctor', 'summary', '--case', opened.case)).patient), /Dan Reyes.*1949-12-01/);
   await assert.rejects(open('dr-garcia', before.card), /card_cancelled/);
   const found = JSON.stringify(await emergency('dr-garcia', 'find', ...byName, '--reason', '1'));
   assert.deepEqual([found.includes(renewed), found.includes(before.identity)], [true, false]);
@@ -81,6 +83,10 @@ async function checkDoctors(renewed) {
   assert.equal((await writeNote(net, 'dr-lee', 'dan', 'Letter')).before, true);
   const { patients } = await net.of('h1', 'hospital', 'patients');
   assert.equal(patients.filter((one) => one.known_as === 'Dan Reyes').length, 1);
+  const agent = await Agent.start(net, 'dr-lee', net.port + 47);
+  const { body } = await agent.must(200, 'Patient?name=Dan', { token: await agent.token('viewer', 'read') });
+  assert.equal(resourcesOf(body, 'Patient').length, 1);
+  await agent.stop();
 }
 
 async function lostPhone() {

@@ -66,8 +66,7 @@ async function callOperation(session, role, { operationId: name, requestBody, 'x
   const input = special[name] ?? sampleOf(requestBody.content['application/json'].schema, upload.file ?? 'text');
   const { status, detail } = await session.call(name, input);
   assert.ok((isAllowed(role, name) ? [200, 409] : [403]).includes(status), `${role}, ${name}: ${status} ${detail}`);
-  // A request that names no uploaded file is refused before it is an operation.
-  return { name, status, mustBeLogged: status === 403 ? upload.status === 200 : writes };
+  return { name, status, mustBeLogged: status === 403 || writes };
 }
 
 async function storedState() {
@@ -141,6 +140,9 @@ async function uploadsAreBounded() {
   await create('uploader');
   const clerk = await signIn('uploader');
   for (let i = 0; i <= 64; ++i) assert.equal((await clerk.request('files?name=file', 'text')).status, i < 64 ? 200 : 507);
+  await until('the refusal is logged', async () =>
+    (await logged('--account', 'uploader')).some((one) => one.action === 'upload' && one.outcome === 'refused'),
+  );
 }
 
 async function logins() {

@@ -73,6 +73,10 @@ PageSettings desk_settings(const Desk& desk, const fs::path& own_folder) {
   settings.most_file = 16U << 20U;
   settings.most_uploads = 64;
   settings.allows = [&desk](LeastRole least) { return desk.allows(least); };
+  settings.on_refused = [&desk](const std::string& action) {
+    const roles::StaffEvent event = staff_event(desk.actor(), roles::StaffKind::change, action, roles::StaffOutcome::refused);
+    std::ignore = queue_staff_event(desk.folder().path(), event);  // it is refused either way
+  };
   return settings;
 }
 

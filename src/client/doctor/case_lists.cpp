@@ -15,9 +15,13 @@ bool is_named_as_file(const std::string& title) {
   return has_ending && std::ranges::all_of(title.substr(dot + 1), [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); });
 }
 
-std::optional<Phrase> gap_of_new_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right) {
+std::optional<Phrase> gap_of_new_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right,
+                                      std::span<const roles::agent::Right> all) {
   if (right.listing.refusal && right.listing.refusal->reason.value == name(Reject::patient_moved)) return Phrase::list_moved;
-  return hospital.has_unmoved() ? std::optional(Phrase::list_unmoved) : std::nullopt;
+  // The hospital's answer is newer than the index, but counts only if it has heard of every earlier name.
+  const auto knows_more = [&](const roles::agent::Right& other) { return other.listing.settled_names > right.listing.settled_names; };
+  const bool is_settled = right.listing.settled_names > 0 && std::ranges::none_of(all, knows_more);
+  return hospital.has_unmoved() && !is_settled ? std::optional(Phrase::list_unmoved) : std::nullopt;
 }
 
 }  // namespace
@@ -80,10 +84,11 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     if (seen.insert(hospital).second)
       all.push_back({hospital.name.value, state, as_of, {text, phrase != Phrase::list_answered && phrase != Phrase::list_answered_at}});
   };
+  const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
   const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
     const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
-    if (const auto gap = gap_of_new_keys(one, right)) add(one.hospital, "no_answer", {}, *gap);
+    if (const auto gap = gap_of_new_keys(one, right, rights)) add(one.hospital, "no_answer", {}, *gap);
     const auto newer = right.newer;
     const Phrase answered = newer ? Phrase::list_answered : Phrase::list_answered_at;
     if (one.state == roles::ListState::answered)
@@ -91,7 +96,6 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", {}, Phrase::list_older_release);
     add(one.hospital, "no_answer", {}, Phrase::list_no_answer);
   }
-  const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
   for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", {}, Phrase::list_not_asked);
   if (std::ranges::count(rights, roles::agent::IndexState::awaited, &roles::agent::Right::index) > 0)
     all.push_back({"", "not_asked", {}, {say(language, Phrase::list_part_of_index), true}});

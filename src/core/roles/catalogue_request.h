@@ -10,6 +10,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
 #include "core/roles/letter.h"
+#include "core/roles/newcomer_request.h"
 
 namespace caduceus::roles {
 
@@ -131,10 +132,13 @@ struct CataloguePage {
   std::uint32_t waiting = 0;  // the records of later pages
   std::uint32_t urgent_waiting = 0;  // those of them with an urgent rank
   CatalogueStamp stamp = 0;  // on the last page
+  // Only an emergency is told these two.
+  std::optional<PatientName> registered{};
+  std::uint16_t settled_names = 0;  // how many earlier names the hospital knows; 0 if records wait under one
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,
-                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp);
+                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp, self.registered, self.settled_names);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "host/records/record_access.h"
+#include "host/records/record_orders.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -98,6 +99,7 @@ void RecordVisits::on(RecordCall call, const roles::ConfirmMeeting& confirm) {
 }
 
 void RecordVisits::keep(const RecordCall& call, roles::Visit visit, roles::RecordResponse answer) {
+  settle_orders(context_, call.caller);
   const Time now = context_.now();
   const roles::WriteSet before = context_.step();
   auto records = roles::records_to_move(before, visit, now);

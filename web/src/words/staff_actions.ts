@@ -21,6 +21,7 @@ export const { say, table } = wordsOf({
   "action invite": ["Invitation", "发出邀请"],
   "action cancel-invitation": ["Invitation cancelled", "作废邀请"],
   "action invite-again": ["Re-admission: code for a new app", "恢复访问：为新的应用发码"],
+  "action upload": ["File upload", "上传文件"],
   "action stop": ["Stop of the server", "停止服务器"],
   "action readmit": ["Re-admission: records moved to a new app", "恢复访问：病历转入新的应用"],
   "action readmission": ["Re-admission: records moved to a new app", "恢复访问：病历转入新的应用"],

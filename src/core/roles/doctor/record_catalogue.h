@@ -66,6 +66,7 @@ struct Listing {
   std::uint64_t waiting = 0;  // the records of later pages
   bool waits_for_urgent = false;
   CatalogueStamp stamp = 0;
+  std::uint16_t settled_names = 0;
 
   [[nodiscard]] bool is_loading() const { return contact == Contact::unfinished && waiting > 0; }
   // Counts the records that further queries can be expected to list.
@@ -73,7 +74,7 @@ struct Listing {
   static auto fields(auto& self, auto visit) {
     return visit(self.contact, self.refusal, self.as_of, self.was_complete, self.cursor, self.is_shown, self.is_older, self.has_restarted,
                  self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable, self.items, self.waiting,
-                 self.waits_for_urgent, self.stamp);
+                 self.waits_for_urgent, self.stamp, self.settled_names);
   }
 };
 

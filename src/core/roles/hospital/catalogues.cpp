@@ -6,6 +6,7 @@
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogue_chain.h"
 #include "core/roles/hospital/coverage.h"
+#include "core/roles/hospital/earlier_log.h"
 #include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -222,6 +223,13 @@ CataloguePage page_after(const WriteSet& step, const KnownRight& right, const Ca
   return page;
 }
 
+void describe_patient(const WriteSet& step, const Identity& hospital, const Identity& patient, CataloguePage& page) {
+  if (has_choice(step, patient, subject_of(hospital))) return;
+  page.registered = step.get(names_of_patients, patient);
+  const EarlierStanding earlier = earlier_standing_of(step, hospital, patient);
+  if (!earlier.has_waiting_file) page.settled_names = static_cast<std::uint16_t>(earlier.names.items.size());
+}
+
 // Every htxM is public, so the answer must not depend on whose record it is.
 bool is_lost_record(const WriteSet& step, const Identity& hospital, const KnownRight& right, const TransactionHash& htxm) {
   if (step.get(held_records, htxm) || step.get(inherited_records, htxm) || step.get(erased_records, {hospital, htxm})) return false;
@@ -274,6 +282,7 @@ Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query,
   room -= lost.size() * sizeof(TransactionHash);
   CataloguePage page = page_after(step, right, head, query, room);
   page.lost.items = std::move(lost);
+  if (std::holds_alternative<KnownEmergency>(right.basis)) describe_patient(step, view.hospital, right.patient, page);
   return page;
 }
 

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/protocol_3_readers.h"
+#include "core/roles/hospital/retired_names.h"
 #include "core/roles/hospital/team_grants.h"
 #include "test/catalogue_tables.h"
 #include "test/counting_tables.h"
@@ -177,6 +178,23 @@ TEST_F(CataloguesTest, AnEmergencyEndsWithItsKeyslotItsLinkOrItsDay) {
   EXPECT_EQ(ask().error(), Reject::emergency_marks);
   now = now + day;
   EXPECT_EQ(ask().error(), Reject::emergency_expired);
+}
+
+TEST_F(CataloguesTest, AnEmergencyLearnsTheRegisteredNameAndWhetherRecordsWait) {
+  const PatientName eva{{"Eva Horak"}, {"1950-03-02"}};
+  const Identity former{Role::patient, {"former"}, 1};
+  step.put(names_of_patients, patient, eva);
+  write("A letter");
+  unlock();
+  EXPECT_EQ(ask()->registered, eva);
+  EXPECT_EQ(ask()->settled_names, 0U);
+  retire_name(step, former, {patient, former});
+  EXPECT_EQ(ask()->settled_names, 1U);
+  step.put(inherited_by_patient, {former, TransactionHash{}}, Byte{1});
+  EXPECT_EQ(ask()->settled_names, 0U);
+  choose(subject_of(hospital));
+  const auto excluded = ask();
+  EXPECT_FALSE(excluded && excluded->registered);
 }
 
 TEST_F(CataloguesTest, AuthorsGetTheirOwnRecordsAtTheirOwnHospital) {

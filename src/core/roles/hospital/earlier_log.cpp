@@ -40,15 +40,22 @@ std::size_t read_earlier_name(WriteSet& step, EarlierName& one, std::size_t room
 
 }  // namespace
 
-EarlierLog earlier_log_of(WriteSet& step, const Identity& self, const Identity& patient, const AskEarlierLog& ask) {
-  EarlierLog page{{{earlier_names_of(step, patient)}}};
-  std::size_t room = EarlierLog::most;
-  for (EarlierName& one : page.standing.names.items) {
+EarlierStanding earlier_standing_of(const WriteSet& step, const Identity& self, const Identity& patient) {
+  EarlierStanding standing{{earlier_names_of(step, patient)}};
+  for (const EarlierName& one : standing.names.items) {
     const Identity file = file_name_of(step, one.name);
     if (file != patient && (step.has_under(visits, encode(file)) || step.has_under(inherited_by_patient, encode(file)))) {
-      page.standing.has_waiting_file = true;
-      if (has_choice(step, file, subject_of(self))) page.standing.is_excluded = true;
+      standing.has_waiting_file = true;
+      if (has_choice(step, file, subject_of(self))) standing.is_excluded = true;
     }
+  }
+  return standing;
+}
+
+EarlierLog earlier_log_of(WriteSet& step, const Identity& self, const Identity& patient, const AskEarlierLog& ask) {
+  EarlierLog page{earlier_standing_of(step, self, patient)};
+  std::size_t room = EarlierLog::most;
+  for (EarlierName& one : page.standing.names.items) {
     // A move opens more of the log, and a restore may have shortened it.
     const auto read = std::ranges::find(ask.read.items, one.name, &EarlierName::name);
     if (read != ask.read.items.end() && read->is_moved == one.is_moved && read->accesses <= AccessLog(step).head_of(one.name).number)

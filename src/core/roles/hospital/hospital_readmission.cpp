@@ -56,22 +56,6 @@ std::optional<Readmission> order_for(const WriteSet& step, const Identity& patie
   return order;
 }
 
-// Whom else the patient was before, by the orders in force.
-std::vector<Identity> others_before(const WriteSet& step, const Identity& patient, Time now) {
-  auto keys = unindexed_readmissions(step);
-  step.for_each_under(readmissions_by_patient, encode(patient), [&](const auto& key, Byte /*unused*/) {
-    keys.push_back(key);
-    return true;
-  });
-  std::vector<Identity> found;
-  for (const auto& [successor, before] : keys) {
-    if (successor != patient || before == patient) continue;
-    const auto order = step.get(readmissions, before);
-    if (order && order->patient == patient && order->until > now) found.push_back(before);
-  }
-  return found;
-}
-
 bool is_of_pinned(const Visit& visit, const std::optional<Visit>& pinned) {
   return !pinned || !pinned->agreement.is_active() || pinned->agreement.reply() == visit.agreement.reply();
 }
@@ -179,6 +163,21 @@ void erase_readmission(WriteSet& step, const Identity& before) {
   if (!order) return;
   step.erase(readmissions, before);
   step.erase(readmissions_by_patient, {order->patient, before});
+}
+
+std::vector<Identity> others_before(const WriteSet& step, const Identity& patient, Time now) {
+  auto keys = unindexed_readmissions(step);
+  step.for_each_under(readmissions_by_patient, encode(patient), [&](const auto& key, Byte /*unused*/) {
+    keys.push_back(key);
+    return true;
+  });
+  std::vector<Identity> found;
+  for (const auto& [successor, before] : keys) {
+    if (successor != patient || before == patient) continue;
+    const auto order = step.get(readmissions, before);
+    if (order && order->patient == patient && order->until > now) found.push_back(before);
+  }
+  return found;
 }
 
 Identity desk() { return {Role::doctor, {"desk"}, 1}; }

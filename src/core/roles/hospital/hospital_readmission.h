@@ -48,6 +48,8 @@ inline constexpr Table<Identity, Identity> wanted_records{hospital_table::wanted
 [[nodiscard]] Checked<void> check_own_order(const WriteSet& step, const Readmit& order, Time now);
 // Returns the name by which a patient goes here now.
 [[nodiscard]] Identity present_name(const WriteSet& step, Identity patient);
+// Lists the other names whose records the orders in force give to this patient.
+[[nodiscard]] std::vector<Identity> others_before(const WriteSet& step, const Identity& patient, Time now);
 // Says whether this very order waits for her visit already: a clerk's program may ask twice.
 [[nodiscard]] bool is_ordered(const WriteSet& step, const Readmit& order, Time now);
 // Returns what the notice says, in English and Chinese: she reads it in her wallet as a record of the desk's, which MED never has.

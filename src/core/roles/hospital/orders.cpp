@@ -356,9 +356,13 @@ Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId i
 }
 
 void settle_orders_of(WriteSet& step, const OrderContext& context, const Identity& who) {
+  std::vector<Identity> names = others_before(step, who, context.now);
+  names.push_back(who);
+  for (const Identity& one : names) {
   // There may be hundreds of erasures, and no code depends on them.
-  for (Order& order : indexed_orders(step, orders_by_person, who)) {
-    if (!is_erasure_order(order)) settle_order(step, context, order);
+    for (Order& order : indexed_orders(step, orders_by_person, one)) {
+      if (!is_erasure_order(order)) settle_order(step, context, order);
+    }
   }
 }
 

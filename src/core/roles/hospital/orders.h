@@ -46,7 +46,7 @@ void give_order_notice(WriteSet& step, const OrderContext& context, Order& order
 // Errors: Reject::order_unknown, order_closed.
 [[nodiscard]] Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId id, Time now);
 
-// Brings the orders about a patient, a doctor or an invitation's newcomer up to date. It precedes each use of an invitation.
+// Brings the orders about a patient, a doctor or a code's user up to date. It precedes each use of an invitation, and each link.
 void settle_orders_of(WriteSet& step, const OrderContext& context, const Identity& who);
 // Checks that an unused code's order, if it has one, lets it work. Errors: Reject::order_pending, token_expired.
 [[nodiscard]] Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user, Time now);

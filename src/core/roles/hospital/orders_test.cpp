@@ -282,6 +282,19 @@ TEST_F(OrdersTest, OrdersDoNotCombine) {
   EXPECT_EQ(shown(readmission).state, OrderState::outdated);
 }
 
+TEST_F(OrdersTest, ALinkNoticesThatTheAccountWasRemovedAfterTheCodesUse) {
+  const InvitePatient code = again(ann);
+  const Identity user = somebody();
+  EXPECT_TRUE(approve(mei, place(colin, code)));
+  put_readmission(view, ann, {user, {"passport"}, now + order_life, {}});
+  spend_desk_code(view, context.hospital, desk_code_of_newcomer(view, code.newcomer).value(), user, now);
+  settle_orders_of(view, context, user);
+  EXPECT_TRUE(view.get(readmissions, ann));
+  removed = "colin";
+  settle_orders_of(view, context, user);
+  EXPECT_FALSE(view.get(readmissions, ann));
+}
+
 TEST_F(OrdersTest, RemovingAnAccountEndsItsOrdersAndCodes) {
   const InvitePatient tom = first(toms_name), spent = again(ann);
   place(colin, tom);
