@@ -180,8 +180,8 @@ caduceus_test(records CHEAP_ARGON2
   USES records hospital consortium faulty_disk doctor_roles threshold_world)
 
 caduceus_library(hospital
-  HEADERS hospital/hospital_node.h
-  SOURCES hospital/hospital_node.cpp
+  HEADERS hospital/hospital_node.h hospital/chain_mirror.h hospital/chain_note.h hospital/chain_revival.h hospital/journal_barrier.h
+  SOURCES hospital/hospital_node.cpp hospital/chain_mirror.cpp hospital/chain_note.cpp hospital/chain_revival.cpp hospital/journal_barrier.cpp
   USES med_node records sup_node)
 
 caduceus_test(hospital SOURCES hospital/hospital_node_test.cpp USES hospital consortium faulty_disk sim)

@@ -182,6 +182,7 @@ class RocksStore final : public Store {
     return for_each_back_from({}, column, last, visit);
   }
   [[nodiscard]] Result<std::unique_ptr<const Store>> snapshot() const override;
+  [[nodiscard]] std::uint64_t batch_count() const { return mark_.number(); }
 
  private:
   friend class RocksSnapshot;
@@ -439,6 +440,8 @@ Result<std::unique_ptr<const Store>> read_rocks_store(const std::filesystem::pat
   TRY_VOID(check_batches(folder, database, mark->number()));
   return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark), std::chrono::weeks(1));
 }
+
+std::uint64_t rocks_batch_count(const Store& store) { return dynamic_cast<const RocksStore&>(store).batch_count(); }
 
 Result<void> verify_rocks_table(const std::filesystem::path& file) {
   if (const auto status = verify_table(file); !status.ok()) return tl::unexpected(trouble(file, "cannot read", status));

@@ -39,6 +39,9 @@ struct RocksOptions {
 [[nodiscard]] Result<std::unique_ptr<const Store>> read_rocks_store(const std::filesystem::path& folder,
                                                                     std::span<const std::string_view> columns);
 
+// Returns how many batches were ever written to a store. REQUIRES: it was opened here, and nobody writes to it meanwhile.
+[[nodiscard]] std::uint64_t rocks_batch_count(const Store& store);
+
 // Checks every checksum of one .sst file.
 [[nodiscard]] Result<void> verify_rocks_table(const std::filesystem::path& file);
 

@@ -1,0 +1,69 @@
+#include "host/hospital/chain_mirror.h"
+
+#include "host/runtime/epoch_files.h"
+#include "host/sup/sup_store.h"
+
+namespace caduceus {
+namespace {
+
+// The certificates stay: every block that was committed is the high QC's, or an ancestor of it.
+store::Batch without_own_votes(const store::Batch& batch) {
+  store::Batch kept;
+  batch.for_each([&](const store::Batch::Entry& entry) {
+    if (entry.change == store::Batch::Change::erase) return kept.erase(entry.column, entry.key);
+    if (entry.change == store::Batch::Change::erase_range) return kept.erase_range(entry.column, entry.key, entry.value);
+    if (entry.column != SupStore::Columns::meta || as_text(entry.key) != SupStore::safety_key)
+      return kept.put(entry.column, entry.key, entry.value);
+    const auto safety = decode<sup::SafetyState>(entry.value);
+    CHECK(safety.has_value());
+    kept.put(entry.column, entry.key, encode(sup::SafetyState{{}, {}, {}, safety->lock, safety->high_qc, safety->tc, {}}));
+  });
+  return kept;
+}
+
+}  // namespace
+
+ChainMirror::ChainMirror(store::Store& sup, store::Store& med, std::filesystem::path folder, CommitteeChain first, const Identity& self,
+                         Sink sink)
+    : sup_(*this, sup),
+      med_(*this, med),
+      folder_(std::move(folder)),
+      noted_(std::move(first)),
+      is_alone_(is_only_member(noted_, self)),
+      sink_(std::move(sink)) {}
+
+Result<void> ChainMirror::write(Side& side, const store::Batch& batch) {
+  if (!is_alone_) {
+    const std::scoped_lock lock(side.mutex_);
+    return side.inner_.write(batch);
+  }
+  if (batch.empty()) return {};
+  TRY_VOID(note_and_write(side, batch));
+  sink_.wait();
+  return {};
+}
+
+// The note comes first. If the node crashes before the write, its next note has the same position, and replaces this one.
+Result<void> ChainMirror::note_and_write(Side& side, const store::Batch& batch) {
+  const std::scoped_lock lock(sup_.mutex_, med_.mutex_);
+  TRY(CommitteeChain now, load_epochs(folder_, noted_));
+  for (EpochNumber epoch = noted_.epoch() + 1; epoch <= now.epoch(); ++epoch)
+    TRY_VOID(sink_.attach(encode(ChainNote(*now.at(epoch).began))));
+  noted_ = std::move(now);
+  const bool is_sup = &side == &sup_;
+  if (noted_.newest().seats.size() == 1) {
+    TRY(const ChainPosition before, ChainPosition::of(sup_.inner_, med_.inner_));
+    TRY_VOID(sink_.attach(encode(ChainNote(ChainBatch{before, is_sup, {is_sup ? without_own_votes(batch).bytes() : batch.bytes()}}))));
+  } else if (is_sup) {
+    is_alone_ = false;  // This write still waits, so the journal knows of the others before the first vote among them.
+  }
+  return side.inner_.write(batch);
+}
+
+Result<void> ChainMirror::add_to(const std::filesystem::path& checkpoint) {
+  const std::scoped_lock lock(sup_.mutex_, med_.mutex_);
+  TRY_VOID(sup_.inner_.checkpoint(checkpoint / chain_snapshot_folder / "sup"));
+  return med_.inner_.checkpoint(checkpoint / chain_snapshot_folder / "med");
+}
+
+}  // namespace caduceus
