@@ -154,6 +154,7 @@ caduceus_library(records
           records/record_replicas.h
           records/blob_changes.h records/blob_guard.h records/long_value_mover.h records/long_value_reader.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
+          records/file_mirror.h records/mirrored_files.h records/progress_reporter.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/successor_tokens.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
@@ -163,6 +164,7 @@ caduceus_library(records
           records/record_front_desk.cpp records/record_orders.cpp
           records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
+          records/file_mirror.cpp records/mirrored_files.cpp records/progress_reporter.cpp
           records/record_replicas.cpp
           records/blob_changes.cpp records/blob_guard.cpp records/long_value_mover.cpp records/long_value_reader.cpp
           records/record_renewals.cpp

@@ -175,6 +175,7 @@ class CatalogueLister {
       return fail(step, batch.rights, answer.error(), refusal != nullptr ? std::optional(*refusal) : std::nullopt);
     }
     outcome_.answered.insert(call.hospital);
+    if (const auto& lost = answer->lost_periods.value) roles::agent::note_lost_periods(step, call.hospital, *lost);
     if (batch.requester.request().wants_stamps) outcome_.stamps[call.hospital] = std::move(answer->stamps.items);
     session_.silent_since.erase(call.hospital);
     const Time as_of = std::min(answer->time, session_.now());

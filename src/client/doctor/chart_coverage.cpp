@@ -3,6 +3,7 @@
 #include <set>
 
 #include "client/operation/chart_report.h"
+#include "client/operation/lost_period_text.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/names.h"
 #include "core/clinical/topics.h"
@@ -30,6 +31,15 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
                                       : say(language, Phrase::chart_cutoff_except, {to_text(cutoff), std::to_string(later)});
   const clinical::Formatter format(language);
   return clinical::Coverage{following.empty() ? text : format.labelled(format.list(frozen), text), true, seconds};
+}
+
+std::vector<clinical::Coverage> possibly_lost(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
+  std::vector<clinical::Coverage> all;
+  for (const auto& [hospital, periods] : basis.lost_periods) {
+    for (const roles::LostPeriod& one : periods.items)
+      all.push_back(lost_period_coverage(one, name(one.of.value_or(hospital)), language, basis.now));
+  }
+  return all;
 }
 
 void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::agent::HospitalBasis& one, const std::string& name,
@@ -81,7 +91,7 @@ std::string following_in_words(const roles::agent::ChartBasis& basis, Language l
 }
 
 std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
-  std::vector<clinical::Coverage> all;
+  std::vector<clinical::Coverage> all = possibly_lost(basis, language, name);
   if (auto cutoff = earliest_cutoff(basis, language, name)) all.push_back(*std::move(cutoff));
   if (basis.waiting.is_urgent) all.push_back({say(language, Phrase::chart_urgent_waiting), true});
   if (basis.waiting.unlisted > 0) all.push_back({say(language, Phrase::chart_waiting, {std::to_string(basis.waiting.unlisted)}), true});

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "client/operation/lost_period_text.h"
 #include "client/operation/results_report.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
@@ -120,14 +121,12 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   for (const Identity& one : earlier.unknown) all.push_back({say(language, Phrase::earlier_unknown, {name_of(one)}), true});
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
-    if (const auto restored = pat::recent_restore(step, hospital, cursor.asked)) {
-      const Failure gap("{0} was restored from a backup on {1}. If you were treated there shortly before, ask whether records were lost.",
-                        {name_of(hospital), to_text(*restored)});
-      all.push_back({in_words(language, gap), true});
-    }
+    const roles::LostPeriods lost = step.get(pat::hospital_losses, hospital).value_or(roles::LostPeriods{});
+    for (const roles::LostPeriod& one : lost.items)
+      all.push_back(lost_period_coverage(one, name_of(one.of.value_or(hospital)), language, cursor.asked));
     if (cursor.asked == Time(0) || is_unloaded(step, hospital)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
-    if (missing > 0 && !is_behind) continue;
+    if ((missing > 0 || !lost.items.empty()) && !is_behind) continue;
     all.push_back(
         {say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up, {name_of(hospital), to_text(cursor.complete)}),
          is_behind});

@@ -18,7 +18,7 @@ Result<void> make_queue(Wallet& wallet, const Identity& hospital) {
   TRY(const auto order, RecordsClient::decoded<roles::OwnOrder>(hospital, response));
   roles::WriteSet step = wallet.step();
   pat::queue_records(step, hospital, order);
-  if (order.restored) pat::note_restore(step, hospital, *order.restored, wall_clock());
+  if (!order.lost_periods.items.empty()) step.put(pat::hospital_losses, hospital, order.lost_periods);
   return wallet.commit(step);
 }
 

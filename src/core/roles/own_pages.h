@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/letter.h"
+#include "core/roles/lost_period.h"
 
 namespace caduceus::roles {
 
@@ -13,9 +14,9 @@ struct OwnOrder {
 
   List<RecordPlace, most> records{};
   std::uint32_t urgent = 0;  // so many of the first may bear on allergies, alerts, medicines or problems
-  std::optional<Time> restored{};  // when the hospital was last restored from a backup that had records of the patient
+  LostPeriods lost_periods{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.restored); }
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods); }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.
 struct AskOwnOrder {

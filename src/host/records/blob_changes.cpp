@@ -29,6 +29,13 @@ Result<BlobLogPosition> newest_blob_change(const store::Store& store) {
   return newest->position;
 }
 
+Result<bool> has_passed(const store::Store& store, const BlobLogPosition& position) {
+  TRY(const auto entry, find_record<BlobLogEntry>(store, blob_log_column, big_endian(position.number), "log of blobs"));
+  if (entry) return entry->position.tag == position.tag;
+  TRY(const BlobLogPosition newest, newest_blob_change(store));
+  return position.number <= newest.number;
+}
+
 Result<std::optional<BlobChanges>> blob_changes_after(const store::Store& store, const BlobLogPosition& position) {
   TRY(const auto first, find_record<BlobLogEntry>(store, blob_log_column, big_endian(position.number), "log of blobs"));
   if (!first || first->position.tag != position.tag) return std::nullopt;
@@ -61,6 +68,16 @@ Result<void> BlobLog::write(const store::Batch& keys) {
     // A read that fails makes the write fail, too.
     if (is_added || store_.get(entry.column, entry.key).value_or(std::nullopt)) add(batch, entry.key, is_added);
   });
+  return store_.write(batch);
+}
+
+// Every release passes over a blob that came and went.
+Result<void> BlobLog::mark() {
+  const std::scoped_lock lock(mutex_);
+  const auto id = rng_.bytes<sizeof(store::BlobId)>();
+  store::Batch batch;
+  add(batch, id, true);
+  add(batch, id, false);
   return store_.write(batch);
 }
 

@@ -24,6 +24,8 @@ struct BlobChanges {
 };
 
 [[nodiscard]] Result<BlobLogPosition> newest_blob_change(const store::Store& store);
+// Says whether a store descends from the one that had this position. One too old for the log is taken on trust.
+[[nodiscard]] Result<bool> has_passed(const store::Store& store, const BlobLogPosition& position);
 // Returns nothing if the log does not have this position.
 [[nodiscard]] Result<std::optional<BlobChanges>> blob_changes_after(const store::Store& store, const BlobLogPosition& position);
 
@@ -37,6 +39,8 @@ class BlobLog {
   [[nodiscard]] Result<void> open(const store::BlobId& first);
   // Writes changes of the column `records` together with their log entries.
   [[nodiscard]] Result<void> write(const store::Batch& keys);
+  // Gives the log a new position without changing a blob, so that no earlier copy of the store has that of a backup.
+  [[nodiscard]] Result<void> mark();
 
  private:
   void add(store::Batch& batch, ByteView id, bool is_added);

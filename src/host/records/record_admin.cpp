@@ -65,6 +65,7 @@ void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {
   context_.run_exclusive(std::move(call), encode(Byte{7}), [this](RecordCall mine) {
     context_.work(
         [this](RecordContext::Worker& /*own*/) {
+          if (const auto marked = context_.records().mark_backup(); !marked) return marked.error().message.substr(0, 1024);
           // A copy that nobody took away is of a backup that was broken off.
           std::error_code error;
           std::filesystem::remove_all(checkpoint_, error);

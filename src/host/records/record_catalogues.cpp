@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/records/record_access.h"
@@ -124,7 +125,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       }
     }
     if (request_.wants_stamps) unstamped_ = roles::rights_of_reader(step, request_.reader(), roles::CatalogueAnswer::most_stamps);
-    room_ -= unstamped_.size() * sizeof(roles::CatalogueStamp);
+    if (auto lost = roles::lost_periods_of(step); !lost.items.empty()) answer_.lost_periods.value = std::move(lost);
+    room_ -= (unstamped_.size() * sizeof(roles::CatalogueStamp)) + encode(answer_.lost_periods).size();
     save(step);
     answer_next();
   }

@@ -3,25 +3,11 @@
 #include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
-#include "core/roles/hospital/hospital_publishing.h"
+#include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
-namespace {
-
-std::optional<Time> restore_time_for(const roles::WriteSet& step, const Identity& patient) {
-  const auto when = step.get(roles::batches_before_restore, Byte{2}), last = step.get(roles::batches_before_restore, Byte{0});
-  std::optional<Time> restored;
-  if (!when) return restored;
-  step.for_each_under(roles::records_by_place, encode(patient), [&](const auto& oldest, const TransactionHash& /*htxm*/) {
-    if (oldest.second.batch <= last) restored = Time(*when * roles::batch_pace);
-    return false;
-  });
-  return restored;
-}
-
-}  // namespace
 
 roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& hospital, const Identity& patient,
                                    const roles::AskOwnOrder& ask) {
@@ -31,7 +17,7 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
     has_later = ask.after != key.second;
     return !has_later;
   });
-  roles::OwnOrder order{.restored = restore_time_for(step, patient)};
+  roles::OwnOrder order{.lost_periods = roles::lost_periods_of(step)};
   if (!has_later) return order;
   const roles::PatientFile file(step, hospital, patient);
   for (const clinical::Ranked& one : roles::rank_file(file, [](std::size_t /*record*/) { return true; })) {

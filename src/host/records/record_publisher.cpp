@@ -42,7 +42,7 @@ std::vector<RecordTerms> records_to_sign(RecordContext& context, std::size_t mos
 }  // namespace
 
 RecordPublisher::RecordPublisher(RecordContext& context, std::chrono::milliseconds every)
-    : context_(context), every_(every), ledger_(ledger_of(context)) {}
+    : context_(context), every_(every), ledger_(ledger_of(context)), device_(roles::hospital_device(context.step())) {}
 
 void RecordPublisher::start() {
   look();
@@ -137,6 +137,9 @@ void RecordPublisher::make_bundle() {
   const auto groups = std::make_shared<roles::GroupsToPublish>(roles::groups_to_publish(context_.step(), most_records));
   const std::vector<RecordTerms> to_sign = records_to_sign(context_, most_records);
   if (groups->groups.empty() && to_sign.empty()) return;
+  // A running node becomes another device when SUP shows that its disk is an older copy.
+  if (const std::uint8_t device = roles::hospital_device(context_.step()); std::exchange(device_, device) != device)
+    ledger_ = ledger_of(context_);
   // Here a folder shows that was put back from an old copy by hand (R5).
   if (const auto newest =
           context_.chains().newest_slot(context_.self(), roles::hospital_device(context_.step()), mark_of(context_).epoch)) {

@@ -29,6 +29,7 @@ class RecordPublisher {
   RecordContext& context_;
   std::chrono::milliseconds every_;
   SlotLedger ledger_;
+  std::uint8_t device_;  // of the ledger
   std::optional<Reject> said_;  // why no bundle is made
   bool is_making_ = false;
   std::set<std::uint64_t> handing_in_;

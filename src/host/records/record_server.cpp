@@ -55,6 +55,8 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       level_(*context_, hospitals_),
       directories_(*context_),
       endings_(*context_),
+      progress_(*context_, options.on_loss),
+      files_(*context_, options.mirrored),
       letters_(*context_, hospitals_),
       notifications_(*context_, options.notifications),
       streams_(*context_),
@@ -95,6 +97,8 @@ void RecordServer::start(Transport& transport) {
   directories_.start();
   new_keys_.start();
   endings_.start();
+  progress_.start();
+  files_.start();
   front_desk_.start();
   orders_.start();
   admin_.start();
@@ -233,6 +237,7 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
 }
 
 void RecordServer::serve(RecordCall call, Decoded decoded) {
+  progress_.compare();
   roles::RecordRequest& request = decoded.request->request;
   const auto is_current = roles::check_not_replaced(context_->step(), call.caller, request, context_->now());
   if (!is_current) return context_->refuse(call, is_current.error());
@@ -299,10 +304,11 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](const roles::AskRecordStatus& one) { admin_.on(std::move(call), one); },
                  [&](const roles::AskLog& one) { admin_.on(std::move(call), one); },
-                 [&](const roles::AskConsole& one) { admin_.on(std::move(call), one); },
+                 [&](const roles::AskConsole& one) { files_.update_for(one, [this, call, one] { admin_.on(call, one); }); },
                  [&](const roles::AskAccesses& one) { admin_.on(std::move(call), one); },
                  [&](const roles::EraseRecord& one) { admin_.on(std::move(call), one); },
-                 [&](const roles::MakeCheckpoint& one) { admin_.on(std::move(call), one); },
+                 [&](const roles::MakeCheckpoint& one) { files_.update([this, call, one] { admin_.on(call, one); }); },
+                 [&](const roles::StateBackup& one) { progress_.on(call, one); },
                  [&](const roles::AskRecordList& one) { admin_.on(std::move(call), one); },
                  [&](const roles::NamePatient& one) { admin_.on(std::move(call), one); },
                  [&](const roles::AskPatientNames& one) { admin_.on(std::move(call), one); },

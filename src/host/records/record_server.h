@@ -5,9 +5,11 @@
 #include "host/records/backup_keeper.h"
 #include "host/records/directory_exchange.h"
 #include "host/records/enrolment_front.h"
+#include "host/records/file_mirror.h"
 #include "host/records/level_announcer.h"
 #include "host/records/long_value_mover.h"
 #include "host/records/patient_submissions.h"
+#include "host/records/progress_reporter.h"
 #include "host/records/protocol_3_answers.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
@@ -44,6 +46,8 @@ class RecordServer final : public TransportEvents {
     ServiceSigners::Enrol enrol_signer{};  // without it the hospital takes no documents from patients
     roles::BackupLimits backups{};
     RecordContext::AccountCheck is_current_account{};  // without it no account is ever removed
+    MirroredFolders mirrored{};
+    ProgressReporter::OnLoss on_loss{};
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
@@ -111,6 +115,8 @@ class RecordServer final : public TransportEvents {
   LevelAnnouncer level_;
   DirectoryExchange directories_;
   RecordEndings endings_;
+  ProgressReporter progress_;
+  FileMirror files_;
   RecordLetters letters_;
   RecordNotifications notifications_;
   RecordStreams streams_;

@@ -115,6 +115,7 @@ class RecordStore {
   [[nodiscard]] Result<RecordWriter> create(const RecordId& id, const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type);
   // Makes the keys of many records durable with one sync.
   [[nodiscard]] Result<void> keep(const store::Batch& keys) { return log_->write(keys); }
+  [[nodiscard]] Result<void> mark_backup() { return log_->mark(); }
   // Nothing where there is no such record, or it was erased, or its body alone was lost, which the log has then: nobody need ask again.
   [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id) const;
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.

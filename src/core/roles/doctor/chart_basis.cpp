@@ -63,6 +63,7 @@ class BasisBuilder {
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
     add_ended_consents();
+    add_lost_periods();
     count_waiting();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
@@ -214,6 +215,18 @@ class BasisBuilder {
       const auto found = basis_.hospitals.find(hospital);
       const bool is_covered = found != basis_.hospitals.end() && (found->second.is_granted || found->second.is_listed_in_emergency);
       if (!is_covered || basis_.ended.contains(hospital)) basis_.ended[hospital] = when;
+    }
+  }
+
+  // A restore may have lost all of a patient's records, and the right with them, so a right counts until its own end.
+  void add_lost_periods() {
+    basis_.now = now_;
+    std::set<Identity> hospitals;
+    for (const auto& [key, right] : rights_) {
+      if (now_ < right.until) hospitals.insert(key.first);
+    }
+    for (const Identity& hospital : hospitals) {
+      if (auto periods = view_.get(hospital_losses, hospital)) basis_.lost_periods.emplace(hospital, *std::move(periods));
     }
   }
 

@@ -68,6 +68,8 @@ struct ChartBasis {
   std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
   std::uint64_t version = 0;  // of its last news
   Waiting waiting{};
+  std::map<Identity, LostPeriods> lost_periods{};  // of the hospitals that the chart draws on
+  Time now{};
 };
 
 // `home` is the doctor's hospital. The caller checks the licence: check_may_read().

@@ -45,6 +45,7 @@
   X(242, reader_progress, cache)                                                        \
   X(233, rights_overview, cache)                                                        \
   X(234, confirmed_stamps, cache)                                                       \
+  X(127, hospital_losses, cache)                                                        \
   X(243, chart_versions, cache)                                                         \
   X(244, care_team_patients, cache)                                                     \
   X(237, ended_consents, cache)                                                         \

@@ -152,6 +152,14 @@ std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patien
   return progress.version;
 }
 
+void note_lost_periods(WriteSet& step, const Identity& hospital, const LostPeriods& periods) {
+  if (step.get(hospital_losses, hospital) == periods) return;
+  step.put(hospital_losses, hospital, periods);
+  for (const Right& right : rights_of(step, std::nullopt)) {
+    if (right.key.hospital == hospital) count_change(step, right.key.patient);
+  }
+}
+
 void add_grant(WriteSet& step, const ReceivedGrant& grant) {
   const Policy& policy = grant.content.grant.policy;
   Right right{key_of(policy), RightKind::grant, policy_hash(policy), policy.not_before, policy.expires, {policy.id, policy.uses}};

@@ -201,6 +201,8 @@ inline constexpr Table<RowKey, Row> reader_rows{doctor_table::reader_rows};
 inline constexpr Table<Byte, Progress> reader_progress{doctor_table::reader_progress};  // one, under 0
 // When each hospital last confirmed all settled rights by their stamps.
 inline constexpr Table<Identity, Time> confirmed_stamps{doctor_table::confirmed_stamps};
+// What each hospital last said that it may have lost.
+inline constexpr Table<Identity, LostPeriods> hospital_losses{doctor_table::hospital_losses};
 // The version of each patient's last news.
 inline constexpr Table<Identity, std::uint64_t> chart_versions{doctor_table::chart_versions};
 // By patient and hospital: when the last of the pruned grants expired, or was found to have ended.
@@ -221,6 +223,8 @@ void put_row(WriteSet& step, Row row);
 [[nodiscard]] Progress progress_of(const WriteSet& view);
 // Returns the next version. With a patient, it also marks that chart as changed.
 std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient = {});
+// Takes the periods of a catalogue answer. New ones change every chart with a right at that hospital.
+void note_lost_periods(WriteSet& step, const Identity& hospital, const LostPeriods& periods);
 
 // Each of these adds a right, unless it is known.
 void add_grant(WriteSet& step, const ReceivedGrant& grant);

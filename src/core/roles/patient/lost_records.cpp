@@ -7,9 +7,6 @@
 namespace caduceus::roles::patient {
 namespace {
 
-// When each hospital was restored, and when the wallet learnt of that.
-constexpr Table<Identity, std::pair<Time, Time>> known_restores{patient_table::known_restores};
-
 // Returns those after one record number and up to another, in ascending order.
 std::vector<HeldRecord> records_kept_at(const WriteSet& step, const Identity& hospital, const std::optional<RecordPlace>& after = {},
                                         const std::optional<RecordPlace>& last = {}) {
@@ -118,17 +115,6 @@ RecordState state_of(const WriteSet& step, const Revisions& revisions, const Hel
 
 clinical::RecordStatus status_in_wallet(const WriteSet& step, const HeldRecord& record, RecordState state) {
   return state == RecordState::current && step.get(record_losses, record.name()) ? clinical::RecordStatus::unknown : chart_status(state);
-}
-
-void note_restore(WriteSet& step, const Identity& hospital, Time restored, Time now) {
-  const auto known = step.get(known_restores, hospital);
-  if (!known || known->first != restored) step.put(known_restores, hospital, {restored, now});
-}
-
-std::optional<Time> recent_restore(const WriteSet& step, const Identity& hospital, Time now) {
-  constexpr std::uint64_t shown_for = 30ULL * 86'400'000;  // ms
-  const auto known = step.get(known_restores, hospital);
-  return known && now < known->second + shown_for ? std::optional(known->first) : std::nullopt;
 }
 
 std::size_t count_missing_indexed(const WriteSet& step) {

@@ -1,6 +1,7 @@
 // Tracks the wallet's records that their hospital has lost in a restore (docs/protocol.md §5, "Records lost in a restore").
 #pragma once
 
+#include "core/roles/lost_period.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_tables.h"
 
@@ -28,9 +29,8 @@ void match_resent(WriteSet& step, const Identity& hospital, Time now);
 // A lost record that has not ended has the status `unknown`.
 [[nodiscard]] clinical::RecordStatus status_in_wallet(const WriteSet& step, const HeldRecord& record, RecordState state);
 
-// A restore can also lose records of which the wallet has never heard, so it is shown for 30 days from when the wallet learns of it.
-void note_restore(WriteSet& step, const Identity& hospital, Time restored, Time now);
-[[nodiscard]] std::optional<Time> recent_restore(const WriteSet& step, const Identity& hospital, Time now);
+// A restore can also lose records of which the wallet has never heard. This is what each hospital last said of that.
+inline constexpr Table<Identity, LostPeriods> hospital_losses{patient_table::hospital_losses};
 
 // Counts the records that the index names and the wallet lacks. A wallet recovered after a restore has no other trace of a loss.
 [[nodiscard]] std::size_t count_missing_indexed(const WriteSet& step);

@@ -85,7 +85,7 @@
   X(226, doctor_name_salt, cache, per_device)                                                 \
   X(249, reported_coverage, cache, per_device)                                                \
   X(245, record_readings, cache, per_device)                                                  \
-  X(239, known_restores, cache, per_device)                                                   \
+  X(239, hospital_losses, cache, per_device)                                                  \
   X(229, record_losses, cache, per_device)                                                    \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \

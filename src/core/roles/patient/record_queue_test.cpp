@@ -98,16 +98,6 @@ TEST_F(PagingWallet, makes_no_choice_that_depends_on_a_missing_record) {
   EXPECT_TRUE(give(choice_of({correction.name()})));
 }
 
-TEST_F(PagingWallet, shows_each_restore_for_a_month_after_learning_of_it) {
-  const Time month_later = Sharing::now + (30ULL * 86'400'000);
-  WriteSet one = view();
-  for (const Time asked : {Sharing::now, month_later}) note_restore(one, hospital_id, Time(1), asked);
-  EXPECT_EQ(recent_restore(one, hospital_id, Sharing::now), Time(1));
-  EXPECT_FALSE(recent_restore(one, hospital_id, month_later));
-  note_restore(one, hospital_id, Time(2), month_later);
-  EXPECT_EQ(recent_restore(one, hospital_id, month_later), Time(2));
-}
-
 TEST_F(PagingWallet, compares_when_a_hospital_may_have_stopped_mailing) {
   change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, Sharing::now, {}}); });
   arrives();

@@ -1,0 +1,32 @@
+// Keeps the copies of mirrored_files.h up to date in a running node: every second, and before whatever depends on them.
+#pragma once
+
+#include "host/records/mirrored_files.h"
+#include "host/records/record_context.h"
+
+namespace caduceus {
+
+class FileMirror {
+ public:
+  // Without a hospital's directory it does nothing.
+  FileMirror(RecordContext& context, const MirroredFolders& folders)
+      : context_(context), folders_(folders), scanner_(folders, context.step()) {}
+
+  void start();
+  // Calls `then` once the tables on disk have the files as they are now.
+  void update(std::function<void()> then);
+  // Does the same if the question logs a change by staff, which is acknowledged with it. Otherwise it calls `then` at once.
+  void update_for(const roles::AskConsole& ask, std::function<void()> then);
+
+ private:
+  void scan();
+
+  RecordContext& context_;
+  MirroredFolders folders_;
+  FileScanner scanner_;  // is a worker's while is_scanning_
+  std::vector<std::function<void()>> waiting_;  // for the next scan
+  bool is_scanning_ = false;
+  std::size_t files_ = 0;
+};
+
+}  // namespace caduceus
