@@ -144,6 +144,7 @@ caduceus_library(notify
 
 caduceus_library(records
   HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/successor_tokens.h records/key_issuer.h records/record_access.h
+          records/blob_scrub.h records/record_repair.h
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/patient_submissions.h records/service_signers.h records/record_intake.h
           records/record_letters.h records/record_pages.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
@@ -156,6 +157,7 @@ caduceus_library(records
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
           records/file_mirror.h records/mirrored_files.h records/progress_reporter.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/successor_tokens.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
+          records/blob_scrub.cpp records/record_repair.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
           records/record_letters.cpp records/record_pages.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp

@@ -32,7 +32,7 @@ TEST_F(records_on_ceph, a_changed_or_missing_object_is_named_and_nothing_of_it_g
   bytes.pop_back();
   EXPECT_EQ(found_with(bytes), "record " + to_hex(id) + ": its body has 200070 bytes, not 200071");
   ASSERT_TRUE(blobs->erase(id));
-  EXPECT_EQ(get(id).error().message, "no such record");
+  EXPECT_TRUE(store::is_damage(get(id).error()));
 }
 
 std::unique_ptr<store::BlobPlace> impatient_bucket() {

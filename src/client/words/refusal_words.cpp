@@ -178,6 +178,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
     {"records_loading", "your records have not all been loaded yet: try again when they have"},
     {"record_hidden", "the record is hidden while its erasure is pending: the hospital's front desk can undo that"},
+    {"record_damaged", "the hospital's copy of this record is damaged: ask the hospital to repair it"},
     {"record_notice", "this is the hospital's own notice to the patient: only the operator can erase it"},
     {"record_erased", "the hospital has erased this record, or lost it in a restore: request the others without it"},
     {"record_hash", not_the_record},

@@ -102,10 +102,11 @@ struct CatalogueItem {
   List<std::uint32_t, most_outdated> outdated{};  // clinical::Entry::position
   List<Text<1, 64>, 64> keywords{};  // in an emergency
   bool is_hidden = false;  // in any state: its erasure is pending
+  bool is_damaged = false;  // the hospital cannot read it
 
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.state, self.terms, self.earlier, self.corrected_by, self.title, self.media_type, self.size, self.rank,
-                 self.outdated, self.keywords, self.is_hidden);
+                 self.outdated, self.keywords, self.is_hidden, self.is_damaged);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

@@ -9,14 +9,25 @@ namespace caduceus::roles {
 // After a wallet has asked for its history, a hospital mails it at least so many records.
 constexpr std::uint32_t least_mailed_records = 32;
 
+// Names the patient's records that the hospital cannot read.
+struct DamagedTitles {
+  static constexpr std::size_t most = 12;
+
+  std::uint32_t count = 0;
+  List<Text<0, 256>, most> titles{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.count, self.titles); }
+};
+
 struct OwnOrder {
   static constexpr std::size_t most = 1U << 18U;
 
   List<RecordPlace, most> records{};
   std::uint32_t urgent = 0;  // so many of the first may bear on allergies, alerts, medicines or problems
   LostPeriods lost_periods{};
+  DamagedTitles damaged{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods); }
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods, self.damaged); }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.
 struct AskOwnOrder {

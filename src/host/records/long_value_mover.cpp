@@ -23,6 +23,7 @@ struct LongTable {
   roles::TableId id = 0;
   bool (*should_move)(ByteView row) = nullptr;
   SecretBytes (*moved)(ByteView row, const roles::BlobReference& blob) = nullptr;
+  std::optional<roles::BlobReference> (*blob_of)(ByteView row) = nullptr;
 };
 
 template <class K, class Value, class Summary>
@@ -35,6 +36,10 @@ constexpr LongTable long_table(roles::Table<K, roles::LongValue<Value, Summary>>
           },
           [](ByteView row, const roles::BlobReference& blob) {
             return encode_secret(Row{std::nullopt, decode<Row>(row).value().summary, blob});
+          },
+          [](ByteView row) {
+            const Row one = decode<Row>(row).value();
+            return one.value ? std::nullopt : std::optional(one.blob);
           }};
 }
 
@@ -57,6 +62,16 @@ std::vector<std::pair<K, V>> next_rows(const roles::WriteSet& step, const roles:
 }
 
 }  // namespace
+
+std::vector<roles::TableId> long_value_tables() {
+  std::vector<roles::TableId> ids(long_tables.size());
+  std::ranges::transform(long_tables, ids.begin(), &LongTable::id);
+  return ids;
+}
+
+std::optional<roles::BlobReference> blob_of_long_value(roles::TableId table, ByteView row) {
+  return long_table_of({table, {}}).blob_of(row);
+}
 
 void LongValueMover::rest() {
   context_.after(pause, [this] { queue_older_rows(); });

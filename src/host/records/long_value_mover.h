@@ -7,6 +7,10 @@
 
 namespace caduceus {
 
+[[nodiscard]] std::vector<roles::TableId> long_value_tables();
+// Returns the blob of a row of such a table, or nothing if the row has its value.
+[[nodiscard]] std::optional<roles::BlobReference> blob_of_long_value(roles::TableId table, ByteView row);
+
 class LongValueMover {
  public:
   static constexpr std::chrono::milliseconds pause{10'000};  // between rounds

@@ -1,8 +1,5 @@
 #include "host/records/long_value_reader.h"
 
-#include <iostream>
-
-#include "core/crypto/aead.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -40,11 +37,9 @@ LongValueReader::Values LongValueReader::fetch(const std::vector<roles::BlobRefe
   const Time began = runtime_.now();
   Values values;
   for (const roles::BlobReference& blob : blobs) {
-    const auto sealed = or_busy(records_.read_opaque(blob.id, aead_nonce_size + blob.size + aead_tag_size));
-    if (!sealed) break;
-    auto opened = open(SecretKey(blob.key), blob.id, *sealed);
-    if (!opened) std::clog << "records: blobs: " << to_hex(blob.id) << " is lost or damaged\n";
-    values.push_back(opened ? std::optional(*std::move(opened)) : std::nullopt);
+    auto value = or_busy(records_.open_opaque(blob.id, SecretKey(blob.key), blob.size));
+    if (!value) break;
+    values.push_back(*std::move(value));
     if (runtime_.now() > began + longest_turn) break;
   }
   return values;

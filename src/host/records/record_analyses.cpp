@@ -28,7 +28,7 @@ void RecordAnalyses::begin_next() {
 
 void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis) {
   const auto read = [this](const roles::FileRecord& record) -> Checked<SecretBytes> {
-    TRY(RecordBody body, context_.read_whole(record.body, {}, {}));
+    TRY(RecordBody body, context_.read_whole(record.body, record.htxm, {}));
     return std::move(body.emr);
   };
   context_.work([analysis, read](RecordContext::Worker& /*own*/) { return analysis->advance(read, formats::current_reading).has_value(); },

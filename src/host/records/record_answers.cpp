@@ -201,8 +201,8 @@ Checked<void> RecordAnswers::read(Asked& asked) const {
     auto& [htxm, record] = records[i];
     if (record.is_erased) continue;
     auto body = context_.read_whole(record.body, htxm, record.proof);
-    if (!body && body.error() != Reject::record_erased) return reject(body.error());
-    record.is_erased = !body;  // meanwhile
+    if (!body && body.error() == Reject::hospital_busy) return reject(body.error());
+    record.is_erased = !body;  // meanwhile, or it is damaged
     if (body) bodies[i] = *std::move(body);
   }
   asked.bodies = std::move(bodies);
@@ -214,8 +214,9 @@ Checked<void> RecordAnswers::read_ahead(Asked& asked) const {
   if (size_of(records) <= most_ahead) return read(asked);
   for (auto& [htxm, record] : records) {
     if (record.is_erased) continue;
-    TRY(const auto reader, or_busy(context_.records().read(record.body)));
-    record.is_erased = !reader;  // meanwhile
+    const auto reader = or_busy(context_.records().read(record.body, htxm));
+    if (!reader && reader.error() == Reject::hospital_busy) return reject(reader.error());
+    record.is_erased = !reader || !*reader;
   }
   return roles::check_any_is_here(records);
 }

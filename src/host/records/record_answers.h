@@ -1,5 +1,5 @@
 // What a hospital answers doctors who ask for records, with consent (docs/protocol.md §6) or in an emergency (§7). What can be had is given: a
-// record that is not here any more leaves an empty body.
+// record that is not here any more, or is damaged, leaves an empty body.
 #pragma once
 
 #include "host/records/record_access.h"

@@ -181,8 +181,8 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskRead
   if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
   if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
   roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());
-  answer(call, step, [this, link, ask, body = record.second.body](Rng& random) -> Checked<Bytes> {
-    TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
+  answer(call, step, [this, link, ask, htxm = record.first, body = record.second.body](Rng& random) -> Checked<Bytes> {
+    TRY(const RecordBody whole, context_.read_whole(body, htxm, {}));
     const std::string_view stored = as_text(whole.emr.expose());
     const std::string text = formats::current_reading(std::string(stored));
     SealedReading reading{clinical::derivation_version};

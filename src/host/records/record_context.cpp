@@ -170,7 +170,7 @@ Checked<std::shared_ptr<const roles::HeldShares>> RecordContext::shares() const 
 }
 
 Checked<RecordBody> RecordContext::read_whole(const Bytes32& body, const TransactionHash& htxm, const Blob<0, 65'536>& proof) const {
-  TRY(auto reader, or_busy(records_.read(body)));
+  TRY(auto reader, or_busy(records_.read(body, htxm)));
   if (!reader) return reject(Reject::record_erased);
   RecordBody whole{{reader->salt(), htxm, proof}, SecretBytes(reader->size())};
   for (ByteSpan rest = whole.emr.expose(); !rest.empty();) {

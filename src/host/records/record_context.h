@@ -210,9 +210,14 @@ class RecordContext {
   void work(Compute compute, Then then) {
     runtime_.work([this, compute = Shared(std::move(compute)), then = Shared(std::move(then))](std::size_t worker) -> Runtime::Then {
       auto found = Shared((*compute)(*workers_[worker]));
-      return [then, found] { (*then)(std::move(*found)); };
+      return [this, then, found] {
+        if (after_job_) after_job_();
+        (*then)(std::move(*found));
+      };
     });
   }
+  // Has this called on the loop before the `then` of every job.
+  void after_each_job(std::function<void()> hook) { after_job_ = std::move(hook); }
   // What is about one thing comes one after the other; the turn ends with the answer.
   template <class Task>
   void run_exclusive(RecordCall call, const Bytes& about, Task task) {
@@ -258,7 +263,7 @@ class RecordContext {
   [[nodiscard]] Checked<std::shared_ptr<const roles::HeldShares>> shares() const;
   void hold(std::shared_ptr<const roles::HeldShares> shares) { shares_ = std::move(shares); }
 
-  // The whole bytes of a record that is not long, on any thread. Reject::record_erased, hospital_busy.
+  // The whole bytes of a record that is not long, on any thread. Reject::record_erased, record_damaged, hospital_busy.
   [[nodiscard]] Checked<RecordBody> read_whole(const Bytes32& body, const TransactionHash& htxm, const Blob<0, 65'536>& proof) const;
 
  private:
@@ -292,6 +297,7 @@ class RecordContext {
   LongValueReader long_values_{runtime_, records_};
   SealedTables tables_;
   std::function<void(const roles::WriteSet&)> watcher_;
+  std::function<void()> after_job_;
   AccountCheck account_check_;
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;

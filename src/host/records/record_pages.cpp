@@ -18,11 +18,12 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
     return !has_later;
   });
   roles::OwnOrder order{.lost_periods = roles::lost_periods_of(step)};
+  order.damaged = roles::titles_of_damaged(step, patient);
   if (!has_later) return order;
   const roles::PatientFile file(step, hospital, patient);
   for (const clinical::Ranked& one : roles::rank_file(file, [](std::size_t /*record*/) { return true; })) {
     const RecordPlace& place = file.records()[one.record].place;
-    if (file.records()[one.record].is_hidden) continue;
+    if (file.records()[one.record].is_hidden || file.records()[one.record].damage) continue;
     if (ask.after >= place || order.records.items.size() == roles::OwnOrder::most) continue;
     order.records.items.push_back(place);
     if (is_urgent(one.rank)) order.urgent = static_cast<std::uint32_t>(order.records.items.size());
@@ -74,12 +75,12 @@ Checked<roles::RecordNotice> read_notice(RecordContext& context, const roles::He
   if (record.is_erased) return reject(Reject::record_erased);
   roles::RecordNotice notice{record.place, record.batch_size, record.terms, {}, record.title, record.media_type, record.size, {}};
   if (record.size <= roles::RecordNotice::most_inline) {
-    TRY(const RecordBody body, context.read_whole(record.body, {}, {}));
+    TRY(const RecordBody body, context.read_whole(record.body, hash_of(record.terms), {}));
     notice.salt = body.head.salt;
     notice.emr.emplace().value.assign(body.emr.expose().begin(), body.emr.expose().end());
     return notice;
   }
-  TRY(const auto reader, or_busy(context.records().read(record.body)));
+  TRY(const auto reader, or_busy(context.records().read(record.body, hash_of(record.terms))));
   if (!reader) return reject(Reject::record_erased);
   notice.salt = reader->salt();
   return notice;

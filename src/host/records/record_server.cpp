@@ -76,6 +76,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       successors_(*context_, options.successors),
       backups_(
           *context_, endings_, options.elsewhere, [this] { return has_room(); }, options.backups),
+      scrub_(*context_, options.scrub),
       shares_(*context_, options.shares) {}
 
 RecordServer::~RecordServer() { context_->stop(); }
@@ -110,6 +111,7 @@ void RecordServer::start(Transport& transport) {
   catalogues_.start();
   vault_.start();
   mover_.start();
+  scrub_.start();
   publisher_.start();
   shares_.start();
 }

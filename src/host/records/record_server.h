@@ -3,6 +3,7 @@
 #pragma once
 
 #include "host/records/backup_keeper.h"
+#include "host/records/blob_scrub.h"
 #include "host/records/directory_exchange.h"
 #include "host/records/enrolment_front.h"
 #include "host/records/file_mirror.h"
@@ -48,6 +49,7 @@ class RecordServer final : public TransportEvents {
     RecordContext::AccountCheck is_current_account{};  // without it no account is ever removed
     MirroredFolders mirrored{};
     ProgressReporter::OnLoss on_loss{};
+    BlobScrub::Options scrub{};
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
@@ -80,6 +82,7 @@ class RecordServer final : public TransportEvents {
   // Adds hospitals that are new to its peers. REQUIRES: start() was called.
   void meet(const Members& members);
   [[nodiscard]] Figures figures();
+  [[nodiscard]] const DamageReport& damage() const { return scrub_.report(); }
 
   void on_up(PeerId peer, const Caller& who) override;
   void on_frame(PeerId from, Bytes frame) override;
@@ -144,6 +147,7 @@ class RecordServer final : public TransportEvents {
   SuccessorTokens successors_;
   BackupKeeper backups_;
   LongValueMover mover_{*context_};
+  BlobScrub scrub_;
   ShareKeeper shares_;
 };
 

@@ -13,6 +13,16 @@ namespace {
 constexpr std::size_t most_orphans = 100;
 
 tl::unexpected<Failure> bad_record(const RecordId& id, const std::string& why) { return failure("record " + to_hex(id) + ": " + why); }
+tl::unexpected<Failure> damaged_record(const RecordId& id, const std::string& why) { return store::as_damage(bad_record(id, why)); }
+
+// Returns no bytes if the blob is missing or has another size.
+Result<Bytes> bytes_of_blob(Result<std::unique_ptr<store::BlobReader>> opened, std::size_t size) {
+  TRY(const auto blob, std::move(opened));
+  if (!blob || blob->size() != size) return Bytes();
+  Bytes bytes(size);
+  TRY_VOID(blob->read(bytes));
+  return bytes;
+}
 
 Result<bool> is_empty(const store::BlobStore& blobs) {
   bool empty = true;
@@ -139,24 +149,60 @@ Result<RecordWriter> RecordStore::create(const RecordId& id, const Secret<Bytes3
   return writer;
 }
 
-Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const {
+Result<RecordReader> RecordStore::unseal(const SecretKey& record_key, const RecordId& id, ByteView sealed_key) {
+  const auto opened = caduceus::open(record_key, id, sealed_key);
+  if (!opened) return damaged_record(id, "its key in the store is damaged: " + std::string(explain(opened.error())));
+  auto kept = decode<KeptRecord>(opened->expose());
+  if (!kept) return damaged_record(id, "its stored entry cannot be decoded: " + std::string(explain(kept.error())));
+  return RecordReader(id, *std::move(kept));
+}
+
+Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id, const Bytes32& htxm) const {
   TRY(const auto sealed, store_->get(Columns::records, id));
   if (!sealed) return std::nullopt;
-  const auto opened = caduceus::open(record_key_, id, *sealed);
-  if (!opened) return bad_record(id, "its key in the store is damaged: " + std::string(explain(opened.error())));
-  auto kept = decode<KeptRecord>(opened->expose());
-  if (!kept) return bad_record(id, "its stored entry cannot be decoded: " + std::string(explain(kept.error())));
-  TRY(auto blob, open_blob(id));
-  if (!blob) {
-    std::clog << "record " << to_hex(id) << ": its body is lost\n";
-    return std::nullopt;
+  auto unsealed = unseal(record_key_, id, *sealed);
+  if (!unsealed) findings_->add(htxm, true);
+  TRY(RecordReader reader, std::move(unsealed));
+  reader.store_ = this;
+  reader.htxm_ = htxm;
+  if (const auto opened = reader.use_copy(open_blob(id)); !opened) {
+    TRY(const auto unerased, store_->get(Columns::records, id));
+    if (!unerased) return std::nullopt;
+    TRY_VOID(reader.use_spare(opened.error()));
   }
-  if (blob->size() != sealed_stream_size(kept->size)) {
-    return bad_record(id, "its body has " + std::to_string(blob->size()) + " bytes, not " + std::to_string(sealed_stream_size(kept->size)));
-  }
-  ByteArray<stream_header_size> header;
-  TRY_VOID(blob->read(header));
-  return RecordReader(id, *std::move(kept), std::move(blob), header);
+  return std::optional(std::move(reader));
+}
+
+Result<bool> RecordStore::authenticate(const SecretKey& record_key, const RecordId& id, ByteView sealed_key,
+                                       std::unique_ptr<store::BlobReader> blob) {
+  const auto whole = [&]() -> Result<void> {
+    TRY(RecordReader reader, unseal(record_key, id, sealed_key));
+    TRY_VOID(reader.use_copy(std::move(blob)));
+    while (!reader.opener_->finished()) TRY_VOID(reader.read_chunk());
+    return {};
+  }();
+  if (!whole && !store::is_damage(whole.error())) return tl::unexpected(whole.error());
+  return whole.has_value();
+}
+
+void RecordStore::Findings::add(const Bytes32& htxm, bool is_unreadable) {
+  const std::scoped_lock lock(mutex);
+  damage[htxm] = is_unreadable;
+}
+
+std::map<Bytes32, bool> RecordStore::take_damage() {
+  const std::scoped_lock lock(findings_->mutex);
+  return std::exchange(findings_->damage, {});
+}
+
+Result<void> RecordStore::replace_blob(const store::BlobId& id, store::BlobWriter& sound) const {
+  TRY_VOID(blobs_->erase(id));
+  TRY_VOID(sound.commit());
+  TRY(const auto unerased, store_->get(Columns::records, id));
+  if (!unerased) return blobs_->erase(id);
+  ++findings_->repairs;
+  std::clog << "ALARM: blob " + to_hex(id) + " was damaged, and has been repaired from the backup: check the storage\n";
+  return {};
 }
 
 Result<void> RecordStore::erase(const RecordId& id) {
@@ -182,11 +228,12 @@ Result<void> RecordStore::erase_key(const RecordId& id) {
 }
 
 Result<std::unique_ptr<store::BlobReader>> RecordStore::open_blob(const RecordId& id) const {
-  TRY(auto blob, blobs_->open(id));
-  if (blob) return blob;
-  TRY(const auto mark, blobs_->open(mark_));
-  if (!mark) return bad_record(id, "its body is not there, nor are others");
-  return nullptr;
+  auto blob = blobs_->open(id);
+  if (blob ? *blob != nullptr : !store::is_damage(blob.error())) return blob;
+  const auto mark = blobs_->open(mark_);
+  if (!mark) return bad_record(id, mark.error().message);
+  if (!*mark) return bad_record(id, "its body is not there, nor are others");
+  return blob;
 }
 
 Result<void> RecordStore::put_opaque(const store::BlobId& id, ByteView bytes) {
@@ -199,11 +246,30 @@ Result<void> RecordStore::put_opaque(const store::BlobId& id, ByteView bytes) {
 }
 
 Result<Bytes> RecordStore::read_opaque(const store::BlobId& id, std::size_t size) const {
-  TRY(const auto blob, open_blob(id));
-  if (!blob || blob->size() != size) return Bytes();
-  Bytes bytes(size);
-  TRY_VOID(blob->read(bytes));
+  auto bytes = bytes_of_blob(open_blob(id), size);
+  if (!bytes && store::is_damage(bytes.error())) return Bytes();
   return bytes;
+}
+
+Result<std::optional<SecretBytes>> RecordStore::open_opaque(const store::BlobId& id, const SecretKey& key, std::size_t size) const {
+  const std::size_t sealed_size = aead_nonce_size + size + aead_tag_size;
+  const Result<Bytes> own = read_opaque(id, sealed_size);
+  if (auto opened = caduceus::open(key, id, own ? ByteView(*own) : ByteView())) return std::optional(*std::move(opened));
+  for (const store::OpenBlob& spare : spares_) {
+    const Bytes copy = bytes_of_blob(spare(id), sealed_size).value_or(Bytes());
+    auto opened = caduceus::open(key, id, copy);
+    if (!opened) continue;
+    const auto repaired = own.and_then([&](const Bytes& /*damaged*/) -> Result<void> {
+      TRY(const auto writer, blobs_->create(id));
+      TRY_VOID(writer->append(copy));
+      return replace_blob(id, *writer);
+    });
+    if (!repaired) std::clog << "records: " + repaired.error().message + "\n";
+    return std::optional(*std::move(opened));
+  }
+  if (!own) return tl::unexpected(own.error());
+  std::clog << "ALARM: blob " + to_hex(id) + " is lost or damaged: it held a keyslot, a message or a recovery backup\n";
+  return std::nullopt;
 }
 
 Result<void> RecordStore::erase_opaque(const store::BlobId& id) {
@@ -255,18 +321,48 @@ Result<void> RecordWriter::commit_into(store::Batch& keys) {
   return {};
 }
 
-RecordReader::RecordReader(const RecordId& id, KeptRecord kept, std::unique_ptr<store::BlobReader> blob,
-                           const ByteArray<stream_header_size>& header)
-    : id_(id), kept_(std::move(kept)), blob_(std::move(blob)), opener_(kept_.key, id_, header), left_(blob_->size() - stream_header_size) {}
+Result<void> RecordReader::use_copy(Result<std::unique_ptr<store::BlobReader>> blob) {
+  if (!blob) return tl::unexpected(blob.error());
+  if (!*blob) return damaged_record(id_, "its body is lost");
+  blob_ = *std::move(blob);
+  const std::uint64_t size = sealed_stream_size(kept_.size);
+  if (blob_->size() != size)
+    return damaged_record(id_, "its body has " + std::to_string(blob_->size()) + " bytes, not " + std::to_string(size));
+  ByteArray<stream_header_size> header{};
+  TRY_VOID(blob_->read(header));
+  sealed_.assign(header.begin(), header.end());
+  opener_.emplace(kept_.key, id_, header);
+  left_ = size - stream_header_size;
+  for (std::uint64_t i = 0; i < chunks_; ++i) TRY_VOID(read_chunk());
+  return {};
+}
+
+Result<void> RecordReader::use_spare(const Failure& why) {
+  if (!first_failure_) first_failure_ = why;
+  bool is_open = false;
+  while (!is_open && next_spare_ < store_->spares_.size()) is_open = use_copy(store_->spares_[next_spare_++](id_)).has_value();
+  if (store::is_damage(*first_failure_)) store_->findings_->add(htxm_, !is_open);
+  if (is_open) return {};
+  opener_.reset();
+  return tl::unexpected(*first_failure_);
+}
 
 Result<ByteView> RecordReader::next() {
-  if (opener_.finished()) return ByteView();
+  if (!opener_) return tl::unexpected(*first_failure_);
+  Result<ByteView> chunk = read_chunk();
+  for (; !chunk; chunk = read_chunk()) TRY_VOID(use_spare(chunk.error()));
+  ++chunks_;
+  return chunk;
+}
+
+Result<ByteView> RecordReader::read_chunk() {
+  if (opener_->finished()) return ByteView();
   sealed_.resize(std::min<std::uint64_t>(left_, stream_sealed_chunk_size));
   TRY_VOID(blob_->read(sealed_));
   left_ -= sealed_.size();
   plain_.resize(sealed_.size() - aead_tag_size);
-  if (const auto opened = opener_.open_chunk(sealed_, left_ == 0, plain_.expose()); !opened) {
-    return bad_record(id_, "its body is damaged: " + std::string(explain(opened.error())));
+  if (const auto opened = opener_->open_chunk(sealed_, left_ == 0, plain_.expose()); !opened) {
+    return damaged_record(id_, "its body is damaged: " + std::string(explain(opened.error())));
   }
   return std::as_const(plain_).expose();
 }

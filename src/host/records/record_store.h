@@ -6,6 +6,8 @@
 // blob is on disk first, then the key. A crash leaves blobs without a key at most, and open() erases these.
 #pragma once
 
+#include <atomic>
+#include <map>
 #include <set>
 
 #include "core/crypto/answer.h"
@@ -67,7 +69,8 @@ class RecordWriter {
   Bytes sealed_;  // on its way to the blob
 };
 
-// A record from its beginning. When it is erased meanwhile, reading goes on to its end or fails.
+// A record from its beginning. When it is erased meanwhile, reading goes on to its end or fails. If its blob fails, reading
+// goes on in a spare copy.
 class RecordReader {
  public:
   [[nodiscard]] std::uint32_t size() const { return kept_.size; }
@@ -76,19 +79,29 @@ class RecordReader {
   [[nodiscard]] const Bytes32& salt() const { return kept_.salt.expose(); }
 
   // The next chunk, up to 64 KiB, which is what was written there; empty behind the end. The view ends with the next call. Failure: the
-  // blob was changed, cut, or is another record's.
+  // storage is down; or, as store::is_damage(), the blob was changed, cut, or is another record's.
   [[nodiscard]] Result<ByteView> next();
 
  private:
   friend class RecordStore;
-  RecordReader(const RecordId& id, KeptRecord kept, std::unique_ptr<store::BlobReader> blob, const ByteArray<stream_header_size>& header);
+  friend class RecordRepair;
+  RecordReader(const RecordId& id, KeptRecord kept) : id_(id), kept_(std::move(kept)) {}
+  // Goes on in this copy, after the chunks that were given out.
+  [[nodiscard]] Result<void> use_copy(Result<std::unique_ptr<store::BlobReader>> blob);
+  [[nodiscard]] Result<void> use_spare(const Failure& why);
+  [[nodiscard]] Result<ByteView> read_chunk();
 
   RecordId id_;
   KeptRecord kept_;
+  const RecordStore* store_ = nullptr;
+  Bytes32 htxm_{};
+  std::size_t next_spare_ = 0;
+  std::optional<Failure> first_failure_;
   std::unique_ptr<store::BlobReader> blob_;
-  StreamOpener opener_;
-  std::uint64_t left_;  // in the blob
-  Bytes sealed_;
+  std::optional<StreamOpener> opener_;
+  std::uint64_t chunks_ = 0;  // given out
+  std::uint64_t left_ = 0;  // in the blob
+  Bytes sealed_;  // what was read of the blob last
   SecretBytes plain_;
 };
 
@@ -116,8 +129,12 @@ class RecordStore {
   // Makes the keys of many records durable with one sync.
   [[nodiscard]] Result<void> keep(const store::Batch& keys) { return log_->write(keys); }
   [[nodiscard]] Result<void> mark_backup() { return log_->mark(); }
-  // Nothing where there is no such record, or it was erased, or its body alone was lost, which the log has then: nobody need ask again.
-  [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id) const;
+  // Nothing where there is no such record, or it was erased. take_damage() reports damage under `htxm`.
+  // Failure: as RecordReader::next(); a body that alone is missing counts as damaged.
+  [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id, const Bytes32& htxm = {}) const;
+  // Reads a copy of a record's blob to its end, and returns false if it is damaged or null. `sealed_key` is its row in `records`.
+  [[nodiscard]] static Result<bool> authenticate(const SecretKey& record_key, const RecordId& id, ByteView sealed_key,
+                                                 std::unique_ptr<store::BlobReader> blob);
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.
   // What was copied from the store before is out of its reach.
   [[nodiscard]] Result<void> erase(const RecordId& id);
@@ -131,9 +148,26 @@ class RecordStore {
   // Returns no bytes if the blob is lost or has another size.
   [[nodiscard]] Result<Bytes> read_opaque(const store::BlobId& id, std::size_t size) const;
   [[nodiscard]] Result<void> erase_opaque(const store::BlobId& id);
+  // Decrypts an opaque blob of `size` bytes in the clear, and repairs it if a spare is sound. Returns nothing if no copy is.
+  [[nodiscard]] Result<std::optional<SecretBytes>> open_opaque(const store::BlobId& id, const SecretKey& key, std::size_t size) const;
+
+  // Names the places that may have copies of blobs, the best first. REQUIRES: nothing is being read.
+  void set_spares(std::vector<store::OpenBlob> spares) { spares_ = std::move(spares); }
+  // Returns the records whose readers have met damage since the last call, by htxM; true if no spare could stand in.
+  [[nodiscard]] std::map<Bytes32, bool> take_damage();
+  [[nodiscard]] std::uint64_t repairs() const { return findings_->repairs; }
 
  private:
   friend class RecordWriter;
+  friend class RecordReader;
+  friend class RecordRepair;
+  struct Findings {
+    std::mutex mutex;
+    std::map<Bytes32, bool> damage;
+    std::atomic<std::uint64_t> repairs = 0;
+
+    void add(const Bytes32& htxm, bool is_unreadable);
+  };
   RecordStore(store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng)
       : store_(&store), blobs_(&blobs), record_key_(std::move(record_key)), rng_(&rng), log_(std::make_unique<BlobLog>(store, rng)) {}
   [[nodiscard]] Result<void> find_mark();
@@ -141,6 +175,10 @@ class RecordStore {
   [[nodiscard]] Result<void> erase_key(const RecordId& id);
   // Returns null if this blob alone is lost.
   [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open_blob(const RecordId& id) const;
+  // Returns a reader that has no blob yet.
+  [[nodiscard]] static Result<RecordReader> unseal(const SecretKey& record_key, const RecordId& id, ByteView sealed_key);
+  // Commits a sound copy in the place of a damaged blob.
+  [[nodiscard]] Result<void> replace_blob(const store::BlobId& id, store::BlobWriter& sound) const;
 
   store::Store* store_;
   store::BlobStore* blobs_;
@@ -148,6 +186,8 @@ class RecordStore {
   Rng* rng_;
   std::unique_ptr<BlobLog> log_;
   RecordId mark_{};  // of the one blob that is no record
+  std::vector<store::OpenBlob> spares_;
+  std::unique_ptr<Findings> findings_ = std::make_unique<Findings>();
 };
 
 }  // namespace caduceus

@@ -63,11 +63,12 @@ TEST_F(record_store, a_changed_or_missing_byte_is_named_and_nothing_of_its_chunk
 }
 
 // Nobody is told to ask again for what will not come; but for a disk that is not there now.
-TEST_F(record_store, a_body_that_was_lost_alone_is_as_erased) {
+TEST_F(record_store, a_body_that_was_lost_alone_is_damaged) {
   const auto id = put(record(1000)).value();
   std::filesystem::remove(file_of(id));
-  EXPECT_EQ(get(id).error().message, "no such record");
+  EXPECT_TRUE(store::is_damage(get(id).error()));
   std::filesystem::rename(folder(), folder().string() + "-away");
+  EXPECT_FALSE(store::is_damage(get(id).error()));
   EXPECT_EQ(get(id).error().message, "record " + to_hex(id) + ": its body is not there, nor are others");
   std::filesystem::rename(folder().string() + "-away", folder());
 }

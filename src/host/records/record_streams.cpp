@@ -26,7 +26,7 @@ Result<ByteView> AnswerBody::next() {
 }
 
 Checked<AnswerBody> RecordStreams::body_of(const StreamedBody& body) const {
-  TRY(auto reader, or_busy(context_.records().read(body.record)));
+  TRY(auto reader, or_busy(context_.records().read(body.record, body.htxm)));
   if (!reader) return reject(Reject::record_erased);
   return AnswerBody(body.key, *std::move(reader), body.htxm, body.proof);
 }
@@ -57,13 +57,15 @@ void RecordStreams::begin(const RecordCall& call, Place place, const std::option
   context_.work(
       [this, stream](RecordContext::Worker& own_worker) -> Begun {
         std::vector<std::uint64_t> sizes;
+        Reject why_none = Reject::record_erased;
         for (auto& one : stream->bodies) {
           const auto body = one ? body_of(*one) : reject(Reject::record_erased);
-          if (!body && body.error() != Reject::record_erased) return {{}, reject(body.error())};
+          if (!body && body.error() == Reject::hospital_busy) return {{}, reject(body.error())};
+          if (!body && one) why_none = body.error();
           if (!body) one.reset();
           sizes.push_back(body ? body->size() : 0);
         }
-        if (std::ranges::count(sizes, 0U) == std::ssize(sizes)) return {{}, reject(Reject::record_erased)};
+        if (std::ranges::count(sizes, 0U) == std::ssize(sizes)) return {{}, reject(why_none)};
         return {own_worker.random.bytes<16>(), std::move(sizes)};
       },
       [this, call, t_a, stream](Begun begun) {

@@ -8,6 +8,7 @@
 #include "core/base/codec.h"
 #include "core/trie/patricia_trie.h"
 #include "host/runtime/system.h"
+#include "host/store/blob_store.h"
 #include "host/store/store.h"
 
 namespace caduceus {
@@ -36,12 +37,12 @@ template <class T>
 }
 
 // Maps a storage failure to Reject::hospital_busy: the caller may retry. Records' bytes can be on another machine,
-// which may be back in a while. The log says what failed.
+// which may be back in a while. Damage to one record is Reject::record_damaged. The log says what failed.
 template <class T>
 [[nodiscard]] Checked<T> or_busy(Result<T> result) {
   if (!result) {
     std::clog << "records: " << result.error().message << '\n';
-    return reject(Reject::hospital_busy);
+    return reject(store::is_damage(result.error()) ? Reject::record_damaged : Reject::hospital_busy);
   }
   if constexpr (std::is_void_v<T>) {
     return {};

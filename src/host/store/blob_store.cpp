@@ -14,6 +14,13 @@ tl::unexpected<Failure> taken_failure(const std::string& name) { return failure(
 
 bool is_taken(const Failure& why) { return why.pattern == taken_pattern; }
 
+tl::unexpected<Failure> as_damage(tl::unexpected<Failure> failed) {
+  failed.value().reason = name(Reject::record_damaged);
+  return failed;
+}
+
+bool is_damage(const Failure& why) { return why.reason == name(Reject::record_damaged); }
+
 Result<bool> BlobStore::create_if_absent(const BlobId& id, ByteView bytes) {
   TRY(const auto writer, create(id));
   TRY_VOID(writer->append(bytes));

@@ -80,6 +80,12 @@ class BlobStore {
 // Makes, and recognises, the Failure of BlobWriter::commit() for an id that has a blob.
 [[nodiscard]] tl::unexpected<Failure> taken_failure(const std::string& name);
 [[nodiscard]] bool is_taken(const Failure& why);
+// Marks, and recognises, a Failure that concerns the bytes of one blob, and not the whole store.
+[[nodiscard]] tl::unexpected<Failure> as_damage(tl::unexpected<Failure> failed);
+[[nodiscard]] bool is_damage(const Failure& why);
+
+// Opens a blob as BlobStore::open() does.
+using OpenBlob = std::function<Result<std::unique_ptr<BlobReader>>(const BlobId&)>;
 
 // Returns a whole blob, or nothing if there is none. Failure: it has more than `limit` bytes.
 [[nodiscard]] Result<std::optional<Bytes>> read_blob(const BlobStore& blobs, const BlobId& id, std::size_t limit);

@@ -44,6 +44,13 @@ Result<void> for_each_file(const std::filesystem::path& folder, VisitFile visit)
   return {};
 }
 
+// A bad sector or a broken inode affects only its file.
+tl::unexpected<Failure> unreadable_blob(const std::string& what, const std::filesystem::path& file) {
+  constexpr std::array of_one_file{EIO, EBADMSG, EUCLEAN, EISDIR, ENOTDIR, EACCES};
+  const bool is_of_file = std::ranges::count(of_one_file, errno) > 0;
+  return is_of_file ? as_damage(system_failure(what, file)) : system_failure(what, file);
+}
+
 class FileBlobWriter final : public BlobWriter {
  public:
   FileBlobWriter(FileDescriptor file, std::string unfinished, std::filesystem::path place)
@@ -100,7 +107,7 @@ class FileBlobReader final : public BlobReader {
     while (!out.empty()) {
       const ssize_t n = ::read(file_.get(), out.data(), out.size());
       if (n < 0 && errno == EINTR) continue;
-      if (n < 0) return system_failure("blobs: cannot read", place_);
+      if (n < 0) return unreadable_blob("blobs: cannot read", place_);
       if (n == 0) return failure("blobs: " + place_.string() + " ends too early");
       out = out.subspan(static_cast<std::size_t>(n));
     }
@@ -132,7 +139,7 @@ class FileBlobStore final : public BlobStore {
       return nullptr;
     }
     struct stat status{};
-    if (!file.is_open() || ::fstat(file.get(), &status) != 0) return system_failure("blobs: cannot open", place);
+    if (!file.is_open() || ::fstat(file.get(), &status) != 0) return unreadable_blob("blobs: cannot open", place);
     return std::make_unique<FileBlobReader>(std::move(file), static_cast<std::uint64_t>(status.st_size), std::move(place));
   }
 
@@ -166,9 +173,9 @@ class FileBlobStore final : public BlobStore {
   }
 
  private:
-  // An unmounted volume must not pass for an empty one.
+  // An unmounted volume must not pass for an empty one. An exclusive owner tells them apart by a blob of its own.
   [[nodiscard]] Result<void> check_folder() const {
-    if (::access(folder_.c_str(), F_OK) != 0) return system_failure("blobs: cannot open", folder_);
+    if (!lock_.is_open() && ::access(folder_.c_str(), F_OK) != 0) return system_failure("blobs: cannot open", folder_);
     return {};
   }
 

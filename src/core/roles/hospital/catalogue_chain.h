@@ -16,10 +16,12 @@ struct ChainItem {
   std::optional<TransactionHash> corrected_by{};
   decltype(CatalogueItem::outdated) outdated{};
   bool is_hidden = false;
+  bool is_damaged = false;
 
   [[nodiscard]] bool may_be_fetched() const { return state == ItemState::current || state == ItemState::withdrawal; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated, self.is_hidden);
+    return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated, self.is_hidden,
+                 self.is_damaged);
   }
   friend bool operator==(const ChainItem&, const ChainItem&) = default;
 };

@@ -58,6 +58,7 @@ ChainItem item_of(const PatientFile& file, const FileRecord& record, const Recor
   ChainItem item{record.htxm, record.place, record.is_erased ? ItemState::erased : item_state(record.state), rank};
   if (record.is_erased) return item;
   item.is_hidden = record.is_hidden;
+  item.is_damaged = record.damage.has_value();
   if (item.state != ItemState::current) {
     item.corrected_by = file.revisions().status_of(record.terms).corrected_by;
     // The whole list in every version would grow with the square of the corrections.
@@ -158,6 +159,7 @@ bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem&
   CatalogueItem item{listed.place, listed.state, {}, listed.earlier, listed.corrected_by};
   if (listed.state != ItemState::gone) item.terms = record.terms;
   item.is_hidden = listed.is_hidden;
+  item.is_damaged = listed.is_damaged;
   std::optional<SecretKey> token;
   if (listed.may_be_fetched()) {
     item.title = record.title;

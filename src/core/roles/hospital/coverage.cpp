@@ -169,6 +169,8 @@ class GrantJudge {
     const Reason own = why_withheld(one);
     one.withheld = own ? own : why_repeat(one, one.facts->mentions);
     if (!one.withheld) return false;
+    if (const auto& damage = one.record->damage; damage && damage->blind_from)
+      blind_from_ = std::min(blind_from_, fact_number(*damage->blind_from));
     for (const auto& name : one.facts->diagnoses.items) {
       if (!open_problems_.contains(name)) hidden_problems_.insert(name);
     }
@@ -200,7 +202,7 @@ class GrantJudge {
     if (one.withheld) return {false, one.withheld};
     if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
     if (one.record->is_erased) return {};
-    if (one.facts->is_unreadable) return {false, unreadable};
+    if (one.facts->is_unreadable || fact_number(one.record->place) >= blind_from_) return {false, unreadable};
     // Every old diagnosis of an import would update "No known problems".
     if (std::ranges::any_of(one.updated, is_covered)) {
       const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, is_covered);
@@ -248,7 +250,7 @@ class GrantJudge {
   }
 
   [[nodiscard]] static bool is_missed(const Case* one) {
-    return one != nullptr && (!one->cover.is_in || one->record->is_hidden) && !one->record->is_erased &&
+    return one != nullptr && (!one->cover.is_in || one->record->is_hidden || one->record->damage) && !one->record->is_erased &&
            one->record->state == RecordState::current;
   }
 
@@ -278,6 +280,7 @@ class GrantJudge {
   std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
   std::set<clinical::RecordFacts::Name> withheld_;  // the indications and ingredients of withheld records
   std::set<clinical::RecordFacts::Name> shared_;  // all that chosen and earlier covered records name
+  std::uint64_t blind_from_ = UINT64_MAX;  // Records from here on may repeat a withheld one that is damaged.
   bool has_lost_cursor_ = false;
   FileCover found_;
 };

@@ -56,7 +56,10 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
     const clinical::AnalysedRecord& one = finder_->records()[i];
     const bool is_read = !record.is_erased && record.medium != Medium::picture && record.size <= most_analysed_bytes;
     Checked<SecretBytes> bytes = is_read ? read(record) : Checked<SecretBytes>();
-    if (!bytes && bytes.error() == Reject::record_erased) bytes = SecretBytes();
+    if (!bytes && bytes.error() != Reject::hospital_busy) {
+      if (bytes.error() == Reject::record_damaged || record.damage) damaged_.insert(i);
+      bytes = SecretBytes();
+    }
     if (bytes && !one.facts) described_.insert(i);
     if (!bytes || bytes->size() == 0) return bytes;
     return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
@@ -76,9 +79,21 @@ void FileAnalysis::keep(WriteSet& step) const {
     const auto earlier = step.get(record_facts, {patient_, record.place}).value_or(clinical::RecordFacts{});
     std::ranges::copy_if(earlier.updates.items, std::back_inserter(facts.updates.items),
                          [&](const clinical::RecordUpdate& one) { return is_erased(one.record) || is_erased(one.by); });
+    if (damaged_.contains(i)) {
+      facts.is_unreadable = true;
+      facts = step.get(record_facts, {patient_, record.place}).value_or(facts);
+      facts.derivation = clinical::derivation_version;
+    }
     step.put(record_facts, {patient_, record.place}, facts);
   }
-  if (!described_.empty()) note_file_change(step, patient_);
+  if (described_.empty()) return;
+  const RecordPlace& first = file_.records()[*described_.begin()].place;
+  for (const std::size_t i : damaged_) {
+    const FileRecord& record = file_.records()[i];
+    const RecordPlace before = record.damage.value_or(RecordDamage{}).blind_from.value_or(first);
+    step.put(damaged_records, {patient_, record.htxm}, RecordDamage{std::min(before, first)});
+  }
+  note_file_change(step, patient_);
 }
 
 Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read, Time now) {

@@ -9,7 +9,7 @@ namespace caduceus::roles {
 // Cuts the facts of the patient's erased records down to clinical::after_erasure().
 void reduce_erased_facts(WriteSet& step, const Identity& patient);
 
-// Returns a record's bytes. Errors: record_erased; hospital_busy.
+// Returns a record's bytes. Errors: record_erased; record_damaged; hospital_busy.
 using ReadRecord = std::function<Checked<SecretBytes>(const FileRecord&)>;
 // Returns the FHIR that a chart would read of a stored record (host/formats/current_reading.h).
 using CurrentReading = std::function<std::string(std::string)>;
@@ -30,6 +30,7 @@ class FileAnalysis {
   PatientFile file_;
   std::optional<clinical::FactFinder> finder_;  // made by the first piece
   std::set<std::size_t> described_;  // the records that had no facts
+  std::set<std::size_t> damaged_;
 };
 
 // Does a whole analysis at once, of the records as they are stored, and completes the outline. Errors: hospital_busy.

@@ -88,6 +88,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   CHECK(record.has_value() && !record->is_erased);
   record->is_erased = true;
   step.erase(hidden_records, receipt.htxm);
+  step.erase(damaged_records, {record->patient, receipt.htxm});
   record->title = {};
   record->factor = {};
   // Erasing a correction must not make the corrected record current again.

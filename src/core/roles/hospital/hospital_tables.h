@@ -41,6 +41,8 @@
   X(80, hidden_records, backed_up)             \
   X(81, journalled_erasures, backed_up)        \
   X(82, erasure_cutoff, backed_up)             \
+  X(87, damaged_records, backed_up)            \
+  X(88, scrub_cursor, backed_up)               \
   X(50, orders, backed_up)                     \
   X(51, order_lists, backed_up)                \
   X(52, orders_by_person, backed_up)           \

@@ -125,6 +125,10 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
     for (std::size_t i = outlined; i < records_.size(); ++i) facts_[i] = found_facts(step, patient, records_[i]);
   }
   if (outlined > 0) apply_erasures(step, patient);
+  const auto damage = damage_of(step, patient);
+  for (FileRecord& record : records_) {
+    if (const auto found = damage.find(record.htxm); found != damage.end()) record.damage = found->second;
+  }
   find_states();
   for (const Exclusion& one : exclusions_of(step, patient)) {
     if (one.is_excluded) choices_.emplace(one.subject, one.time);

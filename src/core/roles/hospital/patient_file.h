@@ -8,6 +8,7 @@
 
 #include "core/clinical/record_facts.h"
 #include "core/crypto/catalogue_grant.h"
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_records.h"
 
 namespace caduceus::roles {
@@ -41,6 +42,7 @@ struct FileRecord {
   // These follow from the rest of the file, and are not stored.
   RecordState state = RecordState::current;
   std::optional<Time> excluded_since{};  // from emergencies
+  std::optional<RecordDamage> damage{};
 
   [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
   static auto fields(auto& self, auto visit) {

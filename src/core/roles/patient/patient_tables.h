@@ -74,6 +74,8 @@
   X(110, custody_seen, cache, per_device)                                                     \
   X(112, hospital_entries, cache, per_device)                                                 \
   X(233, index_ranks, cache, per_device)                                                      \
+  X(201, medicine_records, cache, per_device)                                                 \
+  X(202, indexed_medicines, cache, per_device)                                                \
   X(234, index_overflow, cache, per_device)                                                   \
   X(235, compared_entries, cache, per_device)                                                 \
   X(238, swept_vaults, cache, per_device)                                                     \
@@ -87,6 +89,7 @@
   X(245, record_readings, cache, per_device)                                                  \
   X(239, hospital_losses, cache, per_device)                                                  \
   X(229, record_losses, cache, per_device)                                                    \
+  X(200, damaged_titles, cache, per_device)                                                   \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \
   X(109, slot_upkeeps, cache, per_device)                                                     \
   X(230, record_queues, cache, per_device)                                                    \

@@ -28,6 +28,7 @@ void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& ord
     if (i < order.urgent) ++queue.waiting.urgent;
   }
   step.put(record_queues, hospital, queue);
+  order.damaged.count > 0 ? step.put(damaged_titles, hospital, order.damaged) : step.erase(damaged_titles, hospital);
   if (queue.is_loading()) compare_soon(step, hospital);
 }
 

@@ -16,13 +16,14 @@ struct RecordQueue {
   static auto fields(auto& self, auto visit) { return visit(self.waiting, self.has_begun, self.is_stalled, self.lacks_urgent); }
 };
 inline constexpr Table<Identity, RecordQueue> record_queues{patient_table::record_queues};
+inline constexpr Table<Identity, DamagedTitles> damaged_titles{patient_table::damaged_titles};
 
 [[nodiscard]] RecordQueue queue_at(const WriteSet& step, const Identity& hospital);
 [[nodiscard]] bool is_partly_loaded(const WriteSet& step, const Identity& hospital);
 // A choice about a record names its first version. Errors: Reject::records_loading if that has yet to come.
 [[nodiscard]] Checked<void> check_versions_loaded(const WriteSet& step, const HeldRecord& record);
 
-// Queues those of the records that the wallet lacks.
+// Queues those of the records that the wallet lacks, and notes the damaged ones.
 void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& order);
 // REQUIRES: the queue is not empty.
 [[nodiscard]] AskOwnPage next_page(const RecordQueue& queue, Rng& rng);
