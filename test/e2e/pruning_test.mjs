@@ -80,7 +80,10 @@ async function verifyAgain() {
   };
   await net.daemon('h4').stop();
   const { med_final } = await status('h1');
-  await until('the verifier takes the records for settled', async () => (await status('h1')).med_final > med_final + 105, 300_000);
+  // The verifier takes records for settled after 100 blocks. A busy machine mines slowly, so only a lack of progress fails.
+  for (let blocks = 15; blocks <= 105; blocks += 15) {
+    await until(`${blocks} more blocks are final`, async () => (await status('h1')).med_final > med_final + blocks, 300_000);
+  }
   const first = (await verify('h1')).json;
   assert.equal(first.records, count);
   assert.equal((await verify('h4')).status, 1);
