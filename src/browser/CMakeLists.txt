@@ -64,7 +64,7 @@ wallet_unit(core chains
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica author_request grant_messages profession
-    front_desk representation
+    front_desk representation endpoints
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts retired_vaults patient_devices replication shared_tables
@@ -92,7 +92,7 @@ wallet_unit(linked client
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
-  client/network/ chain_reader joining med_places med_places_singly network_file node_client receipt_file successions sup_client
+  client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
@@ -101,7 +101,7 @@ wallet_unit(linked client
     error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder med_batches module shut_out system unicode words
+  browser/ connection folder gateways med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
   browser/ current_reading fhir_definitions)

@@ -1,7 +1,8 @@
 // Gives the client what host/net gives it on a computer. A connection is a session (core/door/session.h) whose frames are
-// posted to the door that served the page.
+// posted to a gateway.
 #include <algorithm>
 
+#include "browser/gateways.h"
 #include "browser/worker.h"
 #include "core/crypto/hash.h"
 #include "core/door/session.h"
@@ -49,7 +50,8 @@ struct Client::State {
     if (options.self) state->self = options.self->copy();
     if (const auto* const subject = std::get_if<Subject>(&options.server)) {
       state->meant = {certificate_name(*subject), options.self ? options.self->trust : options.trust, {}};
-      if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
+      const auto* const hospital = std::get_if<Identity>(subject);
+      state->to = hospital != nullptr ? browser::relay_name(*hospital, options.address) : "pkg";
     } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
       state->meant.fingerprint = *pinned;
       state->to = "pkg@" + options.address;
@@ -59,9 +61,9 @@ struct Client::State {
 
   static Result<Bytes> post(std::string_view name, ByteView frame, Patience patience) {
     const int size = worker::post(name.data(), name.size(), frame.data(), frame.size(), static_cast<int>(patience.count()));
-    if (size == 0) return failure("there is no connection to the hospital: is this phone online?");
+    if (size == 0) return failure("the hospital is unavailable, or this phone is offline");
     if (size == -404) return failure("the hospital that serves this page does not know this address");
-    if (size < 0) return failure("the hospital that serves this page cannot reach it now");
+    if (size < 0) return failure("it is unavailable at the moment");
     Bytes answer(static_cast<std::size_t>(size));
     worker::take(answer.data());
     return answer;
@@ -86,7 +88,7 @@ struct Client::State {
   template <class Wanted>
   Result<Wanted> take_received() {
     TRY(const Bytes frame, std::exchange(received, Bytes()));
-    if (frame.empty()) return failure("the hospital that serves this page cannot reach it now");
+    if (frame.empty()) return failure("it is unavailable at the moment");
     TRY(door::Answer answer, checked(decode<door::Answer>(frame)));
     if (auto* const wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
     const auto* const refusal = std::get_if<Refusal>(&answer);

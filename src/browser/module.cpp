@@ -4,6 +4,7 @@
 
 #include "browser/fhir_definitions.h"
 #include "browser/folder.h"
+#include "browser/gateways.h"
 #include "browser/shut_out.h"
 #include "browser/words.h"
 #include "browser/worker.h"
@@ -16,6 +17,7 @@
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_recovery.h"
+#include "core/roles/patient/record_queue.h"
 
 namespace caduceus::browser {
 namespace {
@@ -58,6 +60,7 @@ Report standing() {
 Result<Report> open(SecretBytes passphrase, Language language) {
   TRY(wallet, Wallet::open(folder, std::move(passphrase), language));
   wallet->on_progress(tell);
+  offer_gateways(*wallet);
   return standing();
 }
 
@@ -150,6 +153,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   remove_secret_uploads(command);
   wallet->med().leave();
   if (name == "sync") note_whether_signed_out(done);
+  if (name == "sync" && !roles::patient::is_loading(wallet->step())) refresh_gateways(*wallet);
   return done;
 }
 

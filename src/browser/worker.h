@@ -25,7 +25,8 @@ enum class Gift : int {
   progress,   // a sentence
   content,    // the next piece of a record or a file; it counts only if the call succeeds
   answer,     // JSON
-  last_words  // why the module stops
+  last_words,  // why the module stops
+  gateways     // JSON: those of the members (gateways.h)
 };
 void CADUCEUS_IMPORT(give)(Gift what, const Byte* bytes, std::size_t size);
 

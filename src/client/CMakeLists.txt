@@ -22,10 +22,11 @@ caduceus_library(member_client
 
 caduceus_library(network_client
   HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
-          network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h network/successions.h
+          network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
+          network/address_book.h network/med_stall.h network/successions.h
   SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
           network/med_places.cpp network/med_places_singly.cpp
-          network/network_file.cpp
+          network/address_book.cpp network/network_file.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp network/successions.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 

@@ -2,6 +2,7 @@
 
 #include <iostream>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "core/crypto/hash.h"
 #include "host/net/callers.h"
@@ -13,6 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto to_connect = 3s, to_send = 5s, to_answer = 65s;  // a transaction may wait a minute for its block
+constexpr auto before_probe = 1s, to_answer_probe = 5s;
 constexpr auto one_look = 5ms;  // for which a new frame waits at most, while answers to others are awaited
 
 constexpr std::string_view wallet_root = "/wallet", relay_path = "/wallet/relay", enrolling_at = "pkg@";
@@ -22,6 +24,20 @@ constexpr double costs_request = 1, costs_hello = 5;
 constexpr double frame_bytes_a_token = 4096, file_bytes_a_token = 32'768;
 constexpr std::string_view wallets_policy =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' blob:; frame-src blob:; object-src 'none'; " "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+// Only the worker may post to other gateways, and it has no page into which anything could be injected.
+std::string policy_of_wallet_file(std::string_view path, bool is_local) {
+  std::string policy(wallets_policy);
+  if (!path.starts_with("/worker-")) return policy;
+  policy += "; connect-src 'self' https://*:*/wallet/relay";
+  return is_local ? policy + " http://127.0.0.1:*/wallet/relay http://localhost:*/wallet/relay" : policy;
+}
+
+// The relay takes no cookie or other credential, so it gives another origin nothing that a program could not get.
+HttpResponse for_any_origin(HttpResponse response) {
+  response.headers.emplace_back("Access-Control-Allow-Origin", "*");
+  return response;
+}
 
 bool is_wallets(const HttpRequest& request) { return request.path == wallet_root || request.path.starts_with("/wallet/"); }
 
@@ -73,6 +89,11 @@ bool DoorRelay::pass(const ByteArray<8>& network, Bytes frame, Then then) {
   return true;
 }
 
+bool DoorRelay::is_idle() {
+  const std::scoped_lock lock(mutex_);
+  return open_.empty();
+}
+
 void DoorRelay::run(const std::stop_token& stop) {
   while (!stop.stop_requested()) {
     std::unique_lock lock(mutex_);
@@ -81,6 +102,7 @@ void DoorRelay::run(const std::stop_token& stop) {
     const std::vector<Bytes> frames = std::exchange(unsent_, {});
     lock.unlock();
     if (was_idle && client_ && !client_->receive(0ms)) client_.reset();  // the server has closed it meanwhile
+    if (was_idle || !client_) received_ = 0;  // the wait begins now
     const auto done = exchange(frames);
     if (!done) client_.reset();
     if (std::exchange(was_reached_, done.has_value()) && !done) std::clog << "door: " << done.error().message << '\n';
@@ -99,12 +121,25 @@ Result<void> DoorRelay::exchange(const std::vector<Bytes>& frames) {
   }
   for (const Bytes& frame : frames) TRY_VOID(client_->send(frame, to_send));
   TRY(const auto came, client_->receive(one_look));
-  if (!came) return {};
+  if (!came) return check_alive();
   auto answer = decode<door::Relayed>(*came);
   if (!answer) return failure("{0}: {1}", {server_.address, Failure::of(answer.error())});
   const std::scoped_lock lock(mutex_);
   finish(answer->number, std::move(answer->frame.value));
   return {};
+}
+
+Result<void> DoorRelay::check_alive() {
+  const auto now = Clock::now();
+  if (const std::uint64_t received = client_->traffic().received; std::exchange(received_, received) != received) {
+    quiet_since_ = now;
+    is_probed_ = false;
+  }
+  if (now < quiet_since_ + (is_probed_ ? to_answer_probe : before_probe)) return {};
+  if (std::exchange(is_probed_, true)) return failure("{0}: {1}", {server_.address, Failure("no answer in time")});
+  quiet_since_ = now;
+  const door::Sealed of_no_session{{}, false, 0, {Bytes(1)}};
+  return client_->send(encode(door::Relayed{0, {}, {encode(door::Request(of_no_session))}}), to_send);
 }
 
 void DoorRelay::finish(std::uint64_t number, std::optional<Bytes> answer) {
@@ -131,7 +166,7 @@ tl::expected<std::uint64_t, HttpResponse> WalletDoor::admit(HttpRequest& request
   if (!is_wallets(request)) return others_.admit(request);
   const bool is_frame = request.path == relay_path;
   if (!limits_.take(request.from, cost_of_request(request), RateLimits::Moment::clock::now())) {
-    return tl::unexpected(turned_away(request, 429, Phrase::chain_too_many));
+    return tl::unexpected(for_any_origin(turned_away(request, 429, Phrase::chain_too_many)));
   }
   if (is_frame ? request.method != "POST" : !request.only_looks()) {
     return tl::unexpected(turned_away(request, 405, Phrase::page_wrong_method, {request.path, is_frame ? "POST" : "GET"}));
@@ -141,13 +176,25 @@ tl::expected<std::uint64_t, HttpResponse> WalletDoor::admit(HttpRequest& request
 
 void WalletDoor::serve(HttpRequest request, std::function<void(HttpResponse)> answer) {
   if (!is_wallets(request)) return others_.serve(std::move(request), std::move(answer));
-  if (request.path == relay_path) return pass_on(request, answer);
+  if (request.path == relay_path) return pass_on(request, [answer](HttpResponse response) { answer(for_any_origin(std::move(response))); });
   if (request.path == wallet_root) return answer(secured({303, {{"Location", "/wallet/"}}, {}, {}, false}));
   if (request.path == "/wallet/hospital.json") return answer(secured(json_response({{"records", setting_.records}})));
   request.path.erase(0, wallet_root.size());
   HttpResponse response = asset_response("wallet", request, asked_language(request, Language::english));
-  response.headers.emplace_back("Content-Security-Policy", wallets_policy);
+  response.headers.emplace_back("Content-Security-Policy", policy_of_wallet_file(request.path, setting_.is_local));
   answer(secured(std::move(response)));
+}
+
+void WalletDoor::update_servers() {
+  const auto now = std::chrono::steady_clock::now();
+  if (now < servers_due_) return;
+  servers_due_ = now + 1s;
+  servers_ = setting_.servers();
+  std::set<std::pair<Subject, std::string>> used;
+  for (const auto& [name, server] : servers_) used.emplace(server.subject, server.address);
+  for (auto relay = relays_.begin(); relay != relays_.end();) {
+    relay = !used.contains(relay->first) && relay->second.is_idle() ? relays_.erase(relay) : std::next(relay);
+  }
 }
 
 void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
@@ -155,6 +202,8 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
     return answer(turned_away(request, 429, Phrase::chain_too_many));
   }
   std::string to = request.argument("to").value_or("");
+  if (to == "ping") return answer(secured({204, {}, {}, {}, false}));
+  update_servers();
   if (to == door::batch_name) return pass_batch(request, answer);
   const auto then = [answer](std::optional<Bytes> came) {
     const unsigned status = came ? 200 : 503;
@@ -180,17 +229,17 @@ std::optional<HttpResponse> WalletDoor::pass_frame(const HttpRequest& request, s
   // A wallet does not know who enrols at its invitation's address: the hospital of that port, or else the authority.
   const bool enrols = to.starts_with(enrolling_at);
   if (enrols) to.erase(0, enrolling_at.size());
-  if (!setting_.servers.contains(to) && setting_.add_newcomers) setting_.add_newcomers(setting_.servers);
-  if (enrols && !setting_.servers.contains(to)) to = "pkg";
-  const auto server = setting_.servers.find(to);
-  if (server == setting_.servers.end()) return turned_away(request, 404, Phrase::page_unknown_request, {request.path});
+  if (enrols && !servers_.contains(to)) to = "pkg";
+  const auto server = servers_.find(to);
+  if (server == servers_.end()) return turned_away(request, 404, Phrase::page_unknown_request, {request.path});
   const auto frame = decode<door::Request>(bytes);
   if (!frame) return turned_away(request, 400, Phrase::page_malformed);
   if (std::holds_alternative<door::Hello>(*frame) && !limits_.take(request.from, costs_hello, RateLimits::Moment::clock::now())) {
     return turned_away(request, 429, Phrase::chain_too_many);
   }
 
-  const auto& [name, where] = *server;
+  const Server& where = server->second;
+  const std::pair name(where.subject, where.address);
   if (!relays_.contains(name)) {
     relays_.emplace(name, ClientOptions{where.address, setting_.hospital.copy(), where.subject, door::most_answer, {}, true});
   }

@@ -5,6 +5,9 @@
 //   GET  /wallet/hospital.json   where a lost wallet's backup is asked for first
 //   POST /wallet/relay?to=NAME   a frame for that server; its frame comes back, or status 503
 //   POST /wallet/relay?to=several   a door::Batch
+//   POST /wallet/relay?to=ping      status 204
+//
+// Apps that other members serve may use the relay, too.
 #pragma once
 
 #include <condition_variable>
@@ -33,6 +36,8 @@ class DoorRelay {
 
   // Returns false, and does not call `then`, if the network has its share of open requests.
   [[nodiscard]] bool pass(const ByteArray<8>& network, Bytes frame, Then then);
+  // Says whether no request waits for an answer.
+  [[nodiscard]] bool is_idle();
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -46,6 +51,8 @@ class DoorRelay {
   void run(const std::stop_token& stop);
   // Sends what waits, and takes one answer if it comes soon.
   [[nodiscard]] Result<void> exchange(const std::vector<Bytes>& frames);
+  // Tells a slow request from a server that hangs, by a frame that the server refuses at once. Failure: it hangs.
+  [[nodiscard]] Result<void> check_alive();
   // Ends the requests whose time is up at this moment.
   void give_up(Clock::time_point moment);
   // Ends a request, if it is open. REQUIRES: the mutex is held.
@@ -55,6 +62,9 @@ class DoorRelay {
   std::optional<Client> client_;
   Clock::time_point next_attempt_;
   bool was_reached_ = true;
+  std::uint64_t received_ = 0;  // bytes
+  Clock::time_point quiet_since_;  // or since the probe
+  bool is_probed_ = false;
 
   std::mutex mutex_;  // guards what follows
   std::condition_variable_any wake_;
@@ -71,12 +81,12 @@ class WalletDoor final : public HttpService {
     std::string address;
     Subject subject;
   };
+  using Servers = std::map<std::string, Server>;  // by the names that wallets call them
   struct Setting {
     TlsCredentials hospital;
     std::string records;  // the address of its records port
-    std::map<std::string, Server> servers;  // by the names that wallets call them
-    // Adds the servers of hospitals that have joined since. It is called when a wallet names one that is not known.
-    std::function<void(std::map<std::string, Server>&)> add_newcomers{};
+    std::function<Servers()> servers;  // is called at most once a second
+    bool is_local = false;  // a test network, whose gateways speak plain HTTP on loopback
   };
   // `others` gets what is not below /wallet. REQUIRES: it outlives the door.
   WalletDoor(Setting setting, HttpService& others, Rng& rng);
@@ -89,6 +99,7 @@ class WalletDoor final : public HttpService {
   [[nodiscard]] HttpResponse refuse(const HttpRequest& request, unsigned status) override { return others_.refuse(request, status); }
 
  private:
+  void update_servers();
   void pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer);
   void pass_batch(const HttpRequest& request, const std::function<void(HttpResponse)>& answer);
   // Returns the refusal, if it does not call `then`.
@@ -98,7 +109,9 @@ class WalletDoor final : public HttpService {
   HttpService& others_;
   RateLimits limits_;
   Bytes32 salt_;  // keeps browsers' addresses from the servers
-  std::map<std::string, DoorRelay> relays_;
+  Servers servers_;
+  std::chrono::steady_clock::time_point servers_due_;
+  std::map<std::pair<Subject, std::string>, DoorRelay> relays_;  // by server and address
 };
 
 }  // namespace caduceus

@@ -99,7 +99,7 @@ caduceus_test(net
   USES net Boost::headers OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_library(runtime
-  HEADERS runtime/channel.h runtime/door_sessions.h runtime/epoch_files.h runtime/fair_share.h
+  HEADERS runtime/channel.h runtime/door_sessions.h runtime/endpoints_file.h runtime/epoch_files.h runtime/fair_share.h
           runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h
           runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h runtime/guarded_clock.h
   SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp
@@ -151,7 +151,7 @@ caduceus_library(records
           records/record_vault.h records/record_calls.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h records/record_orders.h
-          records/record_lookups.h records/record_new_keys.h records/directory_exchange.h records/record_notifications.h
+          records/record_lookups.h records/record_new_keys.h records/directory_exchange.h records/record_endpoints.h records/record_notifications.h
           records/record_replicas.h
           records/blob_changes.h records/blob_guard.h records/long_value_mover.h records/long_value_reader.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
@@ -164,7 +164,7 @@ caduceus_library(records
           records/record_streams.cpp records/record_vault.cpp records/record_calls.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
           records/record_front_desk.cpp records/record_orders.cpp
-          records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_notifications.cpp
+          records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_endpoints.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/file_mirror.cpp records/mirrored_files.cpp records/progress_reporter.cpp
           records/record_replicas.cpp

@@ -7,6 +7,7 @@
 
 #include "app/config_file.h"
 #include "app/fhir_options.h"
+#include "app/hospital/address_announcer.h"
 #include "app/hospital/blob_watch.h"
 #include "app/hospital/command_logging.h"
 #include "app/hospital/hospital_commands.h"
@@ -346,6 +347,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
                                         network, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
+  TRY(const roles::Endpoints endpoints, own_endpoints(self, ports, wallet_link));
   TRY_VOID(note_pruning(options));
   TRY_VOID(keep_rules(*record_store, secrets, config));
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets));
@@ -397,10 +399,12 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   if (pages) shown.push_back(pages->shown());
   if (door) shown.push_back({"door", options.say(Phrase::door_is_open), door->link()});
   if (!wallet_link.empty()) shown.push_back({"wallet", options.say(Phrase::door_has_wallet), wallet_link});
+  const std::jthread announcer = announce_addresses(network, committees, secrets);
   return serve_until_stopped(
       loop, std::move(listeners),
       [&](auto transports) {
         records->start(*transports[2]);
+        records->endpoints().start(endpoints, transports);
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
         if (monitor) monitor->watch(loop, *node, *records, *blobs.watch);

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "explorer/rate_limits.h"
+#include "host/runtime/endpoints_file.h"
 #include "host/runtime/epoch_files.h"
 #include "http/listen_address.h"
 
@@ -42,22 +43,34 @@ std::optional<std::string> wallet_link_at(std::string url) {
   return url + "/wallet/";
 }
 
-// Wallets call a hospital's port by its address in the network file, and the authority "pkg".
-WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital) {
-  WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {}};
-  if (!network.pkg.empty()) setting.servers["pkg"] = {network.pkg, Pkg{}};
-  setting.add_newcomers = [network, folder = source.folder, known = source.genesis.committees()](auto& servers) mutable {
-    known = load_epochs(folder, known).value_or(known);
-    const Network now = network.of(known, {});
-    for (const Seat& seat : known.newest().seats) {
-      const auto found = now.hospitals.find(seat.hospital.name.value);
-      if (found == now.hospitals.end()) continue;
-      const HospitalPorts& ports = found->second;
-      for (const std::string& address : {ports.sup, ports.med, ports.records}) servers[address] = {address, seat.hospital};
+// Wallets name a port as "h2/records", or by an address while they have no signed ones. A signed address counts last, since
+// a member could claim another's.
+WalletDoor::Servers relayed_servers(const Network& file, const CommitteeChain& committees) {
+  const Network now = file.of(committees, {}), configured = Network{file.hospitals, {}, {}}.of(committees, {});
+  const roles::EndpointList held = load_endpoints(file.folder);
+  WalletDoor::Servers servers;
+  for (const Seat& seat : committees.newest().seats) {
+    const std::string& name = seat.hospital.name.value;
+    if (!now.hospitals.contains(name)) continue;
+    const roles::SignedEndpoints* const one = held.of(seat.hospital);
+    for (const auto& [suffix, known, stated] : hospital_ports) {
+      const WalletDoor::Server server{now.hospitals.at(name).*known, seat.hospital};
+      servers[name + suffix] = servers[configured.hospitals.at(name).*known] = server;
+      if (one == nullptr) continue;
+      servers.emplace((one->endpoints.present.*stated).value, server);
+      for (const SeatAddresses& left : one->endpoints.former.items) servers.emplace((left.*stated).value, server);
     }
+  }
+  if (!file.pkg.empty()) servers["pkg"] = {file.pkg, Pkg{}};
+  return servers;
+}
+
+WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital, bool is_local) {
+  const auto servers = [network, known = source.genesis.committees()]() mutable {
+    known = load_epochs(network.folder, known).value_or(known);
+    return relayed_servers(network, known);
   };
-  setting.add_newcomers(setting.servers);
-  return setting;
+  return {std::move(hospital), network.hospitals.at(source.hospital).records, servers, is_local};
 }
 
 }  // namespace
@@ -103,7 +116,8 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
     door->wallet_link_ = *wallet_link_at(options.url);
-    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
+    const bool is_local = options.url.starts_with("http://");
+    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital), is_local), door->explorer_, door->random_);
   }
   auto server = HttpServer::listen(place, *service, gateway_limits(options.connections, raise_open_files()));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});

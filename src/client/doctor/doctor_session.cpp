@@ -40,7 +40,8 @@ DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& pa
       passphrase_(passphrase.expose()),
       chains_(std::move(chains)),
       copies_key_(derive_key(KeyHash::hsk, "copies", {chains_.member().table_key().expose()})),
-      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()) {
+      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials(),
+                 chains_.addresses().records_relocator()) {
   use_licence(std::move(licence));
   chains_.set_home(self().hospital());
 }

@@ -341,7 +341,7 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
 
 Keepers::Line::Line(DoctorSession& session)
     : records([&session](const Identity& hospital) { return session.chains().network().records_of(hospital); },
-              session.chains().member().credentials()),
+              session.chains().member().credentials(), session.chains().addresses().records_relocator()),
       med(session.folder(), session.chains()) {}
 
 Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals) : session_(session) {

@@ -35,7 +35,8 @@ HospitalWatch::Lease HospitalWatch::lease(const Identity& hospital) {
   const auto address_of = [this](const Identity& one) { return chains_.network().records_of(one); };
   std::unique_lock lock(mutex_);
   auto line = lines_.find(hospital);
-  if (line == lines_.end()) line = lines_.try_emplace(hospital, address_of, chains_.member().credentials()).first;
+  if (line == lines_.end())
+    line = lines_.try_emplace(hospital, address_of, chains_.member().credentials(), chains_.addresses().records_relocator()).first;
   lock.unlock();
   return {std::unique_lock(line->second.mutex), line->second.client};
 }

@@ -50,7 +50,8 @@ class HospitalWatch {
   [[nodiscard]] bool has(const Identity& hospital, Height height) const;
 
   struct Line {
-    Line(RecordsClient::AddressOf address_of, TlsCredentials self) : client(std::move(address_of), std::move(self)) {}
+    Line(RecordsClient::AddressOf address_of, TlsCredentials self, Relocate relocate)
+        : client(std::move(address_of), std::move(self), std::move(relocate)) {}
     std::mutex mutex;
     RecordsClient client;
   };

@@ -14,9 +14,12 @@
 #include "client/hospital/portal_note.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
+#include "client/network/med_stall.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
 #include "core/door/x509.h"
+#include "core/med/message.h"
+#include "core/med/query.h"
 #include "core/sup/state_entries.h"
 #include "host/runtime/guarded_clock.h"
 #include "host/runtime/system.h"
@@ -204,6 +207,15 @@ void add_licence_ends(const Desk& desk, const HospitalState& state, Reported<Hos
   report.say(desk.say(Phrase::next_licence), plain_name(licence->doctor)).say(desk.say(Phrase::next_licence_ends), licence->expires);
 }
 
+std::optional<std::string> med_warning(const Desk& desk, const HospitalState& state) {
+  const std::string& address = desk.network().hospitals.at(desk.self().name.value).med;
+  NodeClient node(desk.member().credentials(), {{desk.self(), address}}, med::most_message_bytes);
+  const auto answer = node.ask<med::ClientResponse>(med::ClientRequest{0, med::AskStatus{}}, std::chrono::seconds(5));
+  const auto* const newest = answer ? std::get_if<med::Status>(&answer->response) : nullptr;
+  if (newest == nullptr || !is_med_stalled(desk.genesis(), newest->time, state.node.sup_time)) return std::nullopt;
+  return desk.say(Phrase::warn_med_stalled, {to_text(newest->time)});
+}
+
 std::optional<std::string> note_of_node(const Desk& desk, const char* name) {
   const auto note = read_whole(desk.folder().path() / name, 65'536);
   return note ? std::optional(std::string(as_text(note->expose()))) : std::nullopt;
@@ -224,6 +236,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   if (std::filesystem::exists(desk.folder().restored(), unknown)) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
   }
+  if (auto one = med_warning(desk, state)) warnings.push_back(*std::move(one));
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
   if (const auto why = note_of_node(desk, blob_outage_note)) {
     const Failure outage(

@@ -1,5 +1,6 @@
 #include "client/network/chain_reader.h"
 
+#include "client/network/med_stall.h"
 #include "client/network/network_file.h"
 #include "core/med/message.h"
 #include "host/runtime/epoch_files.h"
@@ -50,17 +51,18 @@ Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const
   TRY(const CommitteeChain committees, load_epochs(folder, genesis.committees()));
   std::vector<std::string> nodes = network.of(committees, member.known.identity).sup_nodes();
   TRY(SupClient sup, SupClient::make(genesis, member.credentials(), nodes.empty() ? network.sup_nodes() : nodes, folder));
+  auto addresses = std::make_unique<AddressBook>(std::move(network), committees, genesis.authority.parameters.signing, member);
+  sup.relocate_by(addresses->sup_relocator());
   SupReader reader(std::move(sup));
   reader.refuse_old_state();
-  return ChainReader(folder, std::move(genesis), std::move(network), std::move(member), std::move(reader));
+  return ChainReader(std::move(genesis), std::move(addresses), std::move(member), std::move(reader));
 }
 
 void ChainReader::set_home(const Identity& hospital) {
   home_ = hospital;
+  addresses_->set_home(hospital);
   sup_.client().prefer(hospital);
 }
-
-CommitteeChain ChainReader::committees() const { return load_epochs(folder_, opened_).value_or(opened_); }
 
 std::vector<Identity> ChainReader::hospitals() const {
   const CommitteeChain all = committees();
@@ -103,13 +105,24 @@ void MedReader::begin() {
   const Network network = chains_.network();
   for (const Seat& seat : trust.committees.newest().seats) {
     const auto ports = network.hospitals.find(seat.hospital.name.value);
-    const bool is_new = std::ranges::none_of(nodes_, [&](const Node& node) { return node.where.identity == seat.hospital; });
-    if (!is_new || ports == network.hospitals.end()) continue;
-    nodes_.insert(seat.hospital == chains_.home() ? nodes_.begin() : nodes_.end(), Node{{seat.hospital, ports->second.med}, {}});
+    if (ports == network.hospitals.end()) continue;
+    auto node = std::ranges::find_if(nodes_, [&](const Node& one) { return one.where.identity == seat.hospital; });
+    if (node == nodes_.end()) node = nodes_.insert(seat.hospital == chains_.home() ? nodes_.begin() : nodes_.end(), Node{});
+    node->where = {seat.hospital, ports->second.med};
   }
 }
 
+std::optional<Time> MedReader::stalled_since() const {
+  const auto since = load<Time>(folder_ / "stalled", {});
+  return since ? std::optional(*since) : std::nullopt;
+}
+
 Result<void> MedReader::keep_anchor(Height before) const {
+  const Time anchored = client_->known().time;
+  const bool is_stalled = is_med_stalled(chains_.genesis(), anchored, wall_clock());
+  const std::optional<Time> noted = stalled_since();
+  if (is_stalled && noted != anchored) TRY_VOID(write_durably(folder_ / "stalled", encode(anchored), IfExists::replace));
+  if (std::error_code ignored; !is_stalled && noted) std::filesystem::remove(folder_ / "stalled", ignored);
   if (client_->known().height <= before) return {};
   return write_durably(folder_ / "anchor", encode(client_->known()), IfExists::replace);
 }

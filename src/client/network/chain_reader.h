@@ -7,6 +7,7 @@
 #pragma once
 
 #include "client/consortium/member.h"
+#include "client/network/address_book.h"
 #include "client/network/network_file.h"
 #include "client/network/sup_client.h"
 #include "core/med/anchored_client.h"
@@ -26,8 +27,8 @@ class ChainReader {
 
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }
   // These three are as the folder has them now, and ask nobody. Any thread may call them.
-  [[nodiscard]] CommitteeChain committees() const;
-  [[nodiscard]] Network network() const { return network_.of(committees(), member_.known.identity); }
+  [[nodiscard]] CommitteeChain committees() const { return addresses_->committees(); }
+  [[nodiscard]] Network network() const { return addresses_->network(); }
   [[nodiscard]] std::vector<Identity> hospitals() const;  // the members
   // Finds a hospital that is a member or was one, and asks nobody.
   [[nodiscard]] std::optional<Identity> hospital_named(const std::string& name) const;
@@ -37,26 +38,20 @@ class ChainReader {
   // Returns where a member's records port listens. Failure: the hospital has gone, or nobody says where it is.
   [[nodiscard]] Result<std::string> records_of(const Identity& hospital);
   [[nodiscard]] const MemberSecrets& member() const { return member_; }
+  [[nodiscard]] AddressBook& addresses() const { return *addresses_; }
   [[nodiscard]] SupReader& sup() { return sup_; }
   // Names the member's own hospital, which is asked first about both chains.
   void set_home(const Identity& hospital);
   [[nodiscard]] const std::optional<Identity>& home() const { return home_; }
 
  private:
-  ChainReader(std::filesystem::path folder, sup::Genesis genesis, Network network, MemberSecrets member, SupReader sup)
-      : folder_(std::move(folder)),
-        genesis_(std::move(genesis)),
-        network_(std::move(network)),
-        member_(std::move(member)),
-        sup_(std::move(sup)),
-        opened_(sup_.client().committees()) {}
+  ChainReader(sup::Genesis genesis, std::unique_ptr<AddressBook> addresses, MemberSecrets member, SupReader sup)
+      : genesis_(std::move(genesis)), addresses_(std::move(addresses)), member_(std::move(member)), sup_(std::move(sup)) {}
 
-  std::filesystem::path folder_;
   sup::Genesis genesis_;
-  Network network_;
+  std::unique_ptr<AddressBook> addresses_;
   MemberSecrets member_;
   SupReader sup_;
-  CommitteeChain opened_;  // as the folder had them at first
   Time looked_;
   std::optional<Identity> home_;
 };
@@ -64,7 +59,8 @@ class ChainReader {
 // Reads MED by a client that begins at SUP's anchor (core/med/anchored_client.h). It asks up to f + 1 hospitals, so that
 // one of them is honest, and asks no more who has lied.
 //
-//   DIR/anchor   the header of the newest block whose state was read
+//   DIR/anchor    the header of the newest block whose state was read
+//   DIR/stalled   its time, if MED stood still at that reading (med_stall.h)
 class MedReader {
  public:
   // Nothing is connected yet. REQUIRES: `chains` outlives the reader.
@@ -97,6 +93,8 @@ class MedReader {
 
   // Ends the connections, and forgets who was silent. The next reading is where the nodes are then.
   void leave();
+  // Returns since when MED stood still when its state was last read, if it did. It asks nobody.
+  [[nodiscard]] std::optional<Time> stalled_since() const;
   // Says who has lied, and how.
   [[nodiscard]] const std::vector<Failure>& lies() const { return lies_; }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/bounded_json.h"
 #include "host/net/address.h"
+#include "host/runtime/endpoints_file.h"
 #include "host/store/durable_file.h"
 #include "host/store/public_file.h"
 
@@ -84,6 +85,12 @@ Network Network::of(const CommitteeChain& committees, const Identity& self) cons
       now.hospitals[name] = {at->sup.value, at->med.value, at->records.value};
     }
   }
+  const roles::EndpointList held = load_endpoints(folder);
+  for (const roles::SignedEndpoints& one : held.all.items) {
+    const auto found = now.hospitals.find(one.endpoints.hospital.name.value);
+    if (found == now.hospitals.end() || one.endpoints.hospital == self) continue;
+    for (const auto& [suffix, known, stated] : hospital_ports) found->second.*known = one.endpoints.follow(stated, found->second.*known);
+  }
   return now;
 }
 
@@ -114,6 +121,7 @@ Result<Network> load_network(const std::filesystem::path& path, const sup::Genes
   TRY(const SecretBytes bytes, read_whole(path, longest_network_file));
   auto network = parse_network(bytes.expose(), genesis);
   if (!network) return failure("{0} is not a network file of this consortium: {1}", {path.string(), network.error()});
+  network->folder = path.parent_path();
   return network;
 }
 

@@ -18,6 +18,15 @@ struct HospitalPorts {
   friend bool operator==(const HospitalPorts&, const HospitalPorts&) = default;
 };
 
+struct HospitalPort {
+  const char* suffix = "";  // after the hospital's name, where a wallet names the port to a gateway
+  std::string HospitalPorts::* known = nullptr;
+  decltype(&SeatAddresses::sup) stated = nullptr;
+};
+inline constexpr std::array hospital_ports{HospitalPort{"/sup", &HospitalPorts::sup, &SeatAddresses::sup},
+                                           HospitalPort{"/med", &HospitalPorts::med, &SeatAddresses::med},
+                                           HospitalPort{"/records", &HospitalPorts::records, &SeatAddresses::records}};
+
 // The network file: where each hospital and miner of a consortium listens. Whoever runs the consortium makes it, and gives it to those who
 // have no node: doctors, patients. It is not secret, and nobody trusts it: at the other end stands who is named, or nobody.
 //
@@ -27,16 +36,19 @@ struct Network {
   std::map<std::string, HospitalPorts> hospitals;  // by name
   std::map<std::string, std::string> miners;
   std::string pkg;  // may be left out once the authority has handed over
+  std::filesystem::path folder{};  // from which it was loaded, and where the signed addresses are (host/runtime/endpoints_file.h)
 
   // Returns the network as the committees have it: with the hospitals that have joined, where the file does not name them,
-  // and without those that have gone, but for `self`.
+  // and without those that have gone, but for `self`. Every other hospital is followed from an address that it has left.
   [[nodiscard]] Network of(const CommitteeChain& committees, const Identity& self) const;
   // As commands take nodes: "h1=HOST:PORT", "miner:m1=HOST:PORT".
   [[nodiscard]] std::vector<std::string> sup_nodes() const;
   [[nodiscard]] std::vector<std::string> med_nodes() const;
   // Failure: the file does not name this hospital.
   [[nodiscard]] Result<std::string> records_of(const Identity& hospital) const;
-  friend bool operator==(const Network&, const Network&) = default;
+  friend bool operator==(const Network& a, const Network& b) {
+    return a.hospitals == b.hospitals && a.miners == b.miners && a.pkg == b.pkg;
+  }
 };
 
 // Reads a network file's text. Failure: not of this form (which part), an address that is none, no hospital at

@@ -42,8 +42,15 @@ void NodeClient::connect_ahead() {
 Result<void> NodeClient::connect_to_first() {
   if (client_) return {};
   const Client::Pending pending = std::exchange(pending_, nullptr);
-  TRY(client_, pending ? pending() : Client::connect(options_for_first(), connecting));
+  TRY(client_, or_relocated(pending ? pending() : Client::connect(options_for_first(), connecting)));
   return {};
+}
+
+Result<Client> NodeClient::or_relocated(Result<Client> attempt) {
+  if (attempt || !relocate_ || (is_abandoned_ && is_abandoned_())) return attempt;
+  const std::string address = relocate_(nodes_.front());
+  if (std::exchange(nodes_.front().address, address) == address) return attempt;
+  return Client::connect(options_for_first(), connecting);
 }
 
 void NodeClient::move_on() {
@@ -100,6 +107,7 @@ Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
   if (client == hospitals_.end()) {
     TRY(const std::string address, address_of_(hospital));
     client = hospitals_.emplace(hospital, NodeClient(self_.copy(), {{hospital, address}}, roles::most_record_response)).first;
+    client->second.relocate_by(relocate_);
   }
   return &client->second;
 }
@@ -191,6 +199,7 @@ void RecordsClient::connect_for(std::span<Call> calls) {
   }
   std::vector<Result<Client>> clients = Client::connect_each(servers, connecting);
   for (std::size_t i = 0; i < clients.size(); ++i) {
+    clients[i] = hospitals_.at(hospitals[i]).or_relocated(std::move(clients[i]));
     if (!clients[i]) {
       fail(hospitals[i], Failure("{0}: {1}", {to_string(hospitals[i]), Failure("no node answered:\n  {0}", {clients[i].error()})}));
       continue;

@@ -11,6 +11,9 @@
 
 namespace caduceus {
 
+// Returns where a node listens now, after a connection to it has failed.
+using Relocate = std::function<std::string(const PeerAddress& failed)>;
+
 // One client of several nodes: the first one is asked, and when it does not answer the next, which is the first from then on.
 class NodeClient {
  public:
@@ -76,6 +79,7 @@ class NodeClient {
   void prefer(const Identity& node);
   // Ends every later wait once this returns true, as ClientOptions::is_abandoned does.
   void abandon_when(std::function<bool()> is_abandoned) { is_abandoned_ = std::move(is_abandoned); }
+  void relocate_by(Relocate relocate) { relocate_ = std::move(relocate); }
 
  private:
   friend class RecordsClient;  // which uses several connections at once
@@ -83,6 +87,8 @@ class NodeClient {
   Result<void> exchange(const Frame& request, std::chrono::milliseconds patience, const Take& take);
   [[nodiscard]] ClientOptions options_for_first() const;
   Result<void> connect_to_first();
+  // Returns the outcome of an attempt to connect to the first node, or of a second attempt if that node has moved.
+  [[nodiscard]] Result<Client> or_relocated(Result<Client> attempt);
   // Of the first node, until all answers are there or none comes for a while.
   void pipeline(const std::vector<Frame>& requests, std::chrono::seconds quiet, const Take& take);
   Result<void> exchange_with_first(const Frame& request, std::chrono::milliseconds patience, const Take& take);
@@ -94,6 +100,7 @@ class NodeClient {
   Client::Pending pending_;  // the same, while connect_ahead() makes it
   std::uint64_t number_ = 0;
   std::function<bool()> is_abandoned_;
+  Relocate relocate_;
 };
 
 // Asks hospitals about records (core/roles/record_request.h), for a doctor's or a patient's command: at each one's records
@@ -102,7 +109,8 @@ class RecordsClient {
  public:
   // AddressOf returns where a hospital's records port listens.
   using AddressOf = std::function<Result<std::string>(const Identity& hospital)>;
-  RecordsClient(AddressOf address_of, TlsCredentials self) : address_of_(std::move(address_of)), self_(std::move(self)) {}
+  RecordsClient(AddressOf address_of, TlsCredentials self, Relocate relocate = {})
+      : address_of_(std::move(address_of)), relocate_(std::move(relocate)), self_(std::move(self)) {}
   RecordsClient(const Network& network, TlsCredentials self)
       : RecordsClient([network](const Identity& hospital) { return network.records_of(hospital); }, std::move(self)) {}
 
@@ -188,6 +196,7 @@ class RecordsClient {
   void finish(Call& call);
 
   AddressOf address_of_;
+  Relocate relocate_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
   std::map<Identity, unsigned> upgraded_;  // the protocols of hospitals that are known to have 3 or a later one

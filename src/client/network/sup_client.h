@@ -40,6 +40,7 @@ class SupClient {
   [[nodiscard]] const CommitteeChain& committees() const { return committees_; }
   void prefer(const Identity& hospital) { nodes_.prefer(hospital); }
   void connect_ahead() { nodes_.connect_ahead(); }
+  void relocate_by(Relocate relocate) { nodes_.relocate_by(std::move(relocate)); }
   // Learns the committees up to that of the first node that answers. Failure: as ask(); an end that does not hold.
   [[nodiscard]] Result<void> catch_up();
   // Learns the committees up to this epoch. Failure: as catch_up(); the node does not show them.

@@ -451,10 +451,13 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
   WalletVersion examined = 0;
+  bool is_stall_told = false;
   while (true) {
     TRY_VOID(make_round(wallet));
     const bool has_moved = wallet.has_changed(examined);
     if (is_once || (has_moved && has_reached(wallet.step(), until))) return {};
+    const std::optional<Time> stalled = wallet.med().stalled_since();
+    if (stalled && !std::exchange(is_stall_told, true)) wallet.tell(wallet.say(Phrase::chain_is_stalled, {to_text(*stalled)}));
     if (Clock::now() > end) return wallet.fail(Phrase::publish_slow);
     const std::size_t missing = has_moved ? pat::count_outside_index(wallet.step()) : told.value_or(0);
     if (told != missing)

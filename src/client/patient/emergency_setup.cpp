@@ -121,9 +121,11 @@ Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const Emerg
     if (!input.is_renewed) pat::cancel_cards(change.step, change.locks);
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());
+    if (input.is_new) wallet.tell(wallet.say(Phrase::no_card_meanwhile));
     const auto activated = activate(wallet, input.wait);
     static_cast<Report&>(report) = static_cast<const Report&>(activated);
     report.output.setup = activated.output;
+    if (!input.is_renewed && activated.output.locks_pending) report.say(wallet.say(Phrase::no_card_meanwhile));
   } else {
     report.output.setup = say_emergency_setup(wallet, report);
   }
@@ -222,13 +224,17 @@ EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report) {
   const bool is_pending = vault && !vault->is_on_med;
   report.say(wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks));
   const bool is_handed_over = pat::is_handed_over(wallet.step());
-  if (is_pending) report.say(wallet.say(is_handed_over ? Phrase::slot_is_handed_over : Phrase::slot_is_pending));
+  const std::optional<Time> stalled = vault ? wallet.med().stalled_since() : std::nullopt;
+  if (stalled) report.say(wallet.say(Phrase::chain_is_stalled, {to_text(*stalled)}));
+  if (is_pending && !stalled) report.say(wallet.say(is_handed_over ? Phrase::slot_is_handed_over : Phrase::slot_is_pending));
   EmergencySetupOutput output{{},
                               is_pending,
                               is_handed_over,
                               pat::is_card_waiting(wallet.step()),
                               pat::setup_of(wallet.step()).changed,
+                              {},
                               say_choices(wallet, report)};
+  if (stalled) output.chain_stalled_since = *stalled;
   for (const threshold::LockName& lock : locks) output.locks.push_back(patient_lock(lock));
   return output;
 }

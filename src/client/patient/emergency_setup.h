@@ -34,8 +34,9 @@ struct EmergencySetupOutput {
   bool locks_handed_over = false;  // hospitals complete the pending change
   bool card_waits = false;  // a new card will not work unless the wallet stays open
   Time locks_changed;
+  Omittable<Time> chain_stalled_since;  // no change becomes active meanwhile
   Flattened<EmergencyChoicesOutput> choices;
-  CADUCEUS_KEYS(EmergencySetupOutput, locks, locks_pending, locks_handed_over, card_waits, locks_changed, choices);
+  CADUCEUS_KEYS(EmergencySetupOutput, locks, locks_pending, locks_handed_over, card_waits, locks_changed, chain_stalled_since, choices);
 };
 
 // Says and returns the locks, whether they are active yet, and the choices. It asks nobody.

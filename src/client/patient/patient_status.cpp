@@ -73,6 +73,8 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
   }
   if (!has_biometrics) {
     all.push_back(wallet.say(Phrase::warns_no_index));
+  } else if (const auto stalled = wallet.med().stalled_since()) {
+    all.push_back(wallet.say(Phrase::chain_is_stalled, {to_text(*stalled)}));
   } else if (const auto vault = pat::vault_of(wallet.step());
              !vault->is_on_med && vault->slot.hash() == pat::setup_of(wallet.step()).slot) {
     all.push_back(wallet.say(pat::is_handed_over(wallet.step()) ? Phrase::slot_is_handed_over : Phrase::warns_locks_pending));

@@ -68,7 +68,8 @@ Wallet::Wallet(std::filesystem::path folder, SecretBytes passphrase, Language la
       chains_(std::move(chains)),
       net_(chains_.genesis().network()),
       self_{chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing},
-      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()) {}
+      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials(),
+                 chains_.addresses().records_relocator()) {}
 
 Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder, SecretBytes passphrase, Language language) {
   TRY(ChainReader chains, ChainReader::open(folder, passphrase));

@@ -55,6 +55,7 @@ class Wallet final : public Session {
   [[nodiscard]] const roles::patient::PatientSelf& self() const { return self_; }
   [[nodiscard]] ChainReader& chains() { return chains_; }
   [[nodiscard]] MedReader& med() { return med_; }
+  [[nodiscard]] const MedReader& med() const { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
   [[nodiscard]] DirectoryCache& directory() { return directory_; }  // whole directories, which only `patient directory` fetches
   [[nodiscard]] std::string display_name(const Identity& who) const override;  // from wallet_names.h

@@ -179,6 +179,7 @@
     "ALARM: another machine is voting in this hospital's name. Turn that machine off permanently: two of them contradict each other.")                                                 \
   X(warn_clock,                                                                                                                                                                        \
     "This machine's clock is {0} s behind that of the other hospitals: set it. If it is right and SUP's time ran ahead, run this at each hospital: caduceus hospital accept-clock")    \
+  X(warn_med_stalled, "MED has had no new block since {0}. New emergency cards do not work, and new records are not confirmed. Start a miner, or set mine = yes in this node's configuration and restart it.") \
   X(warn_silence,                                                                                                                                                                      \
     "The hospitals have not reached consensus for {0} minutes, and cannot release records until they do. Check this machine's clock, and then its connection to the other hospitals.") \
   X(warn_disk, "Only {0} GiB are free on the hospital's disk: free up space. With less than 1 GiB it accepts no more records.")                                                        \

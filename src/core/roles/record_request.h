@@ -336,6 +336,12 @@ struct AskOrders {
   static auto fields(auto& self, auto visit) { return visit(self.request); }
 };
 
+// Any member's: an EndpointsQuestion (endpoints.h). Answered by EncodedAnswer.
+struct AskEndpoints {
+  Blob<1, EncodedAnswer::most_bytes> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
+
 struct RecordRequestKinds {
   using Variant =
       std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
@@ -345,7 +351,7 @@ struct RecordRequestKinds {
                    AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                    AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                    ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup>;
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

@@ -4,6 +4,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <ctime>
 #include <iostream>
 
 #include "core/base/check.h"
@@ -19,6 +20,12 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds stretch{20};
 
 constexpr std::chrono::seconds renewal{1};
+
+std::chrono::nanoseconds thread_processor_time() {
+  timespec used{};
+  CHECK(::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) == 0);
+  return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
 
 }  // namespace
 
@@ -45,6 +52,10 @@ void Miner::work_on(med::Candidate candidate) {
   changed_.notify_all();
 }
 
+std::chrono::nanoseconds Miner::rest(unsigned share, std::chrono::nanoseconds worked, std::chrono::nanoseconds elapsed) {
+  return std::max<std::chrono::nanoseconds>(worked * 100 / share - elapsed, {});
+}
+
 void Miner::search(std::size_t thread) {
   std::uint64_t count = 1U << 14U;
   std::uint64_t next = 0;
@@ -59,8 +70,9 @@ void Miner::search(std::size_t thread) {
     }
     lock.unlock();
     const auto began = Clock::now();
+    const auto used = thread_processor_time();
     const auto nonce = med::search(searched->header, next, count);
-    const auto worked = Clock::now() - began;
+    const auto worked = thread_processor_time() - used;
     lock.lock();
     next += count;
     count = std::clamp<std::uint64_t>(worked < stretch / 2 ? count * 2 : worked > stretch * 2 ? count / 2 : count, 1U << 8U, 1U << 24U);
@@ -73,7 +85,7 @@ void Miner::search(std::size_t thread) {
         if (*lives) found_(found);
       });
     }
-    if (share_ < 100) changed_.wait_for(lock, worked * (100 - share_) / share_, [&] { return stops_; });
+    if (share_ < 100) changed_.wait_for(lock, rest(share_, worked, Clock::now() - began), [&] { return stops_; });
   }
 }
 

@@ -35,6 +35,9 @@ class Miner {
   // nonce that is found is a signal, too.
   void work_on(med::Candidate candidate);
 
+  // Returns how long a thread rests after it has `worked` for so much processor time. Waiting for a busy processor counts as rest.
+  [[nodiscard]] static std::chrono::nanoseconds rest(unsigned share, std::chrono::nanoseconds worked, std::chrono::nanoseconds elapsed);
+
  private:
   void search(std::size_t thread);
 

@@ -145,6 +145,7 @@ class Dialler : public std::enable_shared_from_this<Dialler> {
   // Calls `then` when it is time for the next try.
   void wait(std::function<void()> then);
   void not_before(Clock::time_point time) { not_before_ = std::max(not_before_, time); }
+  [[nodiscard]] Clock::time_point not_before() const { return not_before_; }
   void reset() { backoff_.reset(); }
   void stop();
 

@@ -99,6 +99,7 @@ class TlsSwitchboard final : public TlsTransport, public TlsConnection::Owner {
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void shut_out(const Identity& who) override;
   [[nodiscard]] bool add_peer(const Identity& who, const std::string& address) override;
+  void redirect(const Identity& who, const Follow& follow) override;
   void stop() override;
   [[nodiscard]] std::uint16_t port() const override { return listener_ ? listener_->port() : std::uint16_t{0}; }
   [[nodiscard]] bool is_door(PeerId client) override { return find(client) != nullptr && find(client)->is_door; }
@@ -116,6 +117,7 @@ class TlsSwitchboard final : public TlsTransport, public TlsConnection::Owner {
   ConfiguredPeer& configure(const PeerAddress& where);
   void arrive(tcp::socket socket);
   void tick();
+  std::shared_ptr<Dialler> make_dialler(const std::string& address);
   void dial(ConfiguredPeer& peer) { peer.dialler->dial(std::make_shared<TlsConnection>(*this, tcp::socket(loop_), scratch_)); }
   void dial_failed(ConfiguredPeer& peer, const std::string& why);
 

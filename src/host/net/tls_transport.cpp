@@ -25,11 +25,27 @@ Result<void> TlsSwitchboard::start() {
 
 ConfiguredPeer& TlsSwitchboard::configure(const PeerAddress& where) {
   auto peer = std::make_unique<ConfiguredPeer>(ConfiguredPeer{{FrameQueue(options_.limits.peer_queue), where.identity}, where.address});
+  if (options_.is_client || std::get<Identity>(self_) < where.identity) peer->dialler = make_dialler(where.address);
+  return *peers_.emplace_back(std::move(peer));
+}
+
+std::shared_ptr<Dialler> TlsSwitchboard::make_dialler(const std::string& address) {
   const Backoff backoff(options_.times.redial_first, options_.times.redial_last);
   const Purpose purpose = options_.is_client ? Purpose::client_1 : Purpose::peer;
-  if (options_.is_client || std::get<Identity>(self_) < where.identity)
-    peer->dialler = std::make_shared<Dialler>(loop_, *parse_address(where.address), context_, purpose, backoff, random_);
-  return *peers_.emplace_back(std::move(peer));
+  return std::make_shared<Dialler>(loop_, *parse_address(address), context_, purpose, backoff, random_);
+}
+
+void TlsSwitchboard::redirect(const Identity& who, const Follow& follow) {
+  const auto found = std::ranges::find_if(peers_, [&](const auto& peer) { return peer->who == Caller(who); });
+  if (!alive_ || found == peers_.end() || !(*found)->dialler) return;
+  ConfiguredPeer& peer = **found;
+  const std::string address = follow(peer.address);
+  if (address == peer.address || !parse_address(address)) return;
+  peer.address = address;
+  const auto earlier = std::exchange(peer.dialler, make_dialler(address));
+  earlier->stop();
+  peer.dialler->not_before(earlier->not_before());
+  if (!peer.connection) peer.dialler->wait([this, &peer] { dial(peer); });
 }
 
 bool TlsSwitchboard::add_peer(const Identity& who, const std::string& address) {

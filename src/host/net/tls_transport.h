@@ -53,6 +53,9 @@ class TlsTransport : public Transport {
   [[nodiscard]] virtual std::uint16_t port() const = 0;
   // Says whether a client is a hospital's door. Its connections and bans are counted apart from the hospital's own.
   [[nodiscard]] virtual bool is_door(PeerId /*client*/) { return false; }
+  // Dials a configured peer at the address that `follow` makes of its present one, if that is valid. An open connection stays.
+  using Follow = std::function<std::string(const std::string&)>;
+  virtual void redirect(const Identity& peer, const Follow& follow) = 0;
 };
 
 // Listens, and begins to dial. `random` is for redialling. REQUIRES: `loop`, `events` and `random` outlive the

@@ -18,7 +18,7 @@ bool is_request_of(const roles::RecordRequest& request) {
 // the audit log, which the patient takes along.
 bool is_open_to_former_representative(const roles::RecordRequest& request, bool is_of_age) {
   using namespace roles;
-  if (is_request_of<AskFrontDesk, AskNetwork, AskDirectories, RevokeGrant, ReserveBackup, CancelCode>(request)) return true;
+  if (is_request_of<AskFrontDesk, AskNetwork, AskDirectories, AskEndpoints, RevokeGrant, ReserveBackup, CancelCode>(request)) return true;
   return is_of_age && is_request_of<AskSuccessor, Readmit, AskVaultHolder, AskAccesses>(request);
 }
 

@@ -26,7 +26,7 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == patient || sender == doctor;
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;
-  } else if constexpr (is_among<T, Upload, AskDirectories, AskNewKeys>) {
+  } else if constexpr (is_among<T, Upload, AskDirectories, AskEndpoints, AskNewKeys>) {
     return sender != other;
   } else if constexpr (is_among<T, AskIssuer>) {
     return sender == administrator || sender == hospital;

@@ -118,6 +118,7 @@ void RecordServer::start(Transport& transport) {
 
 void RecordServer::meet(const Members& members) {
   caduceus::meet(*transport_, hospitals_, members, &SeatAddresses::records);
+  endpoints_.redirect_peers();  // both chains have met the members before
   for (const Seat& seat : members.committees.newest().seats) {
     const SeatAddresses* addresses = members.committees.addresses_of(seat.hospital);
     if (addresses != nullptr && seat.hospital != context_->self()) backups_.name_also(addresses->records.value);
@@ -336,6 +337,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::UpdateDirectory& one) { directories_.on(call, std::move(one), endings_); },
                  [&](const roles::AskDirectories& one) { directories_.on(call, one); },
+                 [&](const roles::AskEndpoints& one) { endpoints_.on(call, one); },
 
                  [&](roles::AskCatalogue& one) { catalogues_.on(call, std::move(one)); },
                  [&](roles::AskAuthored& one) { answers_.on(call, std::move(one)); },

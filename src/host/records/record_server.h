@@ -19,6 +19,7 @@
 #include "host/records/record_catalogues.h"
 #include "host/records/record_consents.h"
 #include "host/records/record_deliveries.h"
+#include "host/records/record_endpoints.h"
 #include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
 #include "host/records/record_intake.h"
@@ -83,6 +84,7 @@ class RecordServer final : public TransportEvents {
   void meet(const Members& members);
   [[nodiscard]] Figures figures();
   [[nodiscard]] const DamageReport& damage() const { return scrub_.report(); }
+  [[nodiscard]] RecordEndpoints& endpoints() { return endpoints_; }
 
   void on_up(PeerId peer, const Caller& who) override;
   void on_frame(PeerId from, Bytes frame) override;
@@ -117,6 +119,7 @@ class RecordServer final : public TransportEvents {
   RecordCallers keys_;
   LevelAnnouncer level_;
   DirectoryExchange directories_;
+  RecordEndpoints endpoints_{*context_, hospitals_, folder_};
   RecordEndings endings_;
   ProgressReporter progress_;
   FileMirror files_;

@@ -41,6 +41,7 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void shut_out(const Identity& who) override;
   [[nodiscard]] bool add_peer(const Identity& who, const std::string& address) override { return below_->add_peer(who, address); }
+  void redirect(const Identity& peer, const Follow& follow) override { below_->redirect(peer, follow); }
   void stop() override;
   [[nodiscard]] std::uint16_t port() const override { return below_->port(); }
 

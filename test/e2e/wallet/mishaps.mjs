@@ -21,7 +21,7 @@ export async function offline(net, { tab: she, card, figures }) {
     figures['opened again: until it asks for her passphrase, ms'] = asks;
     figures['opened again: checks while she types, ms'] = isReady - asks;
     figures['opened again: from her passphrase to her first page, ms'] = shown.end - (opened.end - opened.ms);
-    await she.sees('is this phone online?');
+    await she.sees('is unavailable');
     await she.answer('First check-up');
     await she.sees('You can take it back at any time.');
     figures['a grant without a network, ms'] = (await she.lastCall('grant')).ms;

@@ -4,13 +4,13 @@ import { formatDate } from "../format.ts";
 import { Button, Qr, Tick, Troubles } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
-import { ConfirmedChange, type Setup } from "./lock_change.tsx";
+import { ConfirmedChange, type Setup, whyStalled } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
 import { useRepresented } from "./representative.tsx";
 
-function ReplaceCard({ onChange }: Pick<Setup, "onChange">) {
+function ReplaceCard({ status, onChange }: Setup) {
   const [isLost, setLost] = useState(false);
   const replace = async () => {
     await call("emergency-card", { ...(isLost ? { new: true } : { renew: true }), patience: 0 });
@@ -19,6 +19,7 @@ function ReplaceCard({ onChange }: Pick<Setup, "onChange">) {
   };
   return (
     <ConfirmedChange label={say("new_card")} effect={say(isLost ? "lost_card_why" : "new_card_why")} change={replace}>
+      <Troubles of={{ error: whyStalled(status) }} />
       <Tick label={say("card_is_lost")} isTicked={isLost} onTick={setLost} />
     </ConfirmedChange>
   );
@@ -26,7 +27,7 @@ function ReplaceCard({ onChange }: Pick<Setup, "onChange">) {
 
 export function MakeCard({ status, onChange }: Setup) {
   const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
-  if (status.locks.includes("card")) return <ReplaceCard onChange={onChange} />;
+  if (status.locks.includes("card")) return <ReplaceCard status={status} onChange={onChange} />;
   if (status.enrol_again) return <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />;
   return (
     <Button kind="main" onPress={make}>

@@ -1,6 +1,7 @@
 // What the parts of the emergency page share.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { formatDate } from "../format.ts";
 import { Button, Dialog, Form, Notice } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
 import type { Status } from "./operations.ts";
@@ -37,7 +38,8 @@ export function ConfirmedChange({ label, effect, change, children }: Change) {
   );
 }
 
-export const whyPending = (status: Status) => say(status.locks_handed_over ? "handed_over_why" : "not_active_why");
+export const whyStalled = ({ chain_stalled_since: since }: Status) => (since ? say("stalled_why", { date: formatDate(since) }) : "");
+export const whyPending = (status: Status) => whyStalled(status) || say(status.locks_handed_over ? "handed_over_why" : "not_active_why");
 
 // Stands wherever a change is made, since a phone shows only a part of the page.
 export function Pending({ status }: Pick<Setup, "status">) {

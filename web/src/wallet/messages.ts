@@ -26,7 +26,13 @@ export class Fault extends Error {
   }
 }
 
+// The gateway that served the app does not answer.
+export interface Outage {
+  hospital: string; // empty if the app does not know whose it is
+  through?: string; // the member whose gateway is used instead
+}
+
 // The module says of each call, also of one that failed, whether its operation writes.
-type Done = ((Answer<object> & { content?: Blob }) | { error: string }) & { writes: boolean };
+type Done = ((Answer<object> & { content?: Blob }) | { error: string }) & { writes: boolean; outage?: Outage };
 export type Outcome = Done | { fault: FaultKind; detail: string };
 export type Told = Outcome | { progress: string };

@@ -1,5 +1,6 @@
 // Runs one instance of the wallet's module, and does what it asks for (src/browser/worker.h).
 import { caseless } from "../folding.ts";
+import { Gateways } from "./gateways.ts";
 import type { Log } from "./log.ts";
 import { Fault, type Outcome } from "./messages.ts";
 
@@ -11,20 +12,7 @@ interface Exports {
 }
 
 const decoder = new TextDecoder();
-
-// Returns the answer's bytes, or a status. It blocks, as the same code does on a computer.
-function post(to: string, frame: Uint8Array<ArrayBuffer>, patience: number): Uint8Array | number {
-  const request = new XMLHttpRequest();
-  request.open("POST", `relay?to=${encodeURIComponent(to)}`, false);
-  request.responseType = "arraybuffer";
-  request.timeout = 4 * patience; // a phone's line is slower than a hospital's
-  try {
-    request.send(frame);
-  } catch {
-    return 0;
-  }
-  return request.status === 200 ? new Uint8Array(request.response as ArrayBuffer) : request.status;
-}
+const gateways = new Gateways();
 
 // Returns the module's one function. After that has thrown, the instance is of no use.
 export function instantiate(module: WebAssembly.Module, later: () => WebAssembly.Module, log: Log, tell: (progress: string) => void) {
@@ -42,6 +30,7 @@ export function instantiate(module: WebAssembly.Module, later: () => WebAssembly
     (bytes) => {
       throw new Fault("stopped", decoder.decode(bytes));
     },
+    (bytes) => gateways.learn(JSON.parse(decoder.decode(bytes))),
   ];
   const worker = {
     take: (into: number) => view(into).set(ready.shift()!),
@@ -55,7 +44,7 @@ export function instantiate(module: WebAssembly.Module, later: () => WebAssembly
       return offer(new Uint8Array(Uint32Array.from(made, (one) => one.codePointAt(0) ?? 0).buffer));
     },
     post(to: number, toSize: number, frame: number, size: number, patience: number) {
-      const came = post(decoder.decode(view(to, toSize)), view(frame, size).slice(), patience);
+      const came = gateways.post(decoder.decode(view(to, toSize)), view(frame, size).slice(), patience);
       return typeof came === "number" ? -came : offer(came);
     },
   };
@@ -87,7 +76,7 @@ export function instantiate(module: WebAssembly.Module, later: () => WebAssembly
   return (name: string, input: Uint8Array, passphrase: Uint8Array, isChinese: boolean): Outcome => {
     ready.push(new TextEncoder().encode(name), input, passphrase);
     exports.call(ready[0]!.length, input.length, passphrase.length, Number(isChinese));
-    const outcome = JSON.parse(answer) as Outcome;
+    const outcome = { ...JSON.parse(answer), outage: gateways.outage } as Outcome;
     // A record is genuine only once all of it has come.
     if ("report" in outcome && pieces.length > 0) outcome.content = new Blob(pieces);
     [pieces, answer] = [[], ""];

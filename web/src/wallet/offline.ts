@@ -15,7 +15,10 @@ const words = [WALLET_WORDS[language], ...WALLET_TEXTS[language]];
 
 // What is loaded when it is needed, such as the other language, is kept from then on. Its name has a hash.
 async function load(request: Request): Promise<Response> {
-  const response = await fetch(request);
+  // A gateway that hangs must not keep the app from opening. Only the headers have this limit.
+  const waiting = new AbortController();
+  const timer = setTimeout(() => waiting.abort(), 15_000);
+  const response = await fetch(request, { signal: waiting.signal }).finally(() => clearTimeout(timer));
   const copy = response.ok && /-\w+\.\w+$/.test(request.url) && response.clone();
   if (copy) caches.keys().then(async ([oldest = VERSION]) => (await caches.open(oldest)).put(request, copy)).catch(() => {});
   return response;

@@ -1,13 +1,14 @@
 // One person's open records: what is left of the first run, a desk's code that waits, and then the patient's pages.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Button, Card, Page, Troubles, useWork, WorkNews } from "../parts/index.ts";
+import { Button, Card, Page, useWork, WorkNews } from "../parts/index.ts";
 import * as later from "../patient/later_pages.tsx";
 import { NotificationSettings } from "../patient/notifications.tsx";
 import { PatientPages } from "../patient/pages.tsx";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
 import { CodeForWhom } from "./code_for_whom.tsx";
+import { ConnectionNews } from "./connection_news.tsx";
 import { deskCode, setDeskCode } from "./desk_code.ts";
 import { keepSteps, lock, type Person } from "./family.ts";
 import { FirstCard } from "./first_card.tsx";
@@ -75,7 +76,7 @@ export function OpenWallet({ person, frame, newer }: Input) {
       <FamilyNews />
       <ShutOutNotice person={person} />
       <WorkNews of={adding} />
-      <Troubles of={person} />
+      <ConnectionNews person={person} />
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );

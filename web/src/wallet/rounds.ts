@@ -15,6 +15,7 @@ const mostPages = 8; // of records in one round, during which the screen gets no
 
 interface Rounds {
   report: string; // of the last one
+  shown?: string; // what the screen had after it
   next: number; // by performance.now()
   pages: number; // doubles while records are loading, since every round redraws the screen
   isLoading?: boolean; // the last one left records to load
@@ -78,15 +79,15 @@ async function round(person: Person, state: Rounds): Promise<number> {
 }
 
 async function roundIfDue(person: Person): Promise<void> {
-  const state = rounds.get(person) ?? { report: "", next: 0, pages: 1, isRunning: false };
+  const state: Rounds = rounds.get(person) ?? { report: "", next: 0, pages: 1, isRunning: false };
   rounds.set(person, state);
   if (document.hidden || person.state !== "open" || person.fault || state.isRunning || performance.now() < state.next) return;
-  const shown = () => JSON.stringify([person.troubles, person.waiting, person.status]);
-  const before = shown();
   Object.assign(state, { isRunning: true, next: Infinity });
   const pause = await round(person, state);
   Object.assign(state, { isRunning: false, next: Math.min(state.next, performance.now() + pause) });
-  if (shown() !== before) redraw();
+  const shown = JSON.stringify([person.troubles, person.waiting, person.status, person.worker.outage, navigator.onLine]);
+  if (shown !== state.shown) redraw();
+  state.shown = shown;
 }
 
 // Before its first round, only a device that has never synced counts as loading.

@@ -2,7 +2,7 @@
 import { type Answer, CallError } from "../api.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
-import type { Call, FaultKind, Outcome, Told } from "./messages.ts";
+import type { Call, FaultKind, Outage, Outcome, Told } from "./messages.ts";
 
 export function answerOf<Report>(outcome: Outcome) {
   if ("error" in outcome) throw new CallError(409, outcome.error);
@@ -20,6 +20,7 @@ export class WalletWorker {
   #worker = new Worker(WALLET_WORKER);
   #waiting: { call: Call; done: (outcome: Outcome) => void }[] = []; // the worker has the first one
   #ended: Outcome | undefined;
+  outage: Outage | undefined; // as of the last call
 
   constructor(
     readonly folder: string,
@@ -32,6 +33,7 @@ export class WalletWorker {
     this.#worker.onmessage = ({ data }: MessageEvent<Told>) => {
       if ("progress" in data) return listener.onProgress(data.progress);
       if ("fault" in data && data.fault !== "full" && data.fault !== "stopped") listener.onFault(data.fault);
+      if ("outage" in data) this.outage = data.outage;
       this.#waiting.shift()?.done(data);
       if (this.#waiting[0]) this.#worker.postMessage(this.#waiting[0].call);
     };

@@ -249,6 +249,7 @@ export const { say, tell, table } = wordsOf({
   finger_lead: ["A doctor can scan your finger to read your records. You will see who did.", "医生扫描您的指纹即可查看病历，事后您会看到是谁。"],
   looked_up: ["{doctor} of {hospital} searched for you in an emergency", "{hospital}的{doctor}在急诊中查找了您"],
   not_active: ["Your change is not active yet", "您的更改尚未生效"],
+  stalled_why: ["The hospitals have confirmed no changes since {date}. Until they do, a new card or fingerprint does not work, and a cancelled card stays cancelled. Tell your hospital, and carry a list of your allergies and medicines.", "自{date}起，各医院未再确认任何更改。恢复之前，新的急救卡或指纹无法使用，已作废的卡也不会恢复。请告知您的医院，并随身携带过敏和用药清单。"],
   not_active_why: ["Keep this app open until this notice changes. That can take a few minutes.", "请保持本应用打开，直到此提示改变。可能需要几分钟。"],
   handed_over_why: ["If you made a new card, print or save it now: an old one will not work. You can close the app afterwards: the hospitals complete the change in a few minutes.", "如果生成了新卡，请立即打印或保存；更改生效后旧卡即失效。之后您可以关闭应用，医院将在几分钟内完成更改。"],
   choices_wait: ["{hospitals} did not confirm your last change, so a cancelled card or your earlier choice about being found may still count there. This app keeps trying while it is open.", "{hospitals}尚未确认您的最新更改，已注销的卡或此前的查找设置在该院可能仍然有效。本应用打开期间会继续尝试。"],

@@ -1,0 +1,79 @@
+#include "app/hospital/address_announcer.h"
+
+#include <condition_variable>
+
+#include "client/network/address_book.h"
+#include "host/runtime/epoch_files.h"
+
+namespace caduceus {
+namespace {
+
+struct AddressAnnouncer {
+  Network file;
+  CommitteeChain committees;
+  Identity self;
+  TlsCredentials credentials;
+  std::set<Identity> told{};  // the members that have the node's newest statement, or cannot read one
+
+  void run(const std::stop_token& stop) {
+    constexpr std::chrono::seconds first_pause{1}, longest_pause{15};
+    constexpr std::chrono::minutes repeat_after{5};  // a member may have been restored or upgraded
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any stopped;
+    auto begun = std::chrono::steady_clock::now();
+    for (auto pause = first_pause; !stopped.wait_for(lock, stop, pause, [&] { return stop.stop_requested(); });) {
+      if (const auto now = std::chrono::steady_clock::now(); now > begun + repeat_after) {
+        begun = now;
+        told.clear();
+      }
+      pause = tell_the_rest(stop) ? first_pause : std::min(2 * pause, longest_pause);
+    }
+  }
+
+  // Returns true if the node has signed anew, so that everybody has to be told again.
+  bool tell_the_rest(const std::stop_token& stop) {
+    committees = load_epochs(file.folder, committees).value_or(committees);
+    RecordsClient client(file.of(committees, self), credentials.copy());
+    std::vector<Identity> rest;
+    for (const Seat& seat : committees.newest().seats) {
+      if (seat.hospital != self && !told.contains(seat.hospital)) rest.push_back(seat.hospital);
+      if (const auto node = client.client_of(seat.hospital)) (*node)->abandon_when([stop] { return stop.stop_requested(); });
+    }
+    if (rest.empty() || !committees.newest().place_of(self)) return false;
+    const auto give_own_node = [&](const roles::EndpointList& offered) { return ask_endpoints(client, {&self, 1}, {{}, offered})[self]; };
+    const roles::EndpointList held = give_own_node({});
+    const roles::SignedEndpoints* const own = held.of(self);
+    if (own == nullptr) return false;
+    const auto has_own = [&](const roles::EndpointList& list) {
+      return list.of(self) != nullptr && list.of(self)->endpoints == own->endpoints;
+    };
+    roles::EndpointsQuestion question{held.digest()};
+    question.offered.all.items.push_back(*own);
+    for (const auto& [member, theirs] : ask_endpoints(client, rest, question)) {
+      if (theirs.all.items.empty() || has_own(theirs)) told.insert(member);
+      if (theirs.all.items.empty() || has_own(give_own_node(theirs))) continue;
+      told.clear();
+      return true;
+    }
+    return false;
+  }
+};
+
+}  // namespace
+
+Result<roles::Endpoints> own_endpoints(const Identity& self, const HospitalPorts& ports, const std::string& wallet_link) {
+  const std::string gateway = wallet_link.substr(0, wallet_link.rfind("/wallet/"));
+  for (const std::string& address : {ports.sup, ports.med, ports.records, gateway}) {
+    constexpr std::size_t longest = 262;
+    if (address.size() > longest) return failure("\"{0}\" is not an address: write host:port", {address});
+  }
+  return roles::Endpoints{self, {{ports.sup}, {ports.med}, {ports.records}}, {gateway}};
+}
+
+std::jthread announce_addresses(const Network& file, const CommitteeChain& committees, const MemberSecrets& hospital) {
+  AddressAnnouncer announcer{file, committees, hospital.known.identity, hospital.credentials()};
+  return std::jthread([announcer = std::move(announcer)](const std::stop_token& stop) mutable { announcer.run(stop); });
+}
+
+}  // namespace caduceus
