@@ -21,13 +21,15 @@ caduceus_library(commands
           hospital/blob_watch.h hospital/command_logging.h hospital/listener_check.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
-          hospital/restored_erasures.h
+          hospital/restored_erasures.h hospital/backup_reader.h hospital/portal_backup.h hospital/restored_records.h
+          hospital/loss_notes.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/backup_blobs.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
           hospital/address_announcer.cpp hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
-          hospital/restored_erasures.cpp
+          hospital/restored_erasures.cpp hospital/backup_reader.cpp hospital/portal_backup.cpp hospital/restored_records.cpp
+          hospital/loss_notes.cpp
           hospital/hospital_import.cpp hospital/blob_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           hospital/account_commands.cpp node/service_notifier.cpp node/verify_wallet.cpp

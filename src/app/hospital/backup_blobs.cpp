@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/crypto/hash.h"
+#include "host/records/blob_guard.h"
 #include "host/records/record_store.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
@@ -51,6 +52,39 @@ Result<std::vector<store::BlobId>> blob_files(const fs::path& directory, const s
   return ids;
 }
 
+class CopiedBlob final : public store::BlobReader {
+ public:
+  CopiedBlob(const fs::path& path, std::uint64_t size) : path_(path), file_(path, std::ios::binary), size_(size) {}
+
+  [[nodiscard]] std::uint64_t size() const override { return size_; }
+  [[nodiscard]] Result<void> read(ByteSpan out) override {
+    std::string piece(out.size(), '\0');
+    if (!file_.read(piece.data(), std::ssize(piece))) return system_failure("cannot read", path_);
+    std::ranges::copy(as_bytes(piece), out.begin());
+    return {};
+  }
+
+ private:
+  fs::path path_;
+  std::ifstream file_;
+  std::uint64_t size_;
+};
+
+// Returns false if the blob cannot be read. Failure: the file cannot be written.
+Result<bool> download_blob(const store::BlobStore& source, const store::BlobId& id, const fs::path& to) {
+  const auto blob = source.open(id).value_or(nullptr);
+  if (!blob) return false;
+  PartFile file(to);
+  Bytes piece;
+  for (std::uint64_t left = blob->size(); left > 0; left -= piece.size()) {
+    piece.resize(std::min<std::uint64_t>(left, 1U << 20U));
+    if (!blob->read(piece)) return false;
+    TRY_VOID(file.add(piece));
+  }
+  TRY_VOID(file.become_unsynced(""));
+  return true;
+}
+
 }  // namespace
 
 std::string blob_path(const store::BlobId& id) {
@@ -72,8 +106,22 @@ Result<bool> for_each_listed(const fs::path& backup, const BlobList& list, const
   });
 }
 
-BlobBackup::BlobBackup(fs::path hospital, fs::path backup, const BackupManifest& before, bool is_full)
-    : hospital_(std::move(hospital)), backup_(std::move(backup)), before_(before), list_(before.blobs), is_full_(is_full) {
+Result<void> for_each_named(const BackupManifest& manifest, const VisitListed& visit) {
+  for (const auto& [path, sum] : manifest.files) {
+    if (const auto id = hex_at_end(path); id && path == blob_path(*id)) TRY_VOID(visit(*id, sum));
+  }
+  return {};
+}
+
+bool BlobSources::is_authentic(const store::Store& records, const store::BlobId& id, std::unique_ptr<store::BlobReader> blob) const {
+  const auto row = records.get(RecordStore::Columns::records, id);
+  if (!blob || !row) return false;
+  if (!*row) return blob->size() == 0;  // Only the store's mark has no row.
+  return RecordStore::authenticate(record_key, id, **row, std::move(blob)).value_or(false);
+}
+
+BlobBackup::BlobBackup(BlobSources sources, fs::path backup, const BackupManifest& before, bool is_full)
+    : sources_(std::move(sources)), backup_(std::move(backup)), before_(before), list_(before.blobs), is_full_(is_full) {
   std::error_code error;
   const bool is_cut = fs::file_size(backup_ / list_.name(), error) < list_.bytes || error;
   if (is_full || is_cut || !fs::exists(backup_ / "blobs", error)) list_.position = {};
@@ -81,8 +129,10 @@ BlobBackup::BlobBackup(fs::path hospital, fs::path backup, const BackupManifest&
 
 Result<bool> BlobBackup::update(const store::Store& checkpoint, Time now) {
   const std::set<store::BlobId> missed = list_.missing;
+  TRY(const auto mark, read_blob_mark(checkpoint, sources_.record_key));
+  mark_ = mark.value();
   TRY(auto changes, blob_changes_after(checkpoint, list_.position));
-  TRY_VOID(changes ? apply(*std::move(changes)) : rebuild(checkpoint, now));
+  TRY_VOID(changes ? apply(checkpoint, *std::move(changes)) : rebuild(checkpoint, now));
   TRY(list_.position, newest_blob_change(checkpoint));
   file_.close();
   if (!file_) return failure("cannot write {0}: is the disk full?", {(backup_ / list_.name()).string()});
@@ -90,7 +140,7 @@ Result<bool> BlobBackup::update(const store::Store& checkpoint, Time now) {
   return std::ranges::includes(missed, list_.missing);
 }
 
-Result<void> BlobBackup::apply(BlobChanges changes) {
+Result<void> BlobBackup::apply(const store::Store& checkpoint, BlobChanges changes) {
   TRY_VOID(open_list());
   changes.added.merge(std::exchange(list_.missing, {}));
   for (const store::BlobId& id : changes.removed) {
@@ -99,18 +149,13 @@ Result<void> BlobBackup::apply(BlobChanges changes) {
     append(std::string(erased_blob) + blob_path(id));
     --list_.count;
   }
-  for (const store::BlobId& id : changes.added) TRY_VOID(copy(id));
+  for (const store::BlobId& id : changes.added) TRY_VOID(copy(checkpoint, id));
   return {};
 }
 
 Result<void> BlobBackup::rebuild(const store::Store& checkpoint, Time now) {
   std::error_code ignored;
-  const auto empty_blobs = [&](const fs::path& below) {
-    return blob_files(below, [&](const store::BlobId& id) { return fs::file_size(below / blob_path(id), ignored) == 0; });
-  };
-  // The empty blob has no key, and no node starts without it (blob_guard.h). The backup keeps it if the hospital has lost it.
-  TRY(auto wanted, empty_blobs(hospital_));
-  if (wanted.empty()) wanted = empty_blobs(backup_).value_or(wanted);
+  std::vector<store::BlobId> wanted{mark_};
   TRY_VOID(checkpoint.for_each_from(RecordStore::Columns::records, {}, [&](ByteView key, ByteView /*value*/) {
     wanted.push_back(decode<store::BlobId>(key).value());
     return true;
@@ -127,19 +172,16 @@ Result<void> BlobBackup::rebuild(const store::Store& checkpoint, Time now) {
     if (at == wanted.size() || wanted[at] != id || is_there[at] || !fs::exists(backup_ / blob_path(id), ignored)) return {};
     if (is_full_) {
       const auto content = read_content(backup_ / blob_path(id));
-      if (!content || content->sha256 != sum) return {};
+      if (!content || content->sha256 != sum || !is_authentic(checkpoint, id, backup_ / blob_path(id))) return {};
     }
     is_there[at] = true;
     add(id, sum);
     return {};
   };
   TRY_VOID(for_each_listed(backup_, old, keep));  // The blobs of a damaged list are copied again.
-  // A manifest of format 1 names the blobs itself.
-  for (const auto& [path, sum] : before_.files) {
-    if (const auto id = hex_at_end(path); id && path == blob_path(*id)) TRY_VOID(keep(*id, sum));
-  }
+  TRY_VOID(for_each_named(before_, keep));
   for (std::size_t i = 0; i < wanted.size(); ++i) {
-    if (!is_there[i]) TRY_VOID(copy(wanted[i]));
+    if (!is_there[i]) TRY_VOID(copy(checkpoint, wanted[i]));
   }
   return {};
 }
@@ -156,17 +198,43 @@ Result<void> BlobBackup::open_list() {
   return {};
 }
 
-Result<void> BlobBackup::copy(const store::BlobId& id) {
-  const fs::path from = hospital_ / blob_path(id);
-  const auto content = replace_content(from, backup_ / blob_path(id), backup_ / "blobs" / "part");
-  if (!content) {
-    if (read_content(from)) return tl::unexpected(content.error());  // The fault is the backup's disk.
+bool BlobBackup::is_authentic(const store::Store& checkpoint, const store::BlobId& id, const fs::path& file) const {
+  std::error_code error;
+  const std::uint64_t size = fs::file_size(file, error);
+  return !error && sources_.is_authentic(checkpoint, id, std::make_unique<CopiedBlob>(file, size));
+}
+
+Result<bool> BlobBackup::copy_from(const store::BlobStore& source, const store::Store& checkpoint, const store::BlobId& id) {
+  const fs::path part = backup_ / "blobs" / "part", to = backup_ / blob_path(id);
+  TRY(const bool is_read, download_blob(source, id, part));
+  std::error_code error;
+  if (!is_read || !is_authentic(checkpoint, id, part)) {
+    fs::remove(part, error);
+    return false;
+  }
+  TRY_VOID(make_folder(to.parent_path()));
+  if (fs::exists(to, error)) TRY_VOID(sync_files(part.parent_path(), {&part, 1}));
+  fs::rename(part, to, error);
+  if (error) return failure("cannot write {0}: {1}", {to.string(), Failure(error.message())});
+  return true;
+}
+
+Result<void> BlobBackup::copy(const store::Store& checkpoint, const store::BlobId& id) {
+  bool is_copied = false;
+  for (auto source = sources_.stores.begin(); !is_copied && source != sources_.stores.end();) {
+    TRY(is_copied, copy_from(**source, checkpoint, id));
+    // A service that is down is not waited for again.
+    source = is_copied || (*source)->open(mark_).has_value() ? source + 1 : sources_.stores.erase(source);
+  }
+  // The backup may have a good copy that its list does not name.
+  if (!is_copied && !is_authentic(checkpoint, id, backup_ / blob_path(id))) {
     list_.missing.insert(id);
     return {};
   }
-  add(id, content->sha256);
+  TRY(const FileContent content, read_content(backup_ / blob_path(id)));
+  add(id, content.sha256);
   ++new_blobs_;
-  copied_ += content->size;
+  copied_ += content.size;
   return {};
 }
 

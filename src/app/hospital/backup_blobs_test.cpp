@@ -21,6 +21,7 @@ class backup_blobs : public testing::Test {
     EXPECT_TRUE(records.put_opaque(id, Bytes(100, 1)));
     return id;
   }
+  [[nodiscard]] BlobSources sources() const { return {SecretKey(Bytes32{1}), {blobs.get()}}; }
   bool update(BlobBackup& backup, const store::Store& checkpoint) { return backup.update(checkpoint, Time(++clock)).value(); }
   void finish(const BlobBackup& backup) {
     manifest.blobs = backup.list();
@@ -28,7 +29,7 @@ class backup_blobs : public testing::Test {
   }
   // Returns how many blobs it has copied.
   std::uint64_t back_up(bool is_full = false) {
-    BlobBackup backup(hospital.path(), out.path(), manifest, is_full);
+    BlobBackup backup(sources(), out.path(), manifest, is_full);
     EXPECT_TRUE(update(backup, keys) || update(backup, keys));
     finish(backup);
     return backup.new_blobs();
@@ -84,7 +85,7 @@ TEST_F(backup_blobs, an_interrupted_backup_spoils_neither_the_last_nor_the_next)
   back_up();
   const auto brief = put();
   ASSERT_TRUE(records.erase(old));
-  BlobBackup interrupted(hospital.path(), out.path(), manifest, false);
+  BlobBackup interrupted(sources(), out.path(), manifest, false);
   ASSERT_TRUE(update(interrupted, keys));
   std::size_t there = 0;
   const auto count = [&](const store::BlobId& id, const Bytes32& /*hash*/) {
@@ -113,7 +114,7 @@ TEST_F(backup_blobs, an_erasure_after_the_checkpoint_asks_for_another) {
   const auto id = put();
   const auto checkpoint = keys.snapshot().value();
   ASSERT_TRUE(records.erase(id));
-  BlobBackup backup(hospital.path(), out.path(), manifest, false);
+  BlobBackup backup(sources(), out.path(), manifest, false);
   EXPECT_FALSE(update(backup, *checkpoint));
   EXPECT_TRUE(update(backup, keys));
   EXPECT_TRUE(backup.unreadable().empty());

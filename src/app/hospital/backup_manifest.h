@@ -14,6 +14,8 @@ namespace caduceus {
 
 // The store's table files are shared by successive backups, as tables/VERSION-NAME.
 constexpr std::string_view backup_tables = "tables/";
+// So are the files of the chains' stores, and the rows of each portal doctor.
+constexpr std::string_view backup_shared = "shared/", backup_chains = "shared/network/", backup_portal = "shared/portal/";
 
 // What a manifest signs of the list of blobs (backup_blobs.h).
 struct BlobList {

@@ -1,11 +1,11 @@
 // caduceus hospital backup: what a hospital cannot get again from anybody, out of its running node, into a folder on
-// another disk. Chains are not in it: other nodes have them (caduceus chain export, for a file). Secrets stay sealed as
-// they are (docs/operations.md).
+// another disk. Secrets stay sealed as they are (docs/backup.md).
 #include <optional>
 
 #include "app/hospital/backup_blobs.h"
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/portal_backup.h"
 #include "app/hospital/share_backup.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
@@ -15,6 +15,8 @@
 #include "client/hospital/staff_log_queue.h"
 #include "client/network/node_client.h"
 #include "core/base/shown_text.h"
+#include "host/hospital/chain_note.h"
+#include "host/records/journal_replay.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
@@ -27,17 +29,25 @@ namespace fs = std::filesystem;
 
 // What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
 // Other files there are not ours.
-constexpr std::array<std::string_view, 9> small_files{"member",       "member.keystore", "genesis",       "sup.json",        "med.json",
-                                                      "network.json", "hospital.json",   backup_key_file, backup_shares_file};
+constexpr std::array<std::string_view, 10> small_files{"member",           "member.keystore",    "genesis",       "sup.json",
+                                                       "med.json",         "network.json",       "hospital.json", backup_key_file,
+                                                       backup_shares_file, backup_authority_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
   bool is_full = false;
+  std::string s3_blobs;
+  std::filesystem::path journal_credentials;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's data directory; its node must be running");
     command.add_option("--out", out, "The backup directory; an existing backup is updated incrementally").required();
     command.add_flag("--full", is_full, "Check and copy the whole database again, and replace missing or damaged files");
+    command
+        .add_option("--s3-blobs", s3_blobs, "Whether to copy record contents that are in S3; by default as before, and yes in a new backup")
+        .one_of({"yes", "no"});
+    command.add_option("--journal-credentials", journal_credentials,
+                       "A file with S3 credentials that may delete from the journal, if those of the node may not");
   }
 };
 
@@ -113,13 +123,12 @@ class Backup {
     const Time now = wall_clock();
     is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file);
     manifest_.checked = is_full_ ? now : before_.checked;
-    // What lies in a bucket is kept by whoever keeps that.
-    TRY(const HospitalConfig config, folder_.config(options_.spoken()));
-    if (!config.blobs) blobs_.emplace(directory_, out_, before_, is_full_);
+    TRY_VOID(open_sources());
     if (!is_full_) tables_ = before_.files;
     remove_all_but(before_);
     // A record that is erased while its blob is being copied makes the copy of its key one too many: then it is begun
     // again.
+    const Checkpoint checkpoint(folder_);
     Result<bool> is_whole = false;
     for (int attempt = 0; is_whole && !*is_whole && attempt < most_attempts; ++attempt) is_whole = copy();
     if (is_whole && *is_whole) return finish();
@@ -133,28 +142,118 @@ class Backup {
   [[nodiscard]] std::uint64_t copied() const { return copied_ + (blobs_ ? blobs_->copied() : 0); }
   // Bodies that cannot be read here: they are not in it.
   [[nodiscard]] const std::vector<std::string>& left_out() const { return left_out_; }
+  // Says what has failed without spoiling the backup of the records.
+  [[nodiscard]] const std::vector<std::string>& troubles() const { return troubles_; }
+  [[nodiscard]] bool is_stated() const { return is_stated_; }
+  [[nodiscard]] std::uint64_t pruned() const { return pruned_; }
 
  private:
   static constexpr int most_attempts = 5;
   static constexpr std::uint64_t full_every = 7ULL * 86'400'000;  // ms; a backup's own disk decays, too
   static constexpr std::string_view cleaning_file = "cleaning";    // is there until erased blobs are deleted
 
+  void note(const Result<void>& done) {
+    if (!done) troubles_.push_back(options_.say(done.error()));
+  }
+
+  // The tables are backed up even while the blobs or the journal cannot be reached.
+  Result<void> open_sources() {
+    TRY(HospitalConfig config, folder_.config(options_.spoken()));
+    const bool had_blobs = before_.state.empty() || before_.blobs.begun != Time(0);
+    const bool wants_blobs = !config.blobs || (options_.s3_blobs.empty() ? had_blobs : options_.s3_blobs == "yes");
+    BlobSources sources{record_key_of(member_)};
+    const auto add = [&](Result<std::unique_ptr<store::BlobStore>> opened, std::unique_ptr<store::BlobStore>& kept) {
+      if (!opened) return note(tl::unexpected(opened.error()));
+      kept = *std::move(opened);
+      sources.stores.push_back(kept.get());
+    };
+    if (wants_blobs) add(open_blobs(config.blobs, folder_.blobs(), store::BlobAccess::read_only), node_blobs_);
+    if (config.journal) {
+      if (config.journal->service && !options_.journal_credentials.empty())
+        config.journal->service->credentials = options_.journal_credentials;
+      add(config.journal->open(store::BlobAccess::shared), journal_);
+    }
+    if (wants_blobs) blobs_.emplace(std::move(sources), out_, before_, is_full_);
+    return {};
+  }
+
   // Whether no body went meanwhile whose key is in it.
   Result<bool> copy() {
-    const Checkpoint checkpoint(folder_);
+    base_.reset();
     manifest_.files.clear();
     std::ignore = forward_staff_events(directory_, member_.sealing.value(), node_);  // what stays is in the next backup
+    manifest_.time = wall_clock();
     TRY(const auto made, node_.ask<roles::Checkpoint>(member_.known.identity, roles::MakeCheckpoint{}));
     if (!made.problem.value.empty()) return options_.fail(Phrase::no_checkpoint, {one_line(made.problem.value)});
-    manifest_.time = wall_clock();
     manifest_.state = "state-" + std::to_string(manifest_.time.value());
-    TRY_VOID(copy_small_files());
-    TRY_VOID(copy_folder(folder_.checkpoint(), manifest_.state + "/records"));
     // Nearly all table files belong to a column that says nothing about blobs.
     auto columns = RecordContext::columns;
     if (!is_full_) columns.at(static_cast<std::size_t>(RecordContext::tables_column)) = {};
-    TRY(const auto store, store::read_rocks_store(folder_.checkpoint(), columns));
-    return blobs_ ? blobs_->update(*store, manifest_.time) : true;
+    TRY(base_, store::read_rocks_store(folder_.checkpoint(), columns));
+    TRY(const bool is_newer, has_passed(*base_, before_.blobs.position));
+    if (!is_newer) {
+      return failure(
+          "{0} has data that this node lacks: the node runs on an older copy of its directory. Restore from that backup, or keep it and back up to a new directory",
+          {out_.string()});
+    }
+    TRY(manifest_.blobs.position, newest_blob_change(*base_));
+    TRY_VOID(copy_small_files());
+    TRY_VOID(copy_file(folder_.checkpoint() / "newest_batch", manifest_.state + "/records/newest_batch"));
+    TRY_VOID(copy_folder(folder_.checkpoint() / "rocksdb", manifest_.state + "/records/rocksdb"));
+    return blobs_ ? blobs_->update(*base_, manifest_.time) : true;
+  }
+
+  // Puts the files of the backup before in the place of a part that could not be copied now.
+  void keep_earlier(std::string_view part, std::string_view ending = {}) {
+    const auto is_in_part = [&](const auto& file) {
+      return file.first.starts_with(part) && (ending.empty() || file.first.substr(file.first.find('-') + 1) == ending);
+    };
+    std::erase_if(manifest_.files, is_in_part);
+    std::ranges::copy_if(before_.files, std::inserter(manifest_.files, manifest_.files.end()), is_in_part);
+  }
+
+  Result<void> copy_chains() {
+    const fs::path from = folder_.checkpoint() / chain_snapshot_folder;
+    std::error_code none;  // A node of an earlier release makes no snapshot.
+    if (!fs::exists(from, none)) keep_earlier(backup_chains);
+    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from, none)) {
+      if (!entry.is_regular_file() || entry.path().filename().native().starts_with("OPTIONS")) continue;  // No store reads those.
+      auto copied = copy_versioned(entry, (backup_chains / entry.path().lexically_relative(from)).remove_filename());
+      if (copied) continue;
+      keep_earlier(backup_chains);
+      return copied;
+    }
+    return {};
+  }
+
+  void copy_doctors() {
+    std::error_code none;
+    bool has_any = false;
+    for (const fs::directory_entry& doctor : fs::directory_iterator(portal_doctors_of(directory_), none)) {
+      const std::string login = doctor.path().filename();
+      if (!is_backup_path(login) || !fs::exists(doctor.path() / "newest_batch", none)) continue;
+      has_any = true;
+      const auto copied = copy_doctor(doctor.path());
+      if (copied) continue;
+      note(failure("{0}: {1}", {doctor.path().string(), copied.error()}));
+      keep_earlier(backup_portal, login);
+    }
+    if (!has_any) keep_earlier(backup_portal);  // Their disk may not be mounted.
+  }
+
+  // The store's mark changes with every write.
+  Result<void> copy_doctor(const fs::path& doctor) {
+    TRY(const FileContent mark, read_content(doctor / "newest_batch"));
+    const auto written = static_cast<std::uint64_t>(fs::last_write_time(doctor / "newest_batch").time_since_epoch().count());
+    const std::string to =
+        std::string(backup_portal) + to_hex(hash({mark.sha256, encode(written)})).substr(0, 32) + "-" + doctor.filename().string();
+    if (const auto known = before_.files.find(to); known != before_.files.end()) {
+      const bool is_good = is_full_ ? read_content(out_ / to).value_or(FileContent()).sha256 == known->second : fs::exists(out_ / to);
+      if (is_good && manifest_.files.insert(*known).second) return {};
+    }
+    TRY(const Bytes rows, export_doctor_rows(doctor, folder_.checkpoint() / "doctor"));
+    TRY_VOID(write_unsynced(folder_.checkpoint() / "rows", rows));
+    return copy_file(folder_.checkpoint() / "rows", to);
   }
 
   Result<void> copy_small_files() {
@@ -172,8 +271,9 @@ class Backup {
     std::error_code error;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from, error)) {
       if (!entry.is_regular_file()) continue;
-      const bool is_table = from == folder_.checkpoint() && entry.path().extension() == ".sst";
-      TRY_VOID(is_table ? copy_table(entry) : copy_file(entry.path(), to + "/" + fs::relative(entry.path(), from).string()));
+      const bool is_table = from.filename() == "rocksdb" && entry.path().extension() == ".sst";
+      TRY_VOID(is_table ? copy_versioned(entry, std::string(backup_tables))
+                        : copy_file(entry.path(), to + "/" + fs::relative(entry.path(), from).string()));
     }
     if (error) return options_.fail(Phrase::cannot_list, {from.string(), options_.say(Failure(error.message()))});
     return {};
@@ -189,16 +289,16 @@ class Backup {
   }
 
   // A table file never changes, and a checkpoint links to it. A restored store uses its name again, at another time.
-  Result<void> copy_table(const fs::directory_entry& table) {
+  Result<void> copy_versioned(const fs::directory_entry& table, const std::string& folder) {
     const auto written = static_cast<std::uint64_t>(table.last_write_time().time_since_epoch().count());
     const std::uint64_t size = table.file_size();
-    const std::string to = std::string(backup_tables) + to_hex(encode(std::pair(written, size))) + "-" + table.path().filename().string();
+    const std::string to = folder + to_hex(encode(std::pair(written, size))) + "-" + table.path().filename().string();
     std::error_code ignored;
     if (const auto known = tables_.find(to); known != tables_.end() && fs::file_size(out_ / to, ignored) == size) {
       manifest_.files.insert(*known);
       return {};
     }
-    TRY_VOID(store::verify_rocks_table(table.path()));  // Damage must not replace a sound backup.
+    if (to.ends_with(".sst")) TRY_VOID(store::verify_rocks_table(table.path()));  // Damage must not replace a sound backup.
     TRY_VOID(copy_file(table.path(), to));
     tables_.insert_or_assign(to, manifest_.files.at(to));
     return {};
@@ -207,6 +307,8 @@ class Backup {
   // From here on the new one counts; what only the one before had goes, so that what was erased is not in it for longer
   // than it must be.
   Result<void> finish() {
+    note(copy_chains());
+    copy_doctors();
     SystemRandom random;
     if (blobs_) {
       manifest_.blobs = blobs_->list();
@@ -214,12 +316,21 @@ class Backup {
     }
     TRY_VOID(write_unsynced(out_ / cleaning_file, {}));
     TRY_VOID(sync_file_system(out_));
-    TRY_VOID(write_durably(out_ / "manifest", as_bytes(manifest_.signed_text(member_, random)), IfExists::replace));
+    const std::string text = manifest_.signed_text(member_, random);
+    TRY_VOID(write_durably(out_ / "manifest", as_bytes(text), IfExists::replace));
+    // A backup is good without SUP, which may be down or at a lower level.
+    is_stated_ = node_.ask<roles::Done>(member_.known.identity, roles::StateBackup{sha256(as_bytes(text))}).has_value();
     remove_all_but(manifest_);
     if (blobs_) TRY_VOID(blobs_->clean_up());
     TRY_VOID(sync_file_system(out_));
     std::error_code ignored;
     fs::remove(out_ / cleaning_file, ignored);
+    if (journal_) note(prune());
+    return {};
+  }
+
+  Result<void> prune() {
+    TRY(pruned_, prune_journal(JournalEntries(*journal_, member_.table_key()), *base_));
     return {};
   }
 
@@ -235,6 +346,11 @@ class Backup {
       const std::string name = std::string(backup_tables) + entry.path().filename().string();
       if (name.ends_with(".sst") && !kept.files.contains(name)) fs::remove(entry.path(), error);
     }
+    for (const std::string_view part : {backup_chains, backup_portal}) {
+      for (const fs::directory_entry& entry : fs::recursive_directory_iterator(out_ / part, error)) {
+        if (entry.is_regular_file() && !kept.files.contains(entry.path().lexically_relative(out_))) fs::remove(entry.path(), error);
+      }
+    }
   }
 
   const BackupOptions& options_;
@@ -247,9 +363,12 @@ class Backup {
   BackupManifest manifest_;
   bool is_full_ = false;
   std::map<std::string, Bytes32> tables_;  // the hashes of files that need no copy
+  std::unique_ptr<store::BlobStore> node_blobs_, journal_;
+  std::unique_ptr<const store::Store> base_;  // the checkpoint
   std::optional<BlobBackup> blobs_;
-  std::vector<std::string> left_out_;
-  std::uint64_t copied_ = 0;
+  std::vector<std::string> left_out_, troubles_;
+  std::uint64_t copied_ = 0, pruned_ = 0;
+  bool is_stated_ = false;
 };
 
 Result<void> back_up_hospital(const BackupOptions& options) {
@@ -274,12 +393,18 @@ Result<void> back_up_hospital(const BackupOptions& options) {
                       {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
                       {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
                       {"copied", options.say(Phrase::copied_bytes), backup.copied()},
+                      {"on_sup", "", backup.is_stated()},
+                      {"pruned", "", backup.pruned()},
+                      {"troubles", backup.troubles().empty() ? "" : "!", backup.troubles()},
                       {"shares", "", has_shares},
                       {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
                       {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
   TRY_VOID(shares);
-  if (backup.left_out().empty()) return {};
-  return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});
+  if (!backup.left_out().empty())
+    return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});
+  if (!backup.troubles().empty())
+    return failure("the records are backed up, but a part of the backup failed: {0}", {backup.troubles().front()});
+  return {};
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/lost_periods.h"
 #include "core/base/version.h"
 #include "core/door/x509.h"
 #include "host/runtime/guarded_clock.h"
@@ -61,6 +62,8 @@ void add_machine_metrics(MetricsText& out, const HospitalMonitor::Setup& setup) 
   const auto backup = BackupDisks(setup.folder).last();
   out.add("caduceus_last_backup_timestamp_seconds", "When the last backup was made; 0 if never.",
           backup ? unix_seconds(backup->made.value_or(Time())) : 0);
+  out.add("caduceus_older_disk", "1 if the node was started on an older copy of its directory, until DIR/older-disk is deleted.",
+          older_disk_warning(setup.folder) ? 1 : 0);
   const auto expiry = [&](std::string_view certificate, auto seconds) {
     out.add("caduceus_certificate_expiry_timestamp_seconds", "When a certificate expires; 0 if it cannot be read.", seconds,
             metric_label("certificate", certificate));

@@ -1,18 +1,18 @@
-// caduceus hospital restore: makes a hospital out of its backup, on another machine. What the hospital said and signed
-// since the backup is unknown to it. So it publishes no records before R5's wait is over, signs them as another device,
+// caduceus hospital restore: makes a hospital out of its backup and journal, on another machine. What the hospital said and signed
+// since may be unknown to it. So it publishes no records before R5's wait is over, signs them as another device,
 // and says nothing on SUP before it cannot contradict itself (core/sup/rules.h, Abstention).
-#include <iostream>
-
-#include "app/hospital/backup_blobs.h"
-#include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/portal_backup.h"
 #include "app/hospital/restored_erasures.h"
+#include "app/hospital/restored_records.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/lost_periods.h"
+#include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_publishing.h"
+#include "host/records/mirrored_files.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
@@ -28,6 +28,8 @@ struct HospitalRestoreOptions : MemberOptions {
   fs::path from;
   bool is_old_off = false;
   bool is_without_damaged = false;
+  JournalOptions journal;
+  std::string until;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's new data directory");
@@ -36,73 +38,18 @@ struct HospitalRestoreOptions : MemberOptions {
                      "Confirm that the old node is off and will stay off; two running copies would contradict each other");
     command.add_flag("--without-damaged-bodies", is_without_damaged,
                      "Continue if record contents in the backup are damaged or missing; the lost records are listed");
+    journal.declare(command);
+    command.add_option("--until", until, "Replay the journal only up to this time, such as 2026-11-30T12:00:00Z");
   }
 };
 
-// The file that makes a folder a hospital's is copied last.
-constexpr std::string_view last_file = "hospital.json";
-
-// Returns where a file of the backup belongs in the hospital's directory.
-std::string restored_path(const BackupManifest& manifest, const std::string& path) {
-  if (path.starts_with(backup_tables)) return "records/rocksdb/" + path.substr(path.rfind('-') + 1);
-  return path.starts_with(manifest.state + "/") ? path.substr(manifest.state.size() + 1) : path;
-}
-
-// Copies the blobs of a damaged list. Each is still authenticated whenever the node reads it.
-Result<void> copy_unlisted(const HospitalRestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
-  const Failure damaged("{0} is damaged", {(options.from / manifest.blobs.name()).string()});
-  if (!options.is_without_damaged) return options.fail(Phrase::go_on_without_bodies, {options.say(damaged)});
-  std::error_code error;
-  fs::copy(options.from / "blobs", to / "blobs", fs::copy_options::recursive | fs::copy_options::skip_existing, error);
-  if (error) return options.fail(Phrase::cannot_make, {(to / "blobs").string(), options.say(Failure(error.message()))});
-  return {};
-}
-
-// Copies the backup's files, without damaged bodies if these may be left out.
-Result<void> copy_files(const HospitalRestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
-  const auto copy = [&](const std::string& path, const Bytes32& hash) -> Result<void> {
-    const bool is_state = !path.starts_with("blobs/");
-    const fs::path source = options.from / path, target = to / restored_path(manifest, path);
-    TRY_VOID(make_folder(target.parent_path()));
-    const auto copied = copy_content(source, target);
-    if (copied && copied->sha256 == hash) return {};
-    const auto content = copied ? copied : read_content(source);
-    if (content && content->sha256 == hash) return tl::unexpected(copied.error());  // The fault is this machine's disk.
-    const std::string why = content ? options.say(Phrase::damaged_in_backup, {source.string(), to_hex(content->sha256), to_hex(hash)})
-                                    : options.say(content.error());
-    if (is_state) return options.fail(Phrase::take_another_backup, {why});
-    std::error_code ignored;
-    fs::remove(target, ignored);
-    const auto empty = copy_content("/dev/null", target);
-    if (empty && empty->sha256 == hash) return {};  // One blob is empty, and no record.
-    fs::remove(target, ignored);
-    if (options.is_without_damaged) return {};
-    return options.fail(Phrase::go_on_without_bodies, {why});
-  };
-  const std::string last = manifest.state + "/" + std::string(last_file);
-  for (const auto& [path, hash] : manifest.files) {
-    if (path != last) TRY_VOID(copy(path, hash));
-  }
-  const auto copy_blob = [&](const store::BlobId& id, const Bytes32& hash) { return copy(blob_path(id), hash); };
-  TRY(const bool is_listed, for_each_listed(options.from, manifest.blobs, copy_blob));
-  if (!is_listed) TRY_VOID(copy_unlisted(options, manifest, to));
-  const auto found = manifest.files.find(last);
-  if (found == manifest.files.end()) return options.fail(Phrase::backup_not_whole, {(options.from / "manifest").string(), last});
-  return copy(found->first, found->second);
-}
-
-// Lists the records whose bodies are not here, because they were damaged, or could not be read when the backup was
-// made. Bodies in a bucket do not count: whoever keeps the bucket keeps them.
-Result<std::vector<std::string>> lost_records(const HospitalFolder& folder, const MemberSecrets& member) {
+// Lists the records whose bodies are not here, because they were damaged, or could not be read when the backup was made.
+std::vector<std::string> lost_records(const roles::WriteSet& tables, const std::set<store::BlobId>& bodies) {
   std::vector<std::string> lost;
-  TRY(const HospitalConfig config, folder.config());
-  if (config.blobs) return lost;
-  SystemRandom random;
-  TRY(const auto records, store::open_rocks_store(folder.records(), RecordContext::columns));
-  const SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
-  roles::WriteSet(tables).for_each_under(roles::held_records, {}, [&](const TransactionHash& htxm, const roles::HeldRecord& record) {
-    const std::string body = to_hex(record.body), place = std::to_string(record.place.batch) + "." + std::to_string(record.place.index);
-    if (!record.is_erased && !fs::exists(folder.blobs() / body.substr(0, 2) / body)) {
+  if (bodies.empty()) return lost;
+  tables.for_each_under(roles::held_records, {}, [&](const TransactionHash& htxm, const roles::HeldRecord& record) {
+    const std::string place = std::to_string(record.place.batch) + "." + std::to_string(record.place.index);
+    if (!record.is_erased && bodies.contains(record.body)) {
       lost.push_back(to_hex(htxm) + ", " + place + " of " + to_string(record.patient) + ", by " + to_string(record.terms.doctor));
     }
     return true;
@@ -110,31 +57,90 @@ Result<std::vector<std::string>> lost_records(const HospitalFolder& folder, cons
   return lost;
 }
 
-struct Waits {
-  Time publishes;
-  Time votes;
+// Fills an empty directory with all that must be on disk before the node may run, and says what it has done.
+class HospitalRestore {
+ public:
+  HospitalRestore(const HospitalRestoreOptions& options, const OpenedBackup& backup, const fs::path& directory, Time now, Report& report)
+      : options_(options), backup_(backup), folder_(directory), now_(now), report_(report) {}
+
+  Result<void> run(const ReplayOptions& replay) {
+    TRY_VOID(unpack_backup(backup_, folder_.path()));
+    TRY(const sup::Genesis genesis, folder_.genesis(options_.spoken()));
+    TRY(HospitalConfig config, folder_.config(options_.spoken()));
+    TRY(config.journal, options_.journal.resolve(config.journal));
+    TRY(const auto records, JournalledStore::open(folder_.records()));
+    TRY(const RestoredRecords restored, restore_records(backup_, folder_, config, *records, replay));
+    if (!restored.damage.empty() && !options_.is_without_damaged) return options_.fail(Phrase::go_on_without_bodies, {restored.damage});
+
+    SystemRandom random;
+    SealedTables tables(*records, RecordContext::tables_column, backup_.member.table_key(), random);
+    roles::WriteSet step(tables);
+    const std::vector<std::string> lost = lost_records(step, restored.lost);
+    report_.add({"lost", lost.empty() ? "" : options_.say(Phrase::lost_bodies), lost});
+    TRY_VOID(restore_files(step, config.journal));
+    TRY_VOID(begin_waits(step, genesis));
+    TRY_VOID(account_for_time(step, restored.replay, config.journal.has_value()));
+    TRY_VOID(tables.write(step));
+    TRY_VOID(BackupDisks(folder_.path()).remember(backup_.folder, backup_.manifest.time));
+    report_.add({"warnings", "", warnings_});
+    return write_unsynced(folder_.restored(), {});
+  }
+
+ private:
+  Result<void> restore_files(const roles::WriteSet& step, const std::optional<JournalPlace>& journal) {
+    TRY_VOID(write_mirrored_files(step, {folder_.path(), folder_.path() / restored_doctors_folder}));
+    TRY(HospitalConfig config, folder_.config(options_.spoken()));
+    config.journal = journal;
+    TRY_VOID(folder_.save_config(config));
+    // One doctor's damaged file must not keep the hospital down. That doctor still has their keys.
+    if (const auto unpacked = unpack_part(backup_, backup_portal, folder_.path()); !unpacked) warn(unpacked.error());
+    TRY(const std::uint64_t doctors, import_doctor_rows(folder_.path(), folder_.path() / "portal", now_));
+    report_.add({"portal_doctors", "", doctors});
+    return {};
+  }
+
+  Result<void> begin_waits(roles::WriteSet& step, const sup::Genesis& genesis) {
+    const std::uint64_t epoch = genesis.med.epoch_length;
+    roles::after_restore(step, {.net = genesis.network(), .epoch_length = epoch}, now_);
+    const Time publishes(step.get(roles::hospital_slots, Byte{0}).value().not_before.value() * epoch);
+    report_.add({"publishes_again", options_.say(Phrase::publishes_again), publishes});
+
+    const sup::Abstention abstention = sup::abstain_from(now_, epoch);
+    TRY(const auto sup, store::open_rocks_store(folder_.sup().store(), SupStore::columns));
+    report_.add({"votes_again", options_.say(Phrase::votes_again), abstention.until});
+    return sup->write(SupStore::restored(genesis.network(), abstention));
+  }
+
+  Result<void> account_for_time(roles::WriteSet& step, const JournalReplay& replay, bool has_journal) {
+    const Time reached = std::clamp(replay.time, backup_.manifest.time, now_);
+    const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole);
+    report_.add({"replayed", "", replay.entries});
+    report_.add({"restored_to", "", reached});
+    report_.add({"complete", "", !lost.has_value()});
+    if (has_journal && !replay.is_whole)
+      warn(Failure(
+          "The journal was not replayed to its end. If that is a mistake, check --journal and restore again. Otherwise start the node with a new, empty --journal."));
+    if (!lost) {
+      report_.say(options_.say(
+          Failure("The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap.",
+                  {to_text(reached)})));
+      return {};
+    }
+    warn(Failure(
+        "Changes from {0} to {1} may be lost, and charts will say so. Repeat that period's changes to staff roles, passphrases and security keys.",
+        {to_text(lost->from), to_text(lost->until)}));
+    return keep_lost_period(folder_.path(), {lost->from, lost->until});
+  }
+
+  void warn(const Failure& what) { report_.say("! " + warnings_.emplace_back(options_.say(what))); }
+
+  const HospitalRestoreOptions& options_;
+  const OpenedBackup& backup_;
+  HospitalFolder folder_;
+  Time now_;
+  Report& report_;
+  std::vector<std::string> warnings_;
 };
-
-// Writes all that must be on disk before the node may run.
-Result<Waits> begin_restored_waits(const fs::path& directory, const sup::Genesis& genesis, const MemberSecrets& member, Time now) {
-  const HospitalFolder folder(directory);
-  const std::uint64_t epoch = genesis.med.epoch_length;
-  SystemRandom random;
-  TRY(const auto records, store::open_rocks_store(folder.records(), RecordContext::columns));
-  SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
-  roles::WriteSet step(tables);
-  SlotRules rules;
-  rules.net = genesis.network();
-  rules.epoch_length = epoch;
-  roles::after_restore(step, rules, now);
-  const auto mark = step.get(roles::hospital_slots, Byte{0});
-  TRY_VOID(tables.write(step));
-
-  const sup::Abstention abstention = sup::abstain_from(now, epoch);
-  TRY(const auto sup, store::open_rocks_store(folder.sup().store(), SupStore::columns));
-  TRY_VOID(sup->write(SupStore::restored(genesis.network(), abstention)));
-  return Waits{Time(mark->not_before.value() * epoch), abstention.until};
-}
 
 // A folder in the making, under another name. It counts once it has its own, and goes when something fails before.
 class Unfinished {
@@ -166,52 +172,34 @@ class Unfinished {
   Language language_;
 };
 
-// Opens the keys in a backup, whatever the file's mode is: a disk without modes shows one mode for all files, and
-// whoever lost a hospital cannot change that. The keys are sealed under their passphrase. The operator is told what the
-// mode means.
-Result<MemberSecrets> open_backed_up_keys(const HospitalRestoreOptions& options, const fs::path& state) {
-  constexpr std::size_t most_keystore = std::size_t{1} << 21U;
-  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
-  const fs::path keystore = MemberFolder(state).keystore();
-  if (can_others_read(keystore)) std::cerr << "caduceus: " << options.say(Phrase::keystore_is_open, {keystore.string()}) << '\n';
-  TRY(const SecretBytes sealed, read_whole(keystore, most_keystore));
-  return open_sealed<MemberSecrets>(keystore, sealed, words);
-}
-
 Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   if (!options.is_old_off) return options.fail(Phrase::turn_old_off);
   // The option may end with a slash.
   const fs::path directory = (fs::absolute(options.directory) / "").lexically_normal().parent_path();
   if (fs::exists(directory) && !fs::is_empty(directory)) return options.fail(Phrase::folder_not_empty, {directory.string()});
-  TRY(const fs::path state, state_folder(options.from, options.spoken()));
-  TRY(const MemberSecrets member, open_backed_up_keys(options, state));
-  TRY(const BackupManifest manifest, load_manifest(options.from, member, options.spoken()));
+  ReplayOptions replay;
+  TRY(replay.until_time, options.until.empty() ? replay.until_time : time_of_option(options, options.until));
+  TRY_VOID(state_folder(options.from, options.spoken()));
+  TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
+  TRY(const OpenedBackup backup, open_backup(options.from, passphrase, options.spoken()));
+  const BackupManifest& manifest = backup.manifest;
+  if (replay.until_time < manifest.time)
+    return failure("the backup was made after --until, on {0}: take an older one", {to_text(manifest.time)});
   const Time now = wall_clock();
   if (now < manifest.time) return options.fail(Phrase::clock_before_backup);
 
   TRY_VOID(make_folder(directory.parent_path()));
   Unfinished made(directory.parent_path() / ("." + directory.filename().string() + ".restoring"), options.spoken());
   TRY_VOID(make_folder(made.folder()));
-  TRY_VOID(copy_files(options, manifest, made.folder()));
-  TRY(const sup::Genesis genesis, HospitalFolder(made.folder()).genesis(options.spoken()));
-  if (genesis.network() != manifest.net) return options.fail(Phrase::backup_of_two_networks);
-  const std::string name = to_string(member.known.identity);
-  TRY(const std::vector<std::string> lost, lost_records(HospitalFolder(made.folder()), member));
-  TRY(const Waits waits, begin_restored_waits(made.folder(), genesis, member, now));
-  TRY_VOID(BackupDisks(made.folder()).remember(options.from, manifest.time));
-  TRY_VOID(keep_lost_period(made.folder(), {manifest.time, now}));
-  TRY_VOID(write_unsynced(HospitalFolder(made.folder()).restored(), {}));
+  Report report{{"restored", options.say(Phrase::hospital_restored), directory.string()},
+                {"identity", options.say(Phrase::hospital), to_string(manifest.hospital)},
+                {"time", options.say(Phrase::backup_made_at), manifest.time},
+                {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count}};
+  TRY_VOID(HospitalRestore(options, backup, made.folder(), now, report).run(replay));
   std::error_code ignored;
   fs::remove(directory, ignored);  // The folder is empty.
   TRY_VOID(made.finish(directory));
-  Report report{{"restored", options.say(Phrase::hospital_restored), directory.string()},
-                {"identity", options.say(Phrase::hospital), name},
-                {"time", options.say(Phrase::backup_made_at), manifest.time},
-                {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count},
-                {"lost", lost.empty() ? "" : options.say(Phrase::lost_bodies), lost},
-                {"publishes_again", options.say(Phrase::publishes_again), waits.publishes},
-                {"votes_again", options.say(Phrase::votes_again), waits.votes}};
-  add_restored_erasures(options, member, report);
+  add_restored_erasures(options, backup.member, report);
   return show_report(options.json, report);
 }
 

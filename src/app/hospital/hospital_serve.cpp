@@ -14,8 +14,10 @@
 #include "app/hospital/hospital_monitor.h"
 #include "app/hospital/hospital_pages.h"
 #include "app/hospital/listener_check.h"
+#include "app/hospital/loss_notes.h"
 #include "app/hospital/mllp_options.h"
 #include "app/hospital/notification_options.h"
+#include "app/hospital/portal_backup.h"
 #include "app/hospital/public_gateway.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
@@ -331,6 +333,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
+  TRY_VOID(adopt_restored_doctors(folder.path(), options.pages.doctors));
   TRY(const auto monitor, open_monitor(options, secrets.known));
   TRY(const auto mllp, options.mllp.open(network, secrets));
   TRY(const auto feed, open_feed(options, network, passphrase));
@@ -350,6 +353,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const roles::Endpoints endpoints, own_endpoints(self, ports, wallet_link));
   TRY_VOID(note_pruning(options));
   TRY_VOID(keep_rules(*record_store, secrets, config));
+  TRY_VOID(import_lost_periods(folder.path(), *record_store, secrets));
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets));
   folder.remove_old_checkpoint();
   std::error_code ignored;
@@ -372,6 +376,8 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
                             folder.path() / notification_failures_note);
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);
+  record_options.mirrored = {folder.path(), portal_doctors_of(folder.path())};
+  record_options.on_loss = note_losses_in(folder.path(), config.journal.has_value());
   record_options.backups = options.capacity.backups();
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };

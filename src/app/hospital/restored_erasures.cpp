@@ -3,12 +3,15 @@
 #include <nlohmann/json.hpp>
 
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/portal_backup.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/record_search.h"
 #include "client/network/sup_client.h"
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/repeated_erasures.h"
+#include "host/records/journalled_store.h"
+#include "host/records/mirrored_files.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
@@ -48,6 +51,8 @@ Result<void> list_restored_erasures(const MemberOptions& options, const MemberSe
   const SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
   roles::WriteSet trial(tables);
   TRY(const Time as_of, read_journal_elsewhere(options, member, trial));
+  // The node would do this, too, but only after it has opened its ports.
+  TRY_VOID(delete_ended_credentials(trial, {options.directory, options.directory / restored_doctors_folder}));
   roles::apply_erasure_cutoff(trial);
   std::vector<roles::JournalledErasure> all;
   trial.for_each_under(roles::journalled_erasures, {}, [&](std::uint64_t /*position*/, const roles::JournalledErasure& one) {
@@ -85,7 +90,7 @@ struct RejectErasuresOptions : MemberOptions {
 
 Result<void> keep_erasure_cutoff(const RejectErasuresOptions& options, const MemberSecrets& member, Time cutoff) {
   SystemRandom random;
-  const auto records = store::open_rocks_store(HospitalFolder(options.directory).records(), RecordContext::columns);
+  const auto records = JournalledStore::open(HospitalFolder(options.directory).records());
   if (!records) return failure("{0}: {1}", {options.say(Phrase::erasures_too_late), records.error()});
   SealedTables tables(**records, RecordContext::tables_column, member.table_key(), random);
   roles::WriteSet step(tables);
@@ -95,13 +100,7 @@ Result<void> keep_erasure_cutoff(const RejectErasuresOptions& options, const Mem
 }
 
 Result<void> reject_restored_erasures(const RejectErasuresOptions& options) {
-  // A time may be copied from the list: "2026-11-30 12:11:00 UTC".
-  std::string text = options.after;
-  if (text.ends_with(" UTC")) text.replace(text.size() - 4, 4, "Z");
-  std::ranges::replace(text, ' ', 'T');
-  const auto seconds = clinical::seconds_of(text);
-  if (!seconds || *seconds < 0 || text.size() < 10 || text[4] != '-') return options.fail(Phrase::erasures_bad_time);
-  const Time cutoff(static_cast<std::uint64_t>(*seconds) * 1000);
+  TRY(const Time cutoff, time_of_option(options, options.after));
   TRY_VOID(HospitalFolder(options.directory).genesis(options.spoken()));
   TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
   TRY_VOID(keep_erasure_cutoff(options, member, cutoff));
@@ -111,6 +110,14 @@ Result<void> reject_restored_erasures(const RejectErasuresOptions& options) {
 }
 
 }  // namespace
+
+Result<Time> time_of_option(const MemberOptions& options, std::string text) {
+  if (text.ends_with(" UTC")) text.replace(text.size() - 4, 4, "Z");
+  std::ranges::replace(text, ' ', 'T');
+  const auto seconds = clinical::seconds_of(text);
+  if (!seconds || *seconds < 0 || text.size() < 10 || text[4] != '-') return options.fail(Phrase::erasures_bad_time);
+  return Time(static_cast<std::uint64_t>(*seconds) * 1000);
+}
 
 void add_restored_erasures(const MemberOptions& options, const MemberSecrets& member, Report& report) {
   const auto listed = list_restored_erasures(options, member, report);

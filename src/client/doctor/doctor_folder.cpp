@@ -87,11 +87,13 @@ Result<Reported<DoctorBackup>> back_up(DoctorSession& session, const BackupInput
 
 // What the doctor signed since the backup is unknown: the restored folder signs again from the second epoch after now
 // (R5).
-Result<void> wait_for_slots(const std::filesystem::path& folder, const SignedLicence& licence, roles::WriteSet& step) {
+Result<void> mark_as_restored(const std::filesystem::path& folder, const SignedLicence& licence, Time now, roles::WriteSet& step) {
+  step.put(roles::restore_time, Byte{0}, now);
+  roles::note_restored_pin(step);
   TRY(const sup::Genesis genesis, load<sup::Genesis>(folder / "genesis", "a genesis"));
   const SlotRules rules{.net = genesis.network(), .epoch_length = genesis.med.epoch_length, .run = 1};
   SlotLedger ledger(rules, licence.licence.device, step.get(roles::doctor_slots, Byte{0}).value_or(SlotMark{}));
-  ledger.restored(wall_clock());
+  ledger.restored(now);
   if (const auto mark = ledger.to_persist()) step.put(roles::doctor_slots, Byte{0}, *mark);
   return {};
 }
@@ -135,16 +137,27 @@ Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const S
     TRY(const SignedLicence held, load<SignedLicence>(restored / "licence", "a licence"));
     const Licence& licence = held.licence;
     const Time now = wall_clock();
-    step.put(roles::restore_time, Byte{0}, now);
-    roles::note_restored_pin(step);
+    TRY_VOID(mark_as_restored(restored, held, now, step));
     if (roles::is_restored_without_pin(step)) {
       warnings.push_back(say(language, Phrase::warns_pin_not_restored, {licence.hospital.name.value, licence.doctor.name.value}));
     }
     warnings.push_back(say(language, Phrase::chart_restored, {to_text(now)}));
-    return wait_for_slots(restored, held, step);
+    return {};
   };
   TRY(const BackedUp done, restore_backup(doctors_contents, from, passphrase, folder, language, adapt));
   return RestoredDoctor{done.entries, std::move(warnings)};
+}
+
+Result<void> finish_portal_restore(const std::filesystem::path& folder, const SignedLicence& licence, TableFolder& tables) {
+  const std::filesystem::path note = folder / portal_restore_note;
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(note, ignored)) return {};
+  TRY(const Time restored, load<Time>(note, "the note of a restore"));
+  roles::WriteSet step(tables);
+  TRY_VOID(mark_as_restored(folder, licence, restored, step));
+  TRY_VOID(tables.write(step));
+  std::filesystem::remove(note, ignored);
+  return sync_folder(folder);
 }
 
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {

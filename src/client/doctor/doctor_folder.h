@@ -30,4 +30,9 @@ struct RestoredDoctor {
 [[nodiscard]] Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase,
                                                     const std::filesystem::path& folder, Language language);
 
+// A hospital's restore cannot open a portal doctor's tables, and leaves its Time in this file instead.
+inline constexpr const char* portal_restore_note = "restored";
+// Does to such tables what restore_doctor() does, and deletes the note. Without a note it does nothing.
+[[nodiscard]] Result<void> finish_portal_restore(const std::filesystem::path& folder, const SignedLicence& licence, TableFolder& tables);
+
 }  // namespace caduceus

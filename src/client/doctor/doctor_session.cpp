@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "client/doctor/doctor_folder.h"
 #include "client/doctor/readable_records.h"
 #include "client/doctor/referrals.h"
 #include "client/network/successions.h"
@@ -67,7 +68,9 @@ Result<std::unique_ptr<DoctorSession>> DoctorSession::open(const std::filesystem
 
 Result<void> DoctorSession::enter() {
   if (tables_) return {};
-  TRY(tables_, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
+  TRY(auto opened, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
+  TRY_VOID(finish_portal_restore(folder_, self().licence, *opened));
+  tables_ = std::move(opened);
   charts.expire(now());
   roles::WriteSet old = step();
   roles::expire_fetches(old, now());

@@ -50,8 +50,9 @@ BlobService blob_service_of(const nlohmann::json& json) {
                           .ca = json["ca"].get<std::string>()};
 }
 
-Result<std::unique_ptr<store::BlobStore>> open_blobs(const BlobService& service, const std::filesystem::path& folder) {
-  return service ? store::open_s3_blob_store(*service) : store::open_file_blob_store(folder);
+Result<std::unique_ptr<store::BlobStore>> open_blobs(const BlobService& service, const std::filesystem::path& folder,
+                                                     store::BlobAccess access) {
+  return service ? store::open_s3_blob_store(*service, access) : store::open_file_blob_store(folder, access);
 }
 
 std::string to_string(const BlobService& service, const std::filesystem::path& folder) {

@@ -31,7 +31,8 @@ struct BlobOptions {
 [[nodiscard]] BlobService blob_service_of(const nlohmann::json& json);
 
 // The folder is that of the files, if they are files. Failure: as the stores'.
-[[nodiscard]] Result<std::unique_ptr<store::BlobStore>> open_blobs(const BlobService& service, const std::filesystem::path& folder);
+[[nodiscard]] Result<std::unique_ptr<store::BlobStore>> open_blobs(const BlobService& service, const std::filesystem::path& folder,
+                                                                   store::BlobAccess access = store::BlobAccess::exclusive);
 
 // "s3://BUCKET at https://…", or the folder.
 [[nodiscard]] std::string to_string(const BlobService& service, const std::filesystem::path& folder);

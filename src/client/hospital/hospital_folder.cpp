@@ -98,9 +98,13 @@ void HospitalFolder::remove_old_checkpoint() const {
   if (locked) std::filesystem::remove_all(checkpoint(), ignored);
 }
 
+SecretKey record_key_of(const MemberSecrets& secrets) {
+  return derive_key(KeyHash::hsk, "records", {encode_secret(secrets.keys).expose()});
+}
+
 HospitalKeys hospital_keys(MemberSecrets& secrets) {
   SecretKey tables = secrets.table_key();
-  SecretKey records = derive_key(KeyHash::hsk, "records", {encode_secret(secrets.keys).expose()});
+  SecretKey records = record_key_of(secrets);
   return {std::move(secrets.keys), *std::move(secrets.sealing), std::move(tables), std::move(records)};
 }
 

@@ -79,6 +79,8 @@ class HospitalFolder {
   std::filesystem::path folder_;
 };
 
+// Returns HospitalKeys::records.
+[[nodiscard]] SecretKey record_key_of(const MemberSecrets& secrets);
 // Moves what record keeping needs out of the member's keys; credentials() stay.
 [[nodiscard]] HospitalKeys hospital_keys(MemberSecrets& secrets);
 

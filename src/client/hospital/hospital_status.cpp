@@ -9,6 +9,7 @@
 
 #include "client/hospital/desk.h"
 #include "client/hospital/feed_counts.h"
+#include "client/hospital/lost_periods.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/portal_note.h"
@@ -237,6 +238,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
   }
   if (auto one = med_warning(desk, state)) warnings.push_back(*std::move(one));
+  if (const auto one = older_disk_warning(desk.folder().path())) warnings.insert(warnings.begin(), desk.say(*one));
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
   if (const auto why = note_of_node(desk, blob_outage_note)) {
     const Failure outage(

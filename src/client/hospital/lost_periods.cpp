@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/operation/report.h"
 #include "core/base/codec.h"
 #include "host/store/public_file.h"
 
@@ -21,6 +22,14 @@ Result<std::vector<LostPeriod>> lost_periods(const std::filesystem::path& hospit
   }
   std::ranges::sort(all, {}, &LostPeriod::until);
   return all;
+}
+
+std::optional<Failure> older_disk_warning(const std::filesystem::path& hospital) {
+  const auto period = load<LostPeriod>(hospital / older_disk_note, "the note of a restore");
+  if (!period) return std::nullopt;
+  return Failure(
+      "This node was started on an older copy of its directory: changes from {0} to {1} may be lost, and charts say so. If a newer backup exists, restore it. Otherwise have that period entered again, and delete {2}.",
+      {to_text(period->from), to_text(period->until), (hospital / older_disk_note).string()});
 }
 
 }  // namespace caduceus

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <vector>
 
 #include "core/base/number.h"
@@ -22,5 +23,9 @@ struct LostPeriod {
 [[nodiscard]] Result<void> keep_lost_period(const std::filesystem::path& hospital, const LostPeriod& period);
 // Returns the oldest first.
 [[nodiscard]] Result<std::vector<LostPeriod>> lost_periods(const std::filesystem::path& hospital);
+
+// This file has the LostPeriod of a node that was started on an older copy of its directory, until the operator deletes it.
+inline constexpr const char* older_disk_note = "older-disk";
+[[nodiscard]] std::optional<Failure> older_disk_warning(const std::filesystem::path& hospital);
 
 }  // namespace caduceus

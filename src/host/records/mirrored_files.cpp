@@ -17,7 +17,6 @@ constexpr std::string_view doctors_prefix = "doctors/";
 
 Bytes mirror_key(const std::string& name) { return {name.begin(), name.end()}; }
 
-// Leaves out what write_durably() has not finished.
 std::vector<std::string> names_below(const MirroredFolders& folders, const std::string& folder) {
   std::vector<std::string> names;
   std::error_code error;
@@ -28,11 +27,15 @@ std::vector<std::string> names_below(const MirroredFolders& folders, const std::
 }
 
 std::set<std::string> names_to_mirror(const MirroredFolders& folders, const std::vector<std::string>& doctors) {
-  std::set<std::string> names{"hospital.json", "network.json", "sup.json", "med.json", "staff-portal"};
+  std::set<std::string> names{"hospital.json", "network.json",      "sup.json",        "med.json",
+                              "staff-portal",  "backup-key.public", "backup-authority"};
   const auto add_all = [&](const std::string& folder) {
-    std::ranges::move(names_below(folders, folder), std::inserter(names, names.end()));
+    constexpr std::string_view unfinished = ".XXXXXX";  // by write_durably()
+    for (std::string& name : names_below(folders, folder)) {
+      if (std::filesystem::path(name).extension().native().size() != unfinished.size()) names.insert(std::move(name));
+    }
   };
-  for (const char* folder : {"licences/", "tokens/", "consensus/", "restores/"}) add_all(folder);
+  for (const char* folder : {"licences/", "tokens/", "epochs/", "consensus/", "restores/"}) add_all(folder);
   for (const std::string& account : names_below(folders, "clerks/")) {
     for (const char* file : {"/keystore", "/id", "/role", "/privacy-officer", "/full-name", "/security-keys.json"})
       names.insert(account + file);

@@ -2,7 +2,6 @@
 
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/sup/custody.h"
-#include "host/runtime/system.h"
 
 namespace caduceus {
 
@@ -31,18 +30,15 @@ bool ProgressReporter::can_state() const {
 
 void ProgressReporter::compare() {
   const Height height = context_.chains().heights().sup;
-  if (!on_loss_ || std::exchange(compared_at_, height) == height) return;
+  if (!on_loss_ || must_stop_ || std::exchange(compared_at_, height) == height) return;
   roles::WriteSet step = context_.step();
   const roles::ProgressVerdict verdict =
       roles::compare_progress(step, TrieDraft(context_.chains().sup().state()), context_.self(), last_run_, context_.now());
-  if (verdict.is_older_disk) {
-    if (context_.journal().status() != Journal::Status::off) {
-      halt(
-          "SUP shows that this hospital had got further than this data directory: it is an older copy, or another node has taken over. " "Use caduceus hospital restore. If nothing newer is left, start once with --journal none");
-    }
-    roles::after_restore(step, {.net = context_.net(), .epoch_length = context_.genesis().med.epoch_length}, context_.now());
-  }
+  must_stop_ = verdict.is_older_disk && context_.journal().status() != Journal::Status::off;
   if (verdict.lost) on_loss_(*verdict.lost, verdict.is_older_disk);
+  if (must_stop_) return;
+  if (verdict.is_older_disk)
+    roles::after_restore(step, {.net = context_.net(), .epoch_length = context_.genesis().med.epoch_length}, context_.now());
   own_ = roles::own_progress(step);
   can_state_ = can_state();
   is_newest_ = verdict.is_newest;
@@ -73,7 +69,7 @@ void ProgressReporter::advance() {
   const bool is_down = journal.status() == Journal::Status::down;
   const bool says_down = is_newest_ && own_.newest.value().is_behind;
   // Only a block that is newer than this process shows all statements of the one before.
-  if (context_.chains().heights().sup_time < started_ || !context_.is_sup_current()) return;
+  if (must_stop_ || context_.chains().heights().sup_time < started_ || !context_.is_sup_current()) return;
   if (is_down && (says_down || !can_state_)) journal.outage_declared();
   if (!can_state_ || journal.status() == Journal::Status::starting || journal.status() == Journal::Status::fenced) return;
   const bool is_due = !stated_ || distance(*stated_, context_.now()) >= interval || backup_ || is_down != says_down;

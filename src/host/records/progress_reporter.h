@@ -10,15 +10,17 @@ namespace caduceus {
 
 class ProgressReporter {
  public:
-  // Tells the operator of a lost period, before the tables have it. It may be called again for the same one.
+  // Tells the operator of a lost period, before the tables have it. It may be called again for the same one. A node with a
+  // journal does not go on with an older disk: the tables stay as they are, and the owner has to stop it.
   using OnLoss = std::function<void(const roles::LostPeriod& period, bool is_older_disk)>;
 
   // Without `on_loss` the hospital states nothing, as below protocol level 4.
   ProgressReporter(RecordContext& context, OnLoss on_loss);
 
   void start();
-  // Compares the tables with SUP's newest block here. Halts a node with a journal that is an older copy.
+  // Compares the tables with SUP's newest block here.
   void compare();
+  [[nodiscard]] bool must_stop() const { return must_stop_; }
   // Refuses with level_missing, or with sup_behind after a few seconds. In that case the statement is still made later.
   void on(const RecordCall& call, const roles::StateBackup& request);
 
@@ -39,7 +41,7 @@ class ProgressReporter {
   Time started_, last_run_;
   std::optional<Height> compared_at_;
   roles::OwnProgress own_;
-  bool can_state_ = false, is_newest_ = false;
+  bool can_state_ = false, is_newest_ = false, must_stop_ = false;
   std::optional<Time> stated_;  // the time of this process's newest committed statement
   std::optional<Bytes32> backup_;  // that SUP lacks
   std::optional<RecordCall> caller_;  // who waits for it

@@ -43,13 +43,15 @@ void begin_statement(WriteSet& step, const sup::Progress& statement) {
   step.put(progress_row, Byte{0}, OwnProgress{statement.number, statement, true, own_progress(step).doubted});
 }
 
-bool note_restored_state(WriteSet& step, const LostPeriod& period, bool has_whole_journal) {
+std::optional<LostPeriod> note_restored_state(WriteSet& step, LostPeriod period, bool has_whole_journal) {
   OwnProgress own = own_progress(step);
+  const bool is_in_outage = own.newest && own.newest->is_behind;
+  if (is_in_outage) period.from = std::min(period.from, own.newest->time);  // An entry is dated when it is sent.
   own.doubted = spanning_period(period, own.doubted.value_or(period));
   step.put(progress_row, Byte{0}, own);
-  if (has_whole_journal && own.newest && !own.newest->is_behind) return false;
+  if (has_whole_journal && own.newest && !is_in_outage) return std::nullopt;
   add_lost_period(step, period);
-  return true;
+  return period;
 }
 
 ProgressVerdict compare_progress(WriteSet& step, const TrieDraft& sup, const Identity& self, Time last_run, Time now) {
@@ -67,7 +69,8 @@ ProgressVerdict compare_progress(WriteSet& step, const TrieDraft& sup, const Ide
   if (count > own.known) {
     verdict.is_older_disk = !own.doubted;
     const Time foreign = sup::progress_at(sup, self, own.known)->committed;
-    if (!own.doubted) own.doubted = LostPeriod{std::min({own.newest ? own.newest->time : last_run, foreign, now}), now};
+    if (!own.doubted) own.doubted = LostPeriod{own.newest ? own.newest->time : last_run, now};
+    own.doubted->from = std::min({own.doubted->from, foreign, now});
     verdict.lost = own.doubted;
     add_lost_period(step, *own.doubted);
     own.known = count;

@@ -26,9 +26,9 @@ struct OwnProgress {
 // Makes the statement the pending one. REQUIRES: SUP can no longer take the one before.
 void begin_statement(WriteSet& step, const sup::Progress& statement);
 
-// Notes that the tables were restored at `period.until` to their state at `period.from`. Returns whether that period is lost
+// Notes that the tables were restored at `period.until` to their state at `period.from`. Returns that period if it is lost
 // whatever SUP shows: no whole journal was replayed, or it ends in an outage, or SUP could not have recorded one.
-bool note_restored_state(WriteSet& step, const LostPeriod& period, bool has_whole_journal);
+std::optional<LostPeriod> note_restored_state(WriteSet& step, LostPeriod period, bool has_whole_journal);
 
 struct ProgressVerdict {
   bool is_newest = false;  // SUP's newest statement is OwnProgress::newest
