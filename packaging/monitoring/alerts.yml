@@ -112,6 +112,12 @@ groups:
         annotations:
           summary: Records have waited for MED for over two hours.
           description: Check the miners and the clock. The journal names doctors who have to sign again.
+      - alert: CaduceusOlderDisk
+        expr: caduceus_older_disk == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The node was started on an older copy of its directory, and may lack records.
+          description: caduceus hospital status names the period and what to do.
       - alert: CaduceusBackupOld
         expr: caduceus_time_seconds - caduceus_last_backup_timestamp_seconds > 3 * 3600
         for: 15m
