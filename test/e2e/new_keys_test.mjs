@@ -71,7 +71,10 @@ async function checkOldCardUntilNewOne(before, renewed) {
   assert.match(JSON.stringify(opened.entries), /Letter/);
   assert.doesNotMatch(JSON.stringify(opened), /Addiction|Knee/);
   assert.match(JSON.stringify(opened.hospitals.find((one) => one.hospital === 'h2')), /earlier keys/);
-  assert.match(JSON.stringify((await net.of('dr-garcia', 'doctor', 'summary', '--case', opened.case)).patient), /Dan Reyes.*1949-12-01/);
+  assert.match(
+    JSON.stringify((await net.of('dr-garcia', 'doctor', 'chart', '--case', opened.case)).summary.patient),
+    /Dan Reyes.*1949-12-01/,
+  );
   await assert.rejects(open('dr-garcia', before.card), /card_cancelled/);
   const found = JSON.stringify(await emergency('dr-garcia', 'find', ...byName, '--reason', '1'));
   assert.deepEqual([found.includes(renewed), found.includes(before.identity)], [true, false]);
