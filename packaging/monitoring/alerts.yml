@@ -23,6 +23,19 @@ groups:
         annotations:
           summary: Reading or storing records fails, even in an emergency.
           description: Check the disk with DIR/blobs, or the S3 service. caduceus hospital status gives the reason.
+      - alert: CaduceusRecordsDamaged
+        expr: caduceus_records_damaged > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Doctors cannot read some records.
+          description: caduceus hospital status names them. Put their blobs back from an older backup.
+      - alert: CaduceusBlobsRepaired
+        expr: increase(caduceus_blobs_repaired_total[1d]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Damaged blobs were repaired from the backup.
+          description: Check the disk with DIR/blobs, or the S3 service.
       - alert: CaduceusEventLoopStalled
         expr: caduceus_event_loop_silence_seconds > 30
         for: 1m

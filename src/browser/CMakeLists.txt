@@ -95,7 +95,7 @@ wallet_unit(linked client
   client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
-  client/patient/ access_report emergency_choices emergency_index emergency_setup index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+  client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
     error_reports own_documents record_pages

@@ -49,7 +49,7 @@ caduceus_library(patient_client
           patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
-          patient/emergency_choices.h patient/emergency_setup.h patient/index_order.h patient/slot_holders.h
+          patient/emergency_choices.h patient/emergency_setup.h patient/index_medicines.h patient/index_order.h patient/slot_holders.h
   SOURCES patient/access_logs.cpp
           patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp
@@ -64,7 +64,7 @@ caduceus_library(patient_client
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
-          patient/index_order.cpp patient/slot_holders.cpp
+          patient/index_medicines.cpp patient/index_order.cpp patient/slot_holders.cpp
   USES operation scan_client directory_client patient_roles fhir formats nlohmann_json::nlohmann_json)
 
 caduceus_library(doctor_client

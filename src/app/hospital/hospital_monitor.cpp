@@ -178,10 +178,12 @@ Result<std::unique_ptr<HospitalMonitor>> HospitalMonitor::open(const std::string
   return monitor;
 }
 
-void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const BlobWatch& blobs) {
+void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const StorageWatch& blobs) {
   const RecordServer::Figures figures = records.figures();
-  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.is_available()};
-  sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents answers.", sample.has_blobs);
+  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.has_blobs(), blobs.has_database()};
+  sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents takes writes.", sample.has_blobs);
+  sample.metrics.add("caduceus_records_damaged", "Records of which no sound copy was found.", records.damage().damaged);
+  sample.metrics.add("caduceus_blobs_repaired_total", "Damaged blobs that were replaced from the backup.", records.damage().repaired);
   add_record_metrics(sample.metrics, figures);
   add_feed_metrics(sample.metrics, figures.feeds);
   if (figures.notifications != nullptr) add_notification_metrics(sample.metrics, *figures.notifications);

@@ -7,8 +7,8 @@
 #include <map>
 #include <memory>
 
-#include "app/hospital/blob_watch.h"
 #include "app/hospital/metrics_service.h"
+#include "app/hospital/storage_watch.h"
 #include "host/hospital/hospital_node.h"
 #include "host/records/record_server.h"
 
@@ -30,7 +30,7 @@ class HospitalMonitor {
   [[nodiscard]] static Result<std::unique_ptr<HospitalMonitor>> open(const std::string& address, Setup setup);
 
   // Takes a sample every second. REQUIRES: the loop runs only while this object and the arguments exist.
-  void watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const BlobWatch& blobs);
+  void watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const StorageWatch& blobs);
   [[nodiscard]] const std::string& link() const { return link_; }
 
  private:

@@ -8,7 +8,6 @@
 #include "app/config_file.h"
 #include "app/fhir_options.h"
 #include "app/hospital/address_announcer.h"
-#include "app/hospital/blob_watch.h"
 #include "app/hospital/command_logging.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_monitor.h"
@@ -19,6 +18,7 @@
 #include "app/hospital/notification_options.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/public_gateway.h"
+#include "app/hospital/storage_watch.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
 #include "client/consortium/enrolling.h"
@@ -176,7 +176,7 @@ Result<void> keep_rules(store::Store& records, const MemberSecrets& member, cons
 
 struct WatchedBlobs {
   std::unique_ptr<store::BlobStore> store;
-  std::unique_ptr<BlobWatch> watch;
+  std::unique_ptr<StorageWatch> watch;
 };
 
 // Looks for the blob that marks the store as this database's, which a disk that is no longer mounted lacks.
@@ -211,7 +211,7 @@ Result<WatchedBlobs> open_guarded_blobs(const BlobService& service, const Hospit
     if (!ask && ::access(files.c_str(), W_OK) != 0) return system_failure("blobs: cannot write in", files);
     return find_blob_mark(guarded, records, *key);
   };
-  return WatchedBlobs{std::move(blobs), std::make_unique<BlobWatch>(folder.path(), probe, std::chrono::seconds(service ? 15 : 2))};
+  return WatchedBlobs{std::move(blobs), std::make_unique<StorageWatch>(folder.path(), probe, std::chrono::seconds(service ? 15 : 2))};
 }
 
 std::string port_of(const std::string& address) { return address.substr(address.rfind(':') + 1); }

@@ -44,11 +44,13 @@ HttpResponse MetricsService::refuse(const HttpRequest& /*request*/, unsigned sta
 void MetricsService::serve(HttpRequest request, std::function<void(HttpResponse)> answer) {
   const std::optional<Sample> sample = newest();
   const std::chrono::duration<double> silence = sample ? Clock::now() - sample->taken : Clock::duration();
-  const bool is_alive = silence <= longest_loop_silence, is_ready = is_alive && sample && sample->serves_records && sample->has_blobs;
+  const bool is_turning = silence <= longest_loop_silence;
+  const bool is_alive = is_turning && (!sample || sample->has_database),
+             is_ready = is_alive && sample && sample->serves_records && sample->has_blobs;
   std::string_view state = is_ready ? "ok" : "sup_behind";
   if (sample && !sample->has_blobs) state = "blobs_unavailable";
   if (!sample) state = "starting";
-  if (!is_alive) state = "event_loop_stalled";
+  if (!is_alive) state = is_turning ? "database_stalled" : "event_loop_stalled";
 
   if (request.path == "/healthz") return answer(is_alive ? monitoring_line(200, "ok") : monitoring_line(503, state));
   if (request.path == "/readyz") return answer(monitoring_line(is_ready ? 200 : 503, state));

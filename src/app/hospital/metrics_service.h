@@ -37,6 +37,7 @@ class MetricsService final : public HttpService {
     bool serves_records = false;
     MetricsText metrics;
     bool has_blobs = true;
+    bool has_database = true;
   };
 
   // `of_machine` adds what needs no event loop. It is called on the server's thread.

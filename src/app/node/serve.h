@@ -18,6 +18,7 @@ struct ServedPort {
   std::string name;  // before "listen" and "port" of what is shown: of several, "sup_"
   TlsTransportOptions options;
   TransportEvents& events;
+  std::function<bool()> is_stuck{};  // starves systemd's watchdog
 };
 
 // Starts these TLS transports, which admit whoever is enrolled unless their options say otherwise, and then what is on

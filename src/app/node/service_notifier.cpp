@@ -21,8 +21,8 @@ ServiceNotifier::Manager ServiceNotifier::Manager::from_environment() {
   return {variable("NOTIFY_SOCKET"), std::chrono::microseconds(microseconds)};
 }
 
-ServiceNotifier::ServiceNotifier(boost::asio::io_context& loop, Manager manager)
-    : manager_(std::move(manager)), socket_(loop), timer_(loop) {
+ServiceNotifier::ServiceNotifier(boost::asio::io_context& loop, Manager manager, std::function<bool()> is_stuck)
+    : manager_(std::move(manager)), is_stuck_(std::move(is_stuck)), socket_(loop), timer_(loop) {
   if (manager_.socket.empty() || manager_.socket.size() >= sizeof(sockaddr_un::sun_path)) return;
   if (manager_.socket.front() == '@') manager_.socket.front() = '\0';
   socket_.open();
@@ -34,7 +34,7 @@ ServiceNotifier::ServiceNotifier(boost::asio::io_context& loop, Manager manager)
 }
 
 void ServiceNotifier::feed_watchdog() {
-  send("WATCHDOG=1");
+  if (!is_stuck_ || !is_stuck_()) send("WATCHDOG=1");
   timer_.expires_after(manager_.watchdog / 4);
   timer_.async_wait([this](const boost::system::error_code& cancelled) {
     if (!cancelled) feed_watchdog();

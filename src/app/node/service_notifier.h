@@ -6,6 +6,7 @@
 #include <boost/asio/local/datagram_protocol.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -21,7 +22,8 @@ class ServiceNotifier {
   };
 
   // Reports readiness in the loop's first turn. REQUIRES: the loop does not run after this object is gone.
-  ServiceNotifier(boost::asio::io_context& loop, Manager manager);
+  // No sign of life is sent while `is_stuck` says so.
+  ServiceNotifier(boost::asio::io_context& loop, Manager manager, std::function<bool()> is_stuck = {});
 
   void stopping() { send("STOPPING=1"); }
 
@@ -30,6 +32,7 @@ class ServiceNotifier {
   void send(std::string_view state);
 
   Manager manager_;
+  std::function<bool()> is_stuck_;
   boost::asio::local::datagram_protocol::socket socket_;
   boost::asio::steady_timer timer_;
 };

@@ -7,6 +7,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/names.h"
 #include "core/clinical/topics.h"
+#include "core/clinical/unconfirmed.h"
 
 namespace caduceus {
 namespace {
@@ -57,20 +58,27 @@ void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::ag
 
 // Returns the current medicines that an unread record names with another status, as in "(stopped) Warfarin".
 std::set<std::size_t> doubted_by_keywords(const clinical::Chart& chart) {
-  std::set<std::string> drugs;
-  for (const clinical::Source& source : chart.sources) {
-    if (!source.feeds_chart() || source.content != clinical::Content::not_fetched) continue;
-    for (const std::string& word : source.keywords) {
-      if (const std::size_t end = word.find(") "); word.starts_with('(') && end != std::string::npos)
-        drugs.insert(clinical::drug_word(word.substr(end + 2)));
-    }
-  }
-  drugs.erase("");
+  const auto drugs = clinical::unread_endings(chart);
   std::set<std::size_t> all;
   for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) {
     if (drugs.contains(clinical::drug_word(chart.entries[line.entry].name))) all.insert(line.entry);
   }
   return all;
+}
+
+using OrderedSources = std::vector<std::pair<roles::agent::LoadOrder, std::size_t>>;
+
+void warn_of_sources(clinical::Chart& chart, Phrase warning, OrderedSources sources) {
+  constexpr std::size_t most_named = 12;
+  if (sources.empty()) return;
+  std::ranges::sort(sources);
+  const clinical::Formatter format(chart.language);
+  clinical::Texts names;
+  for (const auto& [order, i] : std::span(sources).first(std::min(sources.size(), most_named)))
+    names.push_back(format.labelled(chart.sources.at(i).hospital_name, shown_text(chart.sources[i].title, 80)));
+  if (sources.size() > most_named) names.emplace_back("…");
+  chart.coverage.push_back({say(chart.language, warning, {std::to_string(sources.size()), format.clauses(names)}), true});
+  chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 
 }  // namespace
@@ -113,22 +121,19 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
   return all;
 }
 
-void warn_of_hidden(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
-  constexpr std::size_t most_named = 12;
-  std::vector<std::pair<roles::agent::LoadOrder, std::size_t>> hidden;
+void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
+  OrderedSources hidden, damaged;
   for (std::size_t i = 0; i < basis.records.size(); ++i) {
     const roles::agent::ReadableRow& one = basis.records[i];
-    if (one.is_hidden && one.row.state == roles::ItemState::current) hidden.emplace_back(one.order, i);
+    if (one.row.state != roles::ItemState::current) continue;
+    if (one.is_hidden) {
+      hidden.emplace_back(one.order, i);
+    } else if (one.is_damaged && chart.sources.at(i).content == clinical::Content::not_fetched) {
+      damaged.emplace_back(one.order, i);
+    }
   }
-  if (hidden.empty()) return;
-  std::ranges::sort(hidden);
-  const clinical::Formatter format(chart.language);
-  clinical::Texts names;
-  for (const auto& [order, i] : std::span(hidden).first(std::min(hidden.size(), most_named)))
-    names.push_back(format.labelled(chart.sources.at(i).hospital_name, shown_text(chart.sources[i].title, 80)));
-  if (hidden.size() > most_named) names.emplace_back("…");
-  chart.coverage.push_back({say(chart.language, Phrase::chart_hidden, {std::to_string(hidden.size()), format.clauses(names)}), true});
-  chart.patient_warnings.push_back(chart.coverage.back().text);
+  warn_of_sources(chart, Phrase::chart_hidden, std::move(hidden));
+  warn_of_sources(chart, Phrase::chart_damaged, std::move(damaged));
 }
 
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {

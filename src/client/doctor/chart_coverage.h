@@ -17,8 +17,8 @@ using HospitalNames = std::function<std::string(const Identity& hospital)>;
 // Labels the entries that may be outdated, and names them in a gap. Any may be while urgent records wait.
 // REQUIRES: as roles::agent::outdated_entries().
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
-// Names the records whose erasure is pending, the most important first. REQUIRES: the chart's sources are the basis's records.
-void warn_of_hidden(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
+// Names the records that are hidden or damaged, the most important first. REQUIRES: the chart's sources are the basis's records.
+void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
 
 [[nodiscard]] std::vector<std::string> followed_topics(std::uint16_t topics);
 

@@ -286,7 +286,7 @@ std::string cache_key(const ReadableRecord& one) {
   return one.id + one.name() + one.title + one.source.hospital_name + file_key(one) + std::string(name_of(one.status)) +
          std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") +
          clinical::joined(one.source.keywords, " ") + std::to_string(one.source.earlier_ids.size()) +
-         (one.source.lacks_correction ? "!" : "") + (one.is_hidden ? "-" : "") +
+         (one.source.lacks_correction ? "!" : "") + (one.is_hidden ? "-" : "") + (one.source.is_unavailable ? "~" : "") +
          (one.is_fetchable(roles::agent::FetchCost::look) ? "+" : "") + (one.source.is_unconfirmed ? "?\n" : "\n");
 }
 
@@ -372,7 +372,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
       earlier.reset();
       return_free_memory(records.size());
       made = chart_of(std::move(records), language, terms.now, std::move(coverage), parsed);
-      warn_of_hidden(made.chart, basis);
+      warn_of_unserved(made.chart, basis);
       warn_of_outdated(made.chart, basis);
       label_by_chart(session, patient, made.chart);
       if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);

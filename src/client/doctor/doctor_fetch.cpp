@@ -177,9 +177,10 @@ std::vector<RecordPlace> covered_places(const DoctorSession& session, const Used
   std::erase_if(places, [&](const RecordPlace& place) {
     const roles::agent::Cover cover = roles::agent::row_at(view, grant.right, place, {}).cover(grant.right.id);
     const bool is_covered = cover.standing <= Standing::listed;
-    if (is_covered && !cover.is_hidden) return false;
+    if (is_covered && !cover.is_hidden && !cover.is_damaged) return false;
+    const Reject unserved = cover.is_hidden ? Reject::record_hidden : Reject::record_damaged;
     const Reject uncovered = cover.standing == Standing::gone ? Reject::grant_records : Reject::record_unknown;
-    reading.missing.push_back(refused_record(session, grant, place, is_covered ? Reject::record_hidden : uncovered));
+    reading.missing.push_back(refused_record(session, grant, place, is_covered ? unserved : uncovered));
     return true;
   });
   return places;
@@ -228,6 +229,17 @@ void halve_if_used_up(const DoctorSession& session, const UsedGrant& grant, std:
   received.missing.clear();
 }
 
+// A damaged record comes as an erased one does, and only the catalogue tells them apart.
+Result<void> name_damaged(DoctorSession& session, UsedGrant& grant, std::vector<MissingRecord>& missing) {
+  if (grant.listing(session).is_older || std::ranges::count(missing, name(Reject::record_erased), &MissingRecord::reason) == 0) return {};
+  TRY_VOID(list_grant(session, grant));
+  for (MissingRecord& one : missing) {
+    if (roles::agent::row_at(session.step(), grant.right, one.place, {}).cover(grant.right.id).is_damaged)
+      one = refused_record(session, grant, one.place, Reject::record_damaged);
+  }
+  return {};
+}
+
 Result<Reading> fetch_in_requests(DoctorSession& session, UsedGrant& grant, const std::vector<RecordPlace>& wanted,
                                   const std::filesystem::path& out, Reading reading) {
   std::optional<MissingRecord> silence;  // A hospital that has not answered is not waited for again.
@@ -249,6 +261,7 @@ Result<Reading> fetch_in_requests(DoctorSession& session, UsedGrant& grant, cons
     halve_if_used_up(session, grant, requests, received, halvings);
     reading.add(std::move(received));
   }
+  TRY_VOID(name_damaged(session, grant, reading.missing));
   std::ranges::sort(reading.records, {}, [](const FetchedRecord& one) { return one.file.place; });
   return reading;
 }
@@ -384,7 +397,7 @@ Result<std::optional<Reading>> fetch_page(DoctorSession& session, const roles::G
     const bool may_come = !cover.was_missed && !cover.is_hidden && (!cover.position || history.has_use(*cover.position, policy.uses));
     if (has_file(one.copies, &grant.right.id)) {
       ++loaded;
-    } else if (cover.standing > Standing::listed) {
+    } else if (cover.standing > Standing::listed || cover.is_damaged) {
       lost.push_back(one.place);
     } else if (may_come) {
       page.push_back(std::move(one));

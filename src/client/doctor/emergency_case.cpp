@@ -151,7 +151,7 @@ class CaseReader {
     return single;
   }
 
-  // An emergency gets a withdrawn record as one that is not there, and only the catalogue says why.
+  // An emergency gets a withdrawn or damaged record as one that is not there, and only the catalogue says why.
   Result<Reading> finish() && {
     std::vector<roles::agent::Right> rights = roles::agent::rights_of(session_.step(), opened_.patient);
     std::erase_if(rights, [&](const roles::agent::Right& one) {
@@ -162,14 +162,26 @@ class CaseReader {
     });
     // The chart names a hospital that does not answer.
     TRY_VOID(list_rights(session_, std::move(rights), {.extent = roles::agent::Extent::page}));
+    roles::WriteSet step = session_.step();
     for (MissingRecord& one : reading_.missing) {
+      note_missing(step, one);
       if (is_withdrawn(one.hospital, one.place) && roles::agent::case_record(session_.step(), right_at(one.hospital), one.place))
         one = withdrawn_record(session_, one.hospital, one.place);
     }
+    if (!step.writes().empty()) TRY_VOID(session_.write(step));
     return std::move(reading_);
   }
 
  private:
+  void note_missing(roles::WriteSet& step, MissingRecord& one) const {
+    roles::agent::Row row = roles::agent::row_at(step, right_at(one.hospital), one.place, {});
+    if (row.find(right_) == nullptr) return;
+    if (row.cover(right_).is_damaged) {
+      one.why = session_.refused(name_of(one.hospital, one.place), Reject::record_damaged).value().message;
+      one.reason = name(Reject::record_damaged);
+    }
+    if (!std::exchange(row.cover(right_).was_tried, true)) roles::agent::put_row(step, std::move(row));
+  }
   void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const ReceivedRecords& received) {
     const roles::agent::RightKey right = right_at(group.hospital);
     if ((received.answer && !received.is_cut) || received.is_refused_as_gone()) answered_.insert(right);

@@ -222,6 +222,26 @@ std::optional<std::string> note_of_node(const Desk& desk, const char* name) {
   return note ? std::optional(std::string(as_text(note->expose()))) : std::nullopt;
 }
 
+void add_storage_warnings(const Desk& desk, std::vector<std::string>& warnings) {
+  if (const auto names = note_of_node(desk, damage_note)) {
+    const Failure damage(
+        "These records are damaged, and doctors cannot read them: {0}. Put their blobs back from an older backup: see Damage in storage.md.",
+        {*names});
+    warnings.insert(warnings.begin(), desk.say(damage));
+  }
+  if (const auto count = note_of_node(desk, repair_note)) {
+    const Failure repairs("Damaged blobs were repaired from the backup since the node started ({0}). Check the disk or S3 service.",
+                          {*count});
+    warnings.push_back(desk.say(repairs));
+  }
+  if (const auto why = note_of_node(desk, blob_outage_note)) {
+    const Failure outage(
+        "The records' storage is unavailable, so reading or storing records fails, even in an emergency. Check its disk or S3 service: {0}",
+        {*why});
+    warnings.insert(warnings.begin(), desk.say(outage));
+  }
+}
+
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config(desk.language()));
@@ -240,12 +260,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   if (auto one = med_warning(desk, state)) warnings.push_back(*std::move(one));
   if (const auto one = older_disk_warning(desk.folder().path())) warnings.insert(warnings.begin(), desk.say(*one));
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
-  if (const auto why = note_of_node(desk, blob_outage_note)) {
-    const Failure outage(
-        "The records' storage is unavailable, so reading or storing records fails, even in an emergency. Check its disk or S3 service: {0}",
-        {*why});
-    warnings.insert(warnings.begin(), desk.say(outage));
-  }
+  add_storage_warnings(desk, warnings);
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
   std::ranges::move(staff_warnings(desk.folder().path(), desk.language()), std::back_inserter(warnings));
   std::ifstream failures(desk.folder().path() / notification_failures_note);

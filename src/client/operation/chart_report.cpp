@@ -8,6 +8,7 @@
 #include "core/clinical/plain_names.h"
 #include "core/clinical/scopes.h"
 #include "core/clinical/stops.h"
+#include "core/clinical/unconfirmed.h"
 
 namespace caduceus {
 namespace {
@@ -90,6 +91,11 @@ std::vector<ChartLine> section_lines(const ChartPresenter& presenter, Section se
     if (!is_cut || line.is_on_summary || presenter.shown(line).tone == clinical::Tone::danger)
       all.push_back(chart_line(presenter, line, extent));
   }
+  for (const Entry& entry : unconfirmed_entries(presenter.chart(), section)) {
+    all.push_back(entry_line(presenter.format(), shown_entry(presenter.format(), entry), presenter.chart().sources[entry.source]));
+    all.back().is_on_summary = true;
+    if (section == Section::allergies) all.back().tone = clinical::Tone::danger;
+  }
   return all;
 }
 
@@ -158,6 +164,8 @@ void say_section(const ChartPresenter& presenter, Section section, ChartExtent e
   for (const clinical::Line& line : lines) {
     if (!is_counted || presenter.chart().entries[line.entry].status == clinical::Status::not_done) say_line(presenter, line, rows);
   }
+  for (const Entry& entry : unconfirmed_entries(presenter.chart(), section))
+    rows.push_back({"", entry.time, presenter.chart().sources[entry.source].name, one_line(shown_entry(presenter.format(), entry).text)});
   if (is_counted) {
     report.say(presenter.format().labelled(title, std::to_string(lines.size()))).say_in_columns(rows);
     return;

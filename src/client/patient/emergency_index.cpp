@@ -4,8 +4,8 @@
 
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_choices.h"
+#include "client/patient/index_medicines.h"
 #include "client/patient/index_order.h"
-#include "client/patient/record_readings.h"
 #include "client/patient/slot_holders.h"
 #include "client/patient/wallet.h"
 #include "core/med/emr_index.h"
@@ -257,7 +257,7 @@ class IndexRound {
     const std::vector<Identity> linked = pat::visited(step);
     for (const pat::HeldRecord& record : page) {
       // A hospital that has lost the link must not hold up the card.
-      if (std::ranges::count(linked, record.name().hospital) > 0) records.push_back({record, record_keywords(step, record)});
+      if (std::ranges::count(linked, record.name().hospital) > 0) records.push_back({record, keywords_for_index(step, record)});
     }
     const auto added = pat::add_slot_calls(step, account_, next_, records, hospitals, wallet_.rng());
     if (!added) return wallet_.refused(Phrase::not_published, added.error());
@@ -286,7 +286,7 @@ class IndexRound {
     for (std::size_t i = 0; i < records.size(); ++i) {
       if (!stored[i]) continue;
       auto entry = open_entry(vault->key, account_.index_key(), *stored[i]);
-      if (entry && entry->keywords.items == pat::entry_keywords(records[i].notice, record_keywords(step, records[i])))
+      if (entry && entry->keywords.items == pat::entry_keywords(records[i].notice, keywords_for_index(step, records[i])))
         same.push_back(*std::move(entry));
     }
     pat::confirm_entries(step, std::move(same));
@@ -307,7 +307,7 @@ class IndexRound {
 
     std::vector<pat::RecordToIndex> records;
     const auto add = [&](const pat::HeldRecord& record, std::uint32_t version) {
-      records.push_back({record, record_keywords(step, record), version, !older.contains(record.name().hospital)});
+      records.push_back({record, keywords_for_index(step, record), version, !older.contains(record.name().hospital)});
     };
     for (const pat::HeldRecord& record : missing) add(record, 1);
     confirm_unchanged(step, written, entries);
@@ -350,6 +350,12 @@ bool has_reached(const roles::WriteSet& step, Until until) {
       pat::is_loading(step) || pat::records_to_index(step).size() + pat::entries_to_delete(step).size() > operations_of_round;
   if (until != Until::handed_in && is_active && is_long) return true;
   return is_published(step) && (until != Until::active || (is_active && !step.has_under(pat::calls, {})));
+}
+
+Result<void> find_medicines(Wallet& wallet) {
+  roles::WriteSet step = wallet.step();
+  if (!pat::is_loading(step)) update_index_medicines(step, wall_clock());
+  return wallet.commit(step);
 }
 
 Result<void> make_round(Wallet& wallet) {
@@ -435,6 +441,7 @@ Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
 Result<void> publish_slot(Wallet& wallet) {
   // The first keyslot ends the card of earlier keys, so its index has to name what is still under them.
   if (!wallet.step().has_under(pat::old_entries, {})) look_for_earlier_keys(wallet);
+  TRY_VOID(find_medicines(wallet));
   TRY(IndexRound round, IndexRound::begin(wallet));
   TRY_VOID(round.switch_slot());
   return submit_calls(wallet);
@@ -446,6 +453,7 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
   RoundMemory& known = wallet.last_round;
+  if (known.index_at != wallet.version()) TRY_VOID(find_medicines(wallet));
   if (is_once && wallet.has_changed(known.index_at)) known.is_index_current = is_up_to_date(wallet.step());
   if (is_once && known.is_index_current && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;

@@ -81,6 +81,7 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
   } else if (missing > 0) {
     all.push_back(wallet.say(Phrase::warns_not_in_index, {std::to_string(missing)}));
   }
+  for (std::string& notice : damage_notices(wallet.step(), wallet.language(), &wallet)) all.push_back(std::move(notice));
   if (pat::should_enrol_again(wallet.step())) all.push_back(wallet.say(Phrase::enrol_again));
   return all;
 }

@@ -116,6 +116,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
                       {std::to_string(missing)});
     all.push_back({in_words(language, gap), true});
   }
+  for (std::string& notice : damage_notices(step, language, names)) all.push_back({std::move(notice), true});
   const pat::EarlierKeys earlier = pat::earlier_keys_of(step);
   for (const Identity& one : earlier.waiting) all.push_back({say(language, Phrase::earlier_waiting, {name_of(one)}), true});
   for (const Identity& one : earlier.unknown) all.push_back({say(language, Phrase::earlier_unknown, {name_of(one)}), true});

@@ -3,6 +3,8 @@
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/record_history.h"
 #include "client/words/refusals.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/format.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_recovery.h"
@@ -80,6 +82,21 @@ std::string loading_notice(const roles::WriteSet& step, Language language) {
   const pat::LoadingState state = pat::loading_state(step);
   if (state.waiting == 0) return "";
   return say(language, state.lacks_urgent ? Phrase::own_urgent_loading : Phrase::own_records_loading, {std::to_string(state.waiting)});
+}
+
+std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names) {
+  std::vector<std::string> all;
+  for (const Identity& hospital : pat::visited(step)) {
+    const auto damaged = step.get(pat::damaged_titles, hospital);
+    if (!damaged) continue;
+    clinical::Texts titles;
+    for (const auto& title : damaged->titles.items) titles.push_back(shown_text(title.value, 80));
+    if (damaged->count > titles.size()) titles.emplace_back("…");
+    all.push_back(say(language, Phrase::own_damaged,
+                      {names != nullptr ? names->display_name(hospital) : short_name(hospital), std::to_string(damaged->count),
+                       clinical::Formatter(language).clauses(titles)}));
+  }
+  return all;
 }
 
 bool is_unloaded(const roles::WriteSet& step, const Identity& hospital) {

@@ -15,6 +15,8 @@ void load_first_pages(Wallet& wallet, Synced& synced);
 void finish_loading(Wallet& wallet, std::vector<std::string>& troubles);
 // Says what a partly loaded wallet lacks. Empty: nothing.
 [[nodiscard]] std::string loading_notice(const roles::WriteSet& step, Language language);
+// Names the records that hospitals cannot read. Without `names` it gives their short names.
+[[nodiscard]] std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names);
 // Says whether this device has tried in vain to load its first records from a hospital.
 [[nodiscard]] bool is_unloaded(const roles::WriteSet& step, const Identity& hospital);
 

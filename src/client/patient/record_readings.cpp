@@ -1,6 +1,7 @@
 #include "client/patient/record_readings.h"
 
 #include "client/patient/consent_upkeep.h"
+#include "client/patient/index_medicines.h"
 #include "core/clinical/entry.h"
 #include "core/clinical/original.h"
 #include "core/crypto/aead.h"
@@ -61,6 +62,7 @@ void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::strin
     reading.found_more = now;
     pat::write_anew(step, htxm);
   }
+  if (!text.empty()) reconsider_medicines(step, htxm);
   for (ReadingKey older(htxm, 1); older.second < reading_version; ++older.second) {
     if (step.get(record_readings, older)) step.erase(record_readings, older);
   }

@@ -43,6 +43,7 @@ struct Source {
   RecordOrigin origin = RecordOrigin::doctor;
   bool is_unconfirmed = false;  // its hospital has answered, and left it out
   Texts earlier_ids{};  // the ids of the records that it corrects, directly or not; a stop follows its entry through them
+  bool is_unavailable = false;  // its hospital does not give it, so its keywords stand in for it
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // A record whose correction is missing is read only to name what the chart lacks.

@@ -8,6 +8,7 @@
 #include "core/clinical/line_groups.h"
 #include "core/clinical/mentions.h"
 #include "core/clinical/stops.h"
+#include "core/clinical/unconfirmed.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -218,11 +219,12 @@ void ChartPresenter::account_for_keywords() {
   std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
   std::set<std::string> seen;
   for (const auto& [rank, word] : ranked) {
-    if (!seen.insert(*word).second) continue;
-    if (mentions_allergy(*word)) {
+    const std::string name = without_medicine_mark(*word);
+    if (!seen.insert(name).second) continue;
+    if (name == *word && mentions_allergy(name)) {
       unread_allergies_.push_back(*word);
     } else if (unread_keywords_.size() <= most) {
-      unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
+      unread_keywords_.push_back(unread_keywords_.size() < most ? name : "…");
     }
   }
   if (seen.empty()) return;
@@ -298,6 +300,7 @@ Texts ChartPresenter::before_prescribing() const {
         add(section, joined({shown(line).text, chart_.entries[line.entry].is_denial ? "" : format_.clauses(notes)}, " — "));
     }
   }
+  for (const Entry& entry : unconfirmed_entries(chart_, Section::medicines)) add(Section::medicines, shown_entry(format_, entry).text);
   std::set<std::string> stops;
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     const Entry& entry = chart_.entries[i];

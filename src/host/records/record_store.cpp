@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "core/crypto/hash.h"
 #include "host/records/blob_guard.h"
 
 namespace caduceus {
@@ -22,6 +23,15 @@ Result<Bytes> bytes_of_blob(Result<std::unique_ptr<store::BlobReader>> opened, s
   Bytes bytes(size);
   TRY_VOID(blob->read(bytes));
   return bytes;
+}
+
+// An earlier release stored no digest.
+Result<void> check_opaque(const store::BlobId& id, ByteView digest, std::unique_ptr<store::BlobReader> blob) {
+  constexpr std::uint64_t longest = 256U << 20U;
+  const std::size_t size = blob ? std::min(blob->size(), longest) : 0;
+  TRY(const Bytes bytes, bytes_of_blob(std::move(blob), size));
+  if (bytes.empty() || !(digest.empty() || std::ranges::equal(sha256(bytes), digest))) return damaged_record(id, "its blob is damaged");
+  return {};
 }
 
 Result<bool> is_empty(const store::BlobStore& blobs) {
@@ -176,6 +186,7 @@ Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id, const 
 Result<bool> RecordStore::authenticate(const SecretKey& record_key, const RecordId& id, ByteView sealed_key,
                                        std::unique_ptr<store::BlobReader> blob) {
   const auto whole = [&]() -> Result<void> {
+    if (sealed_key.size() <= sizeof(Bytes32)) return check_opaque(id, sealed_key, std::move(blob));
     TRY(RecordReader reader, unseal(record_key, id, sealed_key));
     TRY_VOID(reader.use_copy(std::move(blob)));
     while (!reader.opener_->finished()) TRY_VOID(reader.read_chunk());
@@ -241,7 +252,7 @@ Result<void> RecordStore::put_opaque(const store::BlobId& id, ByteView bytes) {
   TRY_VOID(blob->append(bytes));
   TRY_VOID(blob->commit());
   store::Batch keys;
-  keys.put(Columns::records, id, {});
+  keys.put(Columns::records, id, sha256(bytes));
   return keep(keys);
 }
 

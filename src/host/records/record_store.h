@@ -132,7 +132,7 @@ class RecordStore {
   // Nothing where there is no such record, or it was erased. take_damage() reports damage under `htxm`.
   // Failure: as RecordReader::next(); a body that alone is missing counts as damaged.
   [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id, const Bytes32& htxm = {}) const;
-  // Reads a copy of a record's blob to its end, and returns false if it is damaged or null. `sealed_key` is its row in `records`.
+  // Reads a copy of any blob to its end, and returns false if it is damaged or null. `sealed_key` is its row in `records`.
   [[nodiscard]] static Result<bool> authenticate(const SecretKey& record_key, const RecordId& id, ByteView sealed_key,
                                                  std::unique_ptr<store::BlobReader> blob);
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.
@@ -143,7 +143,7 @@ class RecordStore {
   // Erases a record in doubt. One without a key costs the store nothing.
   [[nodiscard]] Result<void> discard(const RecordId& id);
 
-  // These keep a blob that its owner has encrypted. It has an empty entry in the place of a key.
+  // These keep a blob that its owner has encrypted. It has its SHA-256 in the place of a key.
   [[nodiscard]] Result<void> put_opaque(const store::BlobId& id, ByteView bytes);
   // Returns no bytes if the blob is lost or has another size.
   [[nodiscard]] Result<Bytes> read_opaque(const store::BlobId& id, std::size_t size) const;

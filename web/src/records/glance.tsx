@@ -3,7 +3,7 @@ import { Guard } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Labels } from "./line.tsx";
-import { UnreadAllergy } from "./unread.tsx";
+import { isFromIndex, UnreadAllergy, unreadAllergies } from "./unread.tsx";
 
 interface Group {
   section: ChartSection;
@@ -59,7 +59,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
                   reveal(section.key, index);
                 }}
               >
-                {isAllergies(section) ? (
+                {isAllergies(section) && !isFromIndex(line) ? (
                   <Allergy of={line} />
                 ) : (
                   <Headline of={line} isDated={section.rank !== "urgent" || section.key === "pregnancy"} />
@@ -68,7 +68,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
             </Guard>
           ))}
           {isAllergies(section) &&
-            chart.unread_allergies.map((name, i) => (
+            unreadAllergies(chart).map((name, i) => (
               <span key={name}>
                 {items.length + i > 0 && " · "}
                 <UnreadAllergy name={name} />

@@ -1,12 +1,21 @@
 // What an emergency's index says of the records that could not be fetched.
 import { say, tell } from "../words/records.ts";
-import type { Chart } from "./chart.ts";
+import type { Chart, Line } from "./chart.ts";
+
+export const isFromIndex = (line: Line) => line.certainty === "unconfirmed" && !line.type;
+
+// Returns the allergies of unread records that have no line, such as those that are still loading.
+export function unreadAllergies(chart: Chart): string[] {
+  return chart.unread_allergies
+    .map((name) => name.replace(/^(Allergy: |过敏：)/, ""))
+    .filter((name) => !chart.allergies?.some((line) => isFromIndex(line) && line.name === name));
+}
 
 // Its severity is unknown, so it is shown as the worst.
 export function UnreadAllergy({ name }: { name: string }) {
   return (
     <span>
-      <b dir="auto">{name.replace(/^(Allergy: |过敏：)/, "")}</b> <span class="label danger">{say("unread_allergy")}</span>
+      <b dir="auto">{name}</b> <span class="label danger">{say("unread_allergy")}</span>
     </span>
   );
 }
@@ -20,10 +29,10 @@ export function Unread({ of: chart, section }: { of: Chart; section: string }) {
         <span>{tell("may_lack", { names: others.join(" · ") })}</span>
       </p>
     );
-  if (section !== "allergies" || chart.unread_allergies.length === 0) return null;
+  if (section !== "allergies" || unreadAllergies(chart).length === 0) return null;
   return (
     <ul class="entries">
-      {chart.unread_allergies.map((name) => (
+      {unreadAllergies(chart).map((name) => (
         <li key={name} class="danger">
           <div class="line">
             <UnreadAllergy name={name} />

@@ -77,6 +77,8 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   Cover& cover = row.cover(right.key.id);
   if (std::exchange(cover.standing, Standing::listed) > Standing::listed) cover.was_missed = false;
   if (item.is_hidden) cover.is_hidden = true;
+  // A damaged record is not asked for until it is repaired. A copy that the agent has is sound, and stays.
+  if (std::exchange(cover.is_damaged, item.is_damaged) != item.is_damaged) cover.was_missed = item.is_damaged && row.copies.items.empty();
   cover.order = {item.rank, right.listing.items++};
   cover.outdated.items = updated_marks(right.listing, cover.outdated.items, item.outdated.items);
   if (right.kind == RightKind::authorship) adopt_written(step, row);

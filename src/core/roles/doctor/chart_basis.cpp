@@ -22,6 +22,12 @@ void merge_rows(ReadableRow& kept, ReadableRow other, bool other_wins) {
   kept.is_own = kept.is_own || other.is_own;
 }
 
+// A hospital that omits a record may know of an exclusion that the index does not have yet.
+bool is_out_of_reach(const Cover& cover, const Right& right) {
+  if (right.kind != RightKind::emergency || cover.standing >= Standing::omitted) return false;
+  return right.listing.contact == Contact::failed || cover.standing == Standing::lost || cover.was_missed || cover.was_tried;
+}
+
 class BasisBuilder {
  public:
   BasisBuilder(const WriteSet& view, const Identity& patient, Time now) : view_(view), patient_(patient), now_(now) {
@@ -128,6 +134,8 @@ class BasisBuilder {
       is_confirmed = is_confirmed || (cover.standing == Standing::listed && right.listing.contact == Contact::complete);
       is_emergency = is_emergency || right.kind == RightKind::emergency;
       made.is_hidden = made.is_hidden || cover.is_hidden;
+      made.is_damaged |= cover.is_damaged;
+      made.is_unavailable |= is_out_of_reach(cover, right);
       made.is_own = made.is_own || right.kind == RightKind::authorship;
       made.is_unconfirmed = made.is_unconfirmed || cover.standing > Standing::listed;
       if (cover.standing == Standing::listed) made.as_of = std::max(made.as_of, right.listing.as_of);
@@ -397,6 +405,7 @@ clinical::Source ReadableRow::source() const {
   source.status = status();
   source.lacks_correction = lacks_correction;
   source.is_own = is_own;
+  source.is_unavailable = is_unavailable && !is_hidden;
   source.is_unconfirmed = is_unconfirmed;
   if (row.writer) source.origin = origin_of(*row.writer);
   for (const TransactionHash& one : row.earlier.items) source.earlier_ids.push_back(to_hex(one));

@@ -30,6 +30,8 @@ struct ReadableRow {
   std::optional<Supplier> supplier{};  // the cheapest; an emergency is none, since its reads need an endorsement
   LoadOrder order{};  // the best that a right gives it
   bool is_hidden = false;  // its erasure is pending, so its copies are kept and not shown
+  bool is_damaged = false;  // at its hospital
+  bool is_unavailable = false;  // an emergency knows of it, and its hospital has not given it
 
   [[nodiscard]] clinical::RecordStatus status() const;
   // Returns its content as FHIR, unless it is a notice. The caller knows whether its bytes are here, and what they are.

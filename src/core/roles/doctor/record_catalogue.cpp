@@ -22,7 +22,8 @@ auto noticed_in(const Row& row) {
   std::set<std::uint32_t> marks;
   for (const Cover& one : row.covers.items) marks.insert(one.outdated.items.begin(), one.outdated.items.end());
   return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks,
-                    std::ranges::any_of(row.covers.items, &Cover::is_hidden));
+                    std::ranges::any_of(row.covers.items, &Cover::is_hidden),
+                    row.copies.items.empty() && std::ranges::any_of(row.covers.items, &Cover::is_damaged));
 }
 
 void store_row(WriteSet& step, const Row& row) {

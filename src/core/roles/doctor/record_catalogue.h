@@ -133,9 +133,12 @@ struct Cover {
   Many<std::uint32_t> outdated{};  // positions of entries, ascending
   LoadOrder order{};
   bool is_hidden = false;  // its erasure is pending
+  bool is_damaged = false;  // its hospital cannot read it
+  bool was_tried = false;  // an emergency has asked for it in vain, and may ask again
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.right, self.standing, self.position, self.is_chosen, self.was_missed, self.outdated, self.order, self.is_hidden);
+    return visit(self.right, self.standing, self.position, self.is_chosen, self.was_missed, self.outdated, self.order, self.is_hidden,
+                 self.is_damaged, self.was_tried);
   }
 };
 
