@@ -18,6 +18,7 @@
 #include "app/hospital/notification_options.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/public_gateway.h"
+#include "app/hospital/scrub_setup.h"
 #include "app/hospital/storage_watch.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
@@ -189,8 +190,11 @@ Result<void> find_blob_mark(const store::BlobStore& blobs, const store::Store& r
 }
 
 Result<WatchedBlobs> open_guarded_blobs(const BlobService& service, const HospitalFolder& folder, store::Store& records,
-                                        const MemberSecrets& member) {
-  BlobSource source{[service, files = folder.blobs()] { return open_blobs(service, files); }};
+                                        const MemberSecrets& member, std::size_t threads) {
+  BlobSource source{[service, files = folder.blobs(), threads]() -> Result<std::unique_ptr<store::BlobStore>> {
+    TRY(auto opened, open_blobs(service, files));
+    return with_deadline(std::move(opened), threads + (service ? wait_for_blobs : 0));
+  }};
   if (service) {
     store::S3Service impatient = *service;
     impatient.patience = std::chrono::seconds(10);
@@ -206,12 +210,12 @@ Result<WatchedBlobs> open_guarded_blobs(const BlobService& service, const Hospit
   auto copy = decode<MemberSecrets>(encode_secret(member).expose()).value();  // hospital_keys() takes the keys out
   const auto key = std::make_shared<const SecretKey>(hospital_keys(copy).records);
   TRY(auto blobs, guard_blobs(source, records, key->copy(), is_restored));
-  const auto probe = [ask = source.probe, files = folder.blobs() / "unfinished", &guarded = *blobs, &records, key]() -> Result<void> {
-    if (ask) TRY_VOID(ask());
-    if (!ask && ::access(files.c_str(), W_OK) != 0) return system_failure("blobs: cannot write in", files);
+  TRY(const StorageProbe write, blob_write_probe(service, folder.blobs()));
+  const auto probe = [write, &guarded = *blobs, &records, key]() -> Result<void> {
+    TRY_VOID(write());
     return find_blob_mark(guarded, records, *key);
   };
-  return WatchedBlobs{std::move(blobs), std::make_unique<StorageWatch>(folder.path(), probe, std::chrono::seconds(service ? 15 : 2))};
+  return WatchedBlobs{std::move(blobs), std::make_unique<StorageWatch>(folder.path(), probe, std::chrono::seconds(service ? 15 : 5))};
 }
 
 std::string port_of(const std::string& address) { return address.substr(address.rfind(':') + 1); }
@@ -354,7 +358,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY_VOID(note_pruning(options));
   TRY_VOID(keep_rules(*record_store, secrets, config));
   TRY_VOID(import_lost_periods(folder.path(), *record_store, secrets));
-  TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets));
+  TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets, options.threads));
   folder.remove_old_checkpoint();
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);
@@ -379,6 +383,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.mirrored = {folder.path(), portal_doctors_of(folder.path())};
   record_options.on_loss = note_losses_in(folder.path(), config.journal.has_value());
   record_options.backups = options.capacity.backups();
+  record_options.scrub = scrub_options(folder.path(), config.journal);
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
@@ -391,6 +396,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   listeners.push_back(
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
   listeners.back().options.limits.owner = self;
+  listeners.back().is_stuck = [&] { return !blobs.watch->has_database(); };
   for (ServedPort& port : listeners) {
     port.options.limits.clients = options.capacity.clients.value_or(port.options.limits.clients);
     port.options.accepts_key = [&](const Identity& who, const CallerKey& key) { return may_be_genuine(chains.sup(), self, who, key); };
@@ -413,6 +419,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->endpoints().start(endpoints, transports);
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
+        blobs.watch->probe_database(runtime);
         if (monitor) monitor->watch(loop, *node, *records, *blobs.watch);
         if (mllp) mllp->start();
         if (feed) feed->start();

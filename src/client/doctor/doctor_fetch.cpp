@@ -177,7 +177,8 @@ std::vector<RecordPlace> covered_places(const DoctorSession& session, const Used
   std::erase_if(places, [&](const RecordPlace& place) {
     const roles::agent::Cover cover = roles::agent::row_at(view, grant.right, place, {}).cover(grant.right.id);
     const bool is_covered = cover.standing <= Standing::listed;
-    if (is_covered && !cover.is_hidden && !cover.is_damaged) return false;
+    const bool wastes_use = cover.is_damaged && cover.position;
+    if (is_covered && !cover.is_hidden && !wastes_use) return false;
     const Reject unserved = cover.is_hidden ? Reject::record_hidden : Reject::record_damaged;
     const Reject uncovered = cover.standing == Standing::gone ? Reject::grant_records : Reject::record_unknown;
     reading.missing.push_back(refused_record(session, grant, place, is_covered ? unserved : uncovered));
