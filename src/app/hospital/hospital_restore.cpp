@@ -78,8 +78,8 @@ class HospitalRestore {
     const std::vector<std::string> lost = lost_records(step, restored.lost);
     report_.add({"lost", lost.empty() ? "" : options_.say(Phrase::lost_bodies), lost});
     TRY_VOID(restore_files(step, config.journal));
-    TRY_VOID(begin_waits(step, genesis));
     TRY_VOID(account_for_time(step, restored.replay, config.journal.has_value()));
+    TRY_VOID(begin_waits(step, genesis));
     TRY_VOID(tables.write(step));
     TRY_VOID(BackupDisks(folder_.path()).remember(backup_.folder, backup_.manifest.time));
     report_.add({"warnings", "", warnings_});
@@ -101,7 +101,7 @@ class HospitalRestore {
 
   Result<void> begin_waits(roles::WriteSet& step, const sup::Genesis& genesis) {
     const std::uint64_t epoch = genesis.med.epoch_length;
-    roles::after_restore(step, {.net = genesis.network(), .epoch_length = epoch}, now_);
+    roles::after_restore(step, {.net = genesis.network(), .epoch_length = epoch}, now_, is_complete_);
     const Time publishes(step.get(roles::hospital_slots, Byte{0}).value().not_before.value() * epoch);
     report_.add({"publishes_again", options_.say(Phrase::publishes_again), publishes});
 
@@ -116,7 +116,8 @@ class HospitalRestore {
     const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole);
     report_.add({"replayed", "", replay.entries});
     report_.add({"restored_to", "", reached});
-    report_.add({"complete", "", !lost.has_value()});
+    is_complete_ = !lost;
+    report_.add({"complete", "", is_complete_});
     if (has_journal && !replay.is_whole)
       warn(Failure(
           "The journal was not replayed to its end. If that is a mistake, check --journal and restore again. Otherwise start the node with a new, empty --journal."));
@@ -140,6 +141,7 @@ class HospitalRestore {
   Time now_;
   Report& report_;
   std::vector<std::string> warnings_;
+  bool is_complete_ = false;
 };
 
 // A folder in the making, under another name. It counts once it has its own, and goes when something fails before.

@@ -30,7 +30,11 @@ struct StatedProgress {
 [[nodiscard]] std::uint64_t progress_count(const TrieDraft& state, const Identity& hospital);
 [[nodiscard]] std::optional<StatedProgress> progress_at(const TrieDraft& state, const Identity& hospital, std::uint64_t number);
 
-// Appends a member's statement. Errors: Reject::level_missing; custody_round unless it has the next number.
+constexpr std::uint64_t most_daily_statements = 512;
+// Says whether the hospital has made so many statements within a day of `now`.
+[[nodiscard]] bool has_stated_lately(const TrieDraft& state, const Identity& hospital, std::uint64_t statements, Time now);
+
+// Appends a member's statement. Errors: Reject::level_missing; custody_round unless it has the next number; admission_limit.
 [[nodiscard]] Checked<void> append_progress(TrieDraft& state, const Identity& member, const Progress& word, Time now);
 
 }  // namespace caduceus::sup

@@ -1,6 +1,7 @@
 #include "host/records/file_mirror.h"
 
 #include <iostream>
+#include <thread>
 
 #include "core/roles/hospital/console_service.h"
 
@@ -25,15 +26,27 @@ void FileMirror::update_for(const roles::AskConsole& ask, std::function<void()> 
   update(std::move(then));
 }
 
+// The doctors may be on a volume that hangs. That must cost a worker no more than one wait.
+FileChanges FileMirror::await_changes() {
+  std::chrono::seconds patience{0};
+  if (!scanned_.valid()) {
+    std::packaged_task<FileChanges()> task([scanner = scanner_] { return scanner->scan(); });
+    scanned_ = task.get_future();
+    std::thread(std::move(task)).detach();
+    patience = std::chrono::seconds(2);
+  }
+  return scanned_.wait_for(patience) == std::future_status::ready ? scanned_.get() : FileChanges();
+}
+
 void FileMirror::scan() {
   is_scanning_ = true;
-  context_.work([this](RecordContext::Worker& /*own*/) { return scanner_.scan(); },
+  context_.work([this](RecordContext::Worker& /*own*/) { return await_changes(); },
                 [this, callers = std::exchange(waiting_, {})](const FileChanges& changes) {
                   roles::WriteSet step = context_.step();
                   mirror_changes(step, changes);
                   if (const auto deleted = delete_ended_credentials(step, folders_); !deleted)
                     std::clog << "ALARM: a removed account or token is back after a restore: " + deleted.error().message + "\n";
-                  files_ = scanner_.files();
+                  if (!scanned_.valid()) files_ = scanner_->files();
                   is_scanning_ = false;
                   context_.write(step, [callers] {
                     for (const auto& then : callers) then();

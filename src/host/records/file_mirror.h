@@ -1,6 +1,8 @@
 // Keeps the copies of mirrored_files.h up to date in a running node: every second, and before whatever depends on them.
 #pragma once
 
+#include <future>
+
 #include "host/records/mirrored_files.h"
 #include "host/records/record_context.h"
 
@@ -10,7 +12,7 @@ class FileMirror {
  public:
   // Without a hospital's directory it does nothing.
   FileMirror(RecordContext& context, const MirroredFolders& folders)
-      : context_(context), folders_(folders), scanner_(folders, context.step()) {}
+      : context_(context), folders_(folders), scanner_(std::make_shared<FileScanner>(folders, context.step())) {}
 
   void start();
   // Calls `then` once the tables on disk have the files as they are now.
@@ -20,10 +22,12 @@ class FileMirror {
 
  private:
   void scan();
+  [[nodiscard]] FileChanges await_changes();
 
   RecordContext& context_;
   MirroredFolders folders_;
-  FileScanner scanner_;  // is a worker's while is_scanning_
+  std::shared_ptr<FileScanner> scanner_;  // belongs to another thread while there is a `scanned_`
+  std::future<FileChanges> scanned_;
   std::vector<std::function<void()>> waiting_;  // for the next scan
   bool is_scanning_ = false;
   std::size_t files_ = 0;

@@ -1,6 +1,7 @@
 #include "host/records/progress_reporter.h"
 
 #include "core/roles/hospital/hospital_publishing.h"
+#include "core/roles/hospital/orders.h"
 #include "core/sup/custody.h"
 
 namespace caduceus {
@@ -37,8 +38,11 @@ void ProgressReporter::compare() {
   must_stop_ = verdict.is_older_disk && context_.journal().status() != Journal::Status::off;
   if (verdict.lost) on_loss_(*verdict.lost, verdict.is_older_disk);
   if (must_stop_) return;
-  if (verdict.is_older_disk)
+  if (verdict.is_older_disk) {
     roles::after_restore(step, {.net = context_.net(), .epoch_length = context_.genesis().med.epoch_length}, context_.now());
+  } else if (verdict.lost) {
+    roles::cancel_restored_orders(step, context_.now());
+  }
   own_ = roles::own_progress(step);
   can_state_ = can_state();
   is_newest_ = verdict.is_newest;
@@ -63,6 +67,15 @@ void ProgressReporter::on(const RecordCall& call, const roles::StateBackup& requ
   advance();
 }
 
+// The last of a day's statements are kept for outages, on which reads depend.
+bool ProgressReporter::is_due(bool is_down, bool says_down) const {
+  constexpr std::uint64_t most_usual = sup::most_daily_statements - 8;
+  if (is_down && !says_down) return true;
+  const bool is_old = !stated_ || (distance(*stated_, context_.now()) >= interval && context_.changes() != covered_);
+  return (is_old || backup_ || is_down != says_down) && !sup::has_stated_lately(TrieDraft(context_.chains().sup().state()), context_.self(),
+                                                                                most_usual, context_.chains().heights().sup_time);
+}
+
 void ProgressReporter::advance() {
   compare();
   Journal& journal = context_.journal();
@@ -72,8 +85,7 @@ void ProgressReporter::advance() {
   if (must_stop_ || context_.chains().heights().sup_time < started_ || !context_.is_sup_current()) return;
   if (is_down && (says_down || !can_state_)) journal.outage_declared();
   if (!can_state_ || journal.status() == Journal::Status::starting || journal.status() == Journal::Status::fenced) return;
-  const bool is_due = !stated_ || distance(*stated_, context_.now()) >= interval || backup_ || is_down != says_down;
-  if (own_.is_pending ? pause_ > 0 : !is_due) return;
+  if (own_.is_pending ? pause_ > 0 : !is_due(is_down, says_down)) return;
 
   roles::WriteSet step = context_.step();
   const std::uint64_t count = sup::progress_count(TrieDraft(context_.chains().sup().state()), context_.self());
@@ -83,6 +95,7 @@ void ProgressReporter::advance() {
     roles::begin_statement(step, {count, context_.now(), head.number, head.hash, is_down, backup_});
     own_ = roles::own_progress(step);
     is_newest_ = false;
+    covered_ = context_.changes() + 2;  // with this step, and the one that notes its commit
   }
   send(step, own_.newest.value());
 }

@@ -1,5 +1,6 @@
 // States on SUP how far a hospital's records have got, and acts on statements that its tables lack (docs/protocol.md §16,
-// "Progress"). It speaks at each start, every ten minutes, after a backup, and when an outage of the journal begins or ends.
+// "Progress"). It speaks at each start, every ten minutes if the tables have changed, after a backup, and when an outage of the
+// journal begins or ends.
 #pragma once
 
 #include "core/roles/hospital/hospital_progress.h"
@@ -31,6 +32,7 @@ class ProgressReporter {
   static constexpr std::uint64_t interval = 600'000;  // ms
 
   [[nodiscard]] bool can_state() const;
+  [[nodiscard]] bool is_due(bool is_down, bool says_down) const;
   void advance();
   void note_committed(const sup::Progress& statement);
   void send(const roles::WriteSet& step, const sup::Progress& statement);
@@ -45,6 +47,7 @@ class ProgressReporter {
   std::optional<Time> stated_;  // the time of this process's newest committed statement
   std::optional<Bytes32> backup_;  // that SUP lacks
   std::optional<RecordCall> caller_;  // who waits for it
+  std::uint64_t covered_ = 0;  // RecordContext::changes() that need no further statement
   unsigned waited_ = 0, pause_ = 0;  // ticks
 };
 

@@ -194,12 +194,15 @@ class RecordContext {
   template <class Then>
   void write(const roles::WriteSet& step, Then then) {
     if (watcher_) watcher_(step);
+    if (!step.writes().empty()) ++changes_;
     const store::Batch batch = tables_.commit(step);
     runtime_.write(batch, [this, steps = tables_.committed(), then = Shared(std::move(then))] {
       tables_.written(steps);
       (*then)();
     });
   }
+  // Counts the steps that have changed the tables since the start.
+  [[nodiscard]] std::uint64_t changes() const { return changes_; }
   // Has this called with every step that is written from now on.
   void watch_steps(std::function<void(const roles::WriteSet&)> watcher) { watcher_ = std::move(watcher); }
   [[nodiscard]] std::size_t workers() const { return workers_.size(); }
@@ -303,6 +306,7 @@ class RecordContext {
   Transport* transport_ = nullptr;
   KeyedQueue turns_;
   AnswerCounts answer_counts_;
+  std::uint64_t changes_ = 0;
   FlowControl<Identity> unanswered_{most_unanswered};
   std::map<Identity, std::shared_ptr<const roles::Visit>> visits_;
   std::map<Identity, roles::Party> parties_;  // an account never changes (R3)

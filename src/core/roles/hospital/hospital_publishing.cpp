@@ -122,7 +122,7 @@ std::vector<RecordGroup> bundle_is_refused(WriteSet& step, std::uint64_t number,
   return lost;
 }
 
-void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
+void after_restore(WriteSet& step, const SlotRules& rules, Time now, bool is_complete) {
   // The wait counts for the new device, too: another machine may have been restored from the same backup, and have
   // signed as this device.
   step.put(hospital_restores, Byte{1}, step.get(hospital_restores, Byte{1}).value_or(0) + 1);
@@ -140,7 +140,7 @@ void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
   const std::uint32_t since_restore = by_time - std::min(by_time, step.get(batches_before_restore, Byte{2}).value_or(by_time));
   step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over + since_restore, by_time));
   step.put(batches_before_restore, Byte{2}, by_time);
-  cancel_restored_orders(step, now);
+  if (!is_complete) cancel_restored_orders(step, now);
   set_restored(step, true);
 }
 

@@ -64,7 +64,7 @@ inline constexpr std::uint64_t batch_pace = 4000;
 // Prepares a hospital that was put back from a backup: what it did since is unknown (docs/protocol.md R5). It signs for
 // MED as another device, after a wait. Numbers of patients' batches that may have been given are passed over, because
 // factors, and so grants, go by them (§4).
-// Is on disk before the hospital serves again.
-void after_restore(WriteSet& step, const SlotRules& rules, Time now);
+// Is on disk before the hospital serves again. Pending orders are cancelled, unless a journal shows that nothing is lost.
+void after_restore(WriteSet& step, const SlotRules& rules, Time now, bool is_complete = false);
 
 }  // namespace caduceus::roles
