@@ -65,7 +65,7 @@ class Journal {
 
   void tick();
   void ship();
-  void shipped(const Result<JournalShipper::Outcome>& outcome, Time began, std::uint64_t wanted);
+  void shipped(const Result<JournalShipper::Outcome>& outcome, std::uint64_t wanted);
   void change(Status status);
   void release();
   void copy_next();

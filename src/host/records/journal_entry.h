@@ -69,6 +69,9 @@ class JournalEntries {
   [[nodiscard]] Result<std::vector<std::uint64_t>> numbers() const;
 
  private:
+  // A busy hospital writes more entries than one key may encrypt under random nonces.
+  [[nodiscard]] SecretKey key_of(const store::BlobId& id) const;
+
   store::BlobStore& destination_;
   SecretKey key_;
   store::BlobId prefix_{};

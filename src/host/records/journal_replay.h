@@ -25,7 +25,8 @@ struct JournalReplay {
 };
 
 // Replays up to the first entry that is missing, damaged, or of another history. Writes nothing to the destination.
-// REQUIRES: nothing was written to the store since the base was made. Failure: a disk or the destination fails.
+// REQUIRES: nothing was written to the store since the base was made. Failure: a disk or the destination fails;
+// begin again with a new copy.
 [[nodiscard]] Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledStore& records, const ReplayOptions& options);
 
 // Erases the entries before the base's head, and the blobs that these erased. Returns how many entries went: none if the

@@ -19,6 +19,7 @@ struct JournalTarget {
 
 class JournalShipper {
  public:
+  using Clock = std::function<Time()>;
   enum class Outcome : std::uint8_t {
     shipped,
     waiting,  // for the lease of the process before
@@ -30,7 +31,9 @@ class JournalShipper {
       : records_(records), blobs_(blobs), target_(std::move(target)), table_key_(std::move(table_key)), rng_(rng) {}
 
   // Creates the next entry, after its blobs, even if the outbox is empty. REQUIRES: one call at a time.
-  [[nodiscard]] Result<Outcome> ship(Time now);
+  [[nodiscard]] Result<Outcome> ship(const Clock& clock);
+  // REQUIRES: ship() is not running.
+  [[nodiscard]] Time newest_entry_time() const { return newest_entry_time_; }
 
   // Any thread may call these.
   // Copies a blob, unless it is there already, or is not here.
@@ -46,7 +49,7 @@ class JournalShipper {
   // Finds the end of the journal. Returns false if this store does not reach it.
   [[nodiscard]] Result<bool> find_end(Time now);
   [[nodiscard]] Result<void> copy_blobs(const JournalEntry& entry);
-  [[nodiscard]] Result<bool> append(Time now);
+  [[nodiscard]] Result<bool> append(const Clock& clock);
 
   JournalledStore& records_;
   const store::BlobStore& blobs_;
@@ -55,6 +58,7 @@ class JournalShipper {
   Rng& rng_;
   std::shared_ptr<store::BlobStore> destination_;
   std::optional<JournalEntries> entries_;
+  Time newest_entry_time_;
   bool knows_end_ = false;
   bool has_head_ = false;  // the destination has the store's head
   bool has_claimed_ = false;
