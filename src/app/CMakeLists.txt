@@ -18,7 +18,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/address_announcer.h hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
-          hospital/scrub_setup.h hospital/storage_watch.h hospital/command_logging.h hospital/listener_check.h
+          hospital/scrub_setup.h hospital/storage_watch.h hospital/command_logging.h hospital/listener_check.h hospital/node_journal.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
           hospital/restored_erasures.h hospital/backup_reader.h hospital/portal_backup.h hospital/restored_records.h
@@ -30,7 +30,7 @@ caduceus_library(commands
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/restored_erasures.cpp hospital/backup_reader.cpp hospital/portal_backup.cpp hospital/restored_records.cpp
           hospital/loss_notes.cpp
-          hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp
+          hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp hospital/node_journal.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           hospital/account_commands.cpp node/service_notifier.cpp node/verify_wallet.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp

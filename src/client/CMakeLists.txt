@@ -93,14 +93,16 @@ caduceus_library(doctor_client
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
-  HEADERS hospital/backup_disks.h hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
+  HEADERS hospital/backup_disks.h hospital/journal_note.h hospital/journal_place.h
+          hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/peer_progress.h
-  SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
+  SOURCES hospital/backup_disks.cpp hospital/journal_note.cpp hospital/journal_place.cpp
+          hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp

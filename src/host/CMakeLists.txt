@@ -152,6 +152,7 @@ caduceus_library(records
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
           records/record_front_desk.h records/record_orders.h
           records/record_lookups.h records/record_new_keys.h records/directory_exchange.h records/record_endpoints.h records/record_notifications.h
+          records/held_transport.h records/journal.h records/journal_entry.h records/journal_replay.h records/journal_shipper.h records/journalled_store.h
           records/record_replicas.h
           records/blob_changes.h records/blob_guard.h records/long_value_mover.h records/long_value_reader.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
@@ -167,6 +168,7 @@ caduceus_library(records
           records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_endpoints.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/file_mirror.cpp records/mirrored_files.cpp records/progress_reporter.cpp
+          records/journal.cpp records/journal_entry.cpp records/journal_replay.cpp records/journal_shipper.cpp records/journalled_store.cpp
           records/record_replicas.cpp
           records/blob_changes.cpp records/blob_guard.cpp records/long_value_mover.cpp records/long_value_reader.cpp
           records/record_renewals.cpp

@@ -15,6 +15,7 @@
 #include "app/hospital/listener_check.h"
 #include "app/hospital/loss_notes.h"
 #include "app/hospital/mllp_options.h"
+#include "app/hospital/node_journal.h"
 #include "app/hospital/notification_options.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/public_gateway.h"
@@ -97,6 +98,7 @@ struct HospitalServeOptions : LanguageOption {
   std::uint64_t keep_med_blocks = 0;
   unsigned share = 100;
   std::size_t cache_mb = 64;
+  JournalOptions journal;
   FhirOptions fhir;
   PagesOptions pages;
   DoorOptions door;
@@ -126,6 +128,7 @@ struct HospitalServeOptions : LanguageOption {
         .range(std::uint64_t{1}, ~std::uint64_t{0});
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     command.add_option("--cache-mb", cache_mb, "The size of the databases' read cache, in MiB").range(1, 1'048'576).shows_default();
+    journal.declare(command);
     fhir.declare(command);
     pages.declare(command);
     door.declare(command);
@@ -292,6 +295,9 @@ Result<void> check_settings(const HospitalServeOptions& options, const Network& 
   listeners.reserve("MED", ports.med);
   listeners.reserve("records", ports.records);
   TRY_VOID(check_listeners(options, listeners));
+  if (const auto place = journal_place_for(HospitalFolder(options.directory), options.journal); !place) {
+    return at_setting(options.config_file, {"journal"}, options.journal.place, place.error());
+  }
   const auto advise = [&](const std::string& name, std::uint64_t kept, std::uint64_t advised) {
     if (kept == 0 || kept >= advised) return;
     const Failure warning("{0} counts blocks, not days: {1} is less than the advised {2}. See Pruning in operations.md",
@@ -349,7 +355,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   store::set_rocks_cache(options.cache_mb << 20U);
   TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
-  TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));
+  TRY(const auto record_store, JournalledStore::open(folder.records()));
   TRY(const auto door, PublicDoor::open(options.door, proxies, {genesis, self.name.value, *sup_store, *med_store, options.directory},
                                         network, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
@@ -360,9 +366,10 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY_VOID(import_lost_periods(folder.path(), *record_store, secrets));
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets, options.threads));
   folder.remove_old_checkpoint();
+  boost::asio::io_context loop(1);
+  TRY(const auto journal, NodeJournal::start(loop, folder, options.journal, *record_store, *blobs.store, secrets.table_key()));
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);
-  boost::asio::io_context loop(1);
   SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);
   TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {*sup_store, *med_store}, identities_of(med_peers_of_ours),
                                           options.of_node(self, config)));
@@ -382,6 +389,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.successors = successor_options(network.pkg, secrets);
   record_options.mirrored = {folder.path(), portal_doctors_of(folder.path())};
   record_options.on_loss = note_losses_in(folder.path(), config.journal.has_value());
+  record_options.journal = &journal->journal();
   record_options.backups = options.capacity.backups();
   record_options.scrub = scrub_options(folder.path(), config.journal);
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
@@ -418,7 +426,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->start(*transports[2]);
         records->endpoints().start(endpoints, transports);
         records->register_key_of(credentials().certificate);
-        node->start(*transports[0], *transports[1]);
+        node->start(journal->leased(*transports[0]), *transports[1]);
         blobs.watch->probe_database(runtime);
         if (monitor) monitor->watch(loop, *node, *records, *blobs.watch);
         if (mllp) mllp->start();

@@ -34,6 +34,7 @@ Result<void> HospitalFolder::save_config(const HospitalConfig& config) const {
       {"mine", config.mines}, {"publish_seconds", config.publish_seconds}, {"confirm_emergencies", config.confirms_emergencies}};
   if (config.requires_security_keys) json["require_security_keys"] = *config.requires_security_keys;
   if (config.blobs) json["blobs"] = to_json(*config.blobs);
+  if (config.journal) json["journal"] = to_json(*config.journal);
   return write_durably(folder_ / "hospital.json", as_bytes(json.dump() + "\n"), IfExists::replace);
 }
 
@@ -64,7 +65,8 @@ Result<HospitalConfig> HospitalFolder::config(Language language) const {
     config.publish_seconds = json["publish_seconds"].get<std::uint64_t>();
     return config.publish_seconds >= 1 && config.publish_seconds <= HospitalConfig::longest_publish;
   };
-  if (!is_good()) {
+  if (json.contains("journal")) config.journal = journal_place_of(json["journal"]);
+  if (!is_good() || json.contains("journal") != config.journal.has_value()) {
     return failure(
         say(language, Phrase::no_hospital_json, {path.string(), R"({"mine": false, "publish_seconds": 30, "confirm_emergencies": true})"}));
   }

@@ -16,6 +16,7 @@
 #pragma once
 
 #include "client/hospital/hospital_blobs.h"
+#include "client/hospital/journal_place.h"
 #include "client/network/network_file.h"
 #include "client/words/phrases.h"
 #include "host/records/record_context.h"
@@ -33,6 +34,7 @@ struct HospitalConfig {
   bool confirms_emergencies = false;
   BlobService blobs;
   std::optional<bool> requires_security_keys{};  // at the staff portal; nothing until it is decided (portal_note.h)
+  std::optional<JournalPlace> journal{};
 };
 
 class HospitalFolder {

@@ -19,7 +19,6 @@
 #include "core/roles/record_origin.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
-#include "host/store/rocks_store.h"
 
 namespace caduceus {
 namespace {
@@ -105,7 +104,7 @@ Result<GivenToken> get_token(const std::optional<InNetwork>& known, const Member
 // Makes a step in the tables of a node that does not run. Failure: `silence`, if the node has the tables after all.
 Result<void> step_without_node(const HospitalFolder& folder, const MemberSecrets& hospital, const Failure& silence,
                                const std::function<Checked<void>(roles::WriteSet&)>& change) {
-  const auto store = store::open_rocks_store(folder.records(), RecordContext::columns);
+  const auto store = JournalledStore::open(folder.records());
   if (!store) return tl::unexpected(silence);
   SystemRandom random;
   SealedTables tables(**store, RecordContext::tables_column, hospital.table_key(), random);

@@ -10,6 +10,7 @@
 #include "client/hospital/desk.h"
 #include "client/hospital/feed_counts.h"
 #include "client/hospital/lost_periods.h"
+#include "client/hospital/journal_note.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/portal_note.h"
@@ -148,12 +149,17 @@ struct HospitalNodeFigures {
   CADUCEUS_KEYS(HospitalNodeFigures, patients, records, bytes, unpublished, letters, log, sup, med, med_final, sup_time, publishes_again,
                 votes_again, another_votes);
 };
+struct JournalRow {
+  std::string state, destination;  // off, up or down
+  CADUCEUS_KEYS(JournalRow, state, destination);
+};
 struct HospitalStatus {
   std::string identity;
   Flattened<HospitalNodeFigures> node;
   bool needs_resume = false;
   std::uint64_t clock_jump = 0;
   std::string blobs;
+  JournalRow journal;
   std::optional<Time> last_backup, certificate_expires;
   Omittable<std::string> next_licence;
   Omittable<Time> next_licence_expires;
@@ -161,7 +167,7 @@ struct HospitalStatus {
   std::vector<std::string> warnings;
   std::optional<std::string> licence_warning;  // the one among the warnings that says the same as ending_licences
   std::optional<std::vector<ContradictionRow>> contradictions;
-  CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, last_backup, certificate_expires, next_licence,
+  CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, journal, last_backup, certificate_expires, next_licence,
                 next_licence_expires, ending_licences, warnings, licence_warning, contradictions);
 };
 
@@ -242,6 +248,17 @@ void add_storage_warnings(const Desk& desk, std::vector<std::string>& warnings) 
   }
 }
 
+JournalRow check_journal(const Desk& desk, const HospitalConfig& config, const HospitalState& state, std::vector<std::string>& warnings) {
+  const auto note = read_journal_note(desk.folder().path());
+  const bool is_down = note && note->outage;
+  auto at = is_down ? warnings.begin() : warnings.end();
+  for (const Failure& one : journal_warnings(note, state.backup ? state.backup->made : std::nullopt)) {
+    at = std::next(warnings.insert(at, desk.say(one)));
+  }
+  if (!note || !config.journal) return {"off", ""};
+  return {is_down ? "down" : "up", config.journal->name()};
+}
+
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config(desk.language()));
@@ -275,10 +292,12 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   output.blobs = to_string(config.blobs, desk.folder().blobs());
   if (state.backup) output.last_backup = state.backup->made;
   output.certificate_expires = state.certificate_expires;
+  output.journal = check_journal(desk, config, state, warnings);
   output.warnings = warnings;
   report.say(desk.say(Phrase::hospital), output.identity);
   add_node_figures(desk, node, report);
   report.say(desk.say(Phrase::bytes_are_in), output.blobs);
+  if (config.journal) report.say(desk.say(Failure("Journal")), config.journal->name());
   if (output.last_backup) report.say(desk.say(Phrase::newest_backup), output.last_backup);
   add_licence_ends(desk, state, report);
   if (const auto kept = note_of_node(desk, pruning_note)) report.say(desk.say(Failure("Pruning is on: {0}", {*kept})));

@@ -8,7 +8,7 @@ namespace {
 // Patience is counted in ticks, so that a paused process or a jump of the clock starts no outage.
 constexpr std::chrono::milliseconds journal_tick{250};
 constexpr unsigned ticks_to_outage = 8, ticks_to_outage_at_start = 20, ticks_to_declare = 8, ticks_to_retry = 4;
-constexpr std::uint64_t lease_renewal = 2000;  // ms
+constexpr std::uint64_t lease_renewal = 1000;  // ms
 
 template <class T>
 T take_oldest(std::deque<T>& queue) {
@@ -62,7 +62,7 @@ void Journal::tick() {
   if (status_ == Status::down) {
     if (++down_ticks_ % ticks_to_retry == 0) ship();
   } else if (stalled_ticks_ > (status_ == Status::up ? ticks_to_outage : ticks_to_outage_at_start)) {
-    if (!has_failed_) trouble_ = "it does not answer";
+    if (!has_failed_) trouble_ = "the destination does not answer";
     change(Status::down);
   } else if (has_failed_ || status_ == Status::starting || distance(runtime_->now(), leased_) >= lease_renewal) {
     ship();
@@ -88,7 +88,7 @@ void Journal::shipped(const Result<JournalShipper::Outcome>& outcome, std::uint6
   stalled_ticks_ = 0;
   if (*outcome == JournalShipper::Outcome::fenced) return change(Status::fenced);
   if (*outcome == JournalShipper::Outcome::waiting) return;
-  leased_ = shipper_->newest_entry_time();
+  leased_ = shipper_->leased();
   if (records_->state().shipped < wanted) {
     ship();
   } else if (status_ != Status::up) {

@@ -80,7 +80,7 @@ class Journal {
   std::deque<Waiting> waiting_;
   std::deque<Runtime::Then> unleased_;
   std::deque<Copy> copies_;
-  Time leased_;  // of this process's newest entry
+  Time leased_;  // when the lease began
   std::uint64_t progress_ = 0;
   unsigned stalled_ticks_ = 0, down_ticks_ = 0;
   bool is_shipping_ = false, has_failed_ = false, is_declared_ = false, is_copying_ = false;

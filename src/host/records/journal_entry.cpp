@@ -9,6 +9,11 @@ namespace {
 // An entry's id is 16 zeros, 8 bytes that tell hospitals apart, and its number.
 constexpr std::size_t entry_owner_at = 16, entry_number_at = 24;
 
+store::BlobId challenge_id(store::BlobId entry) {
+  entry[entry_owner_at - 1] = 1;
+  return entry;
+}
+
 }  // namespace
 
 std::optional<store::BlobId> JournalChange::blob() const {
@@ -60,6 +65,16 @@ Result<std::vector<std::uint64_t>> JournalEntries::numbers() const {
     return true;
   }));
   return found;
+}
+
+Result<void> JournalEntries::challenge(std::uint64_t number) const {
+  TRY_VOID(destination_.create_if_absent(challenge_id(id_of(number)), as_bytes("challenge")));
+  return {};
+}
+
+Result<bool> JournalEntries::is_challenged(std::uint64_t number) const {
+  TRY(const auto found, destination_.open(challenge_id(id_of(number))));
+  return found != nullptr;
 }
 
 }  // namespace caduceus

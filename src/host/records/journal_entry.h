@@ -67,6 +67,9 @@ class JournalEntries {
   [[nodiscard]] Result<std::optional<JournalHead>> create(const JournalEntry& entry, Rng& rng) const;
   // Lists the numbers in ascending order. Entries sort before blobs, so the cost does not grow with the records.
   [[nodiscard]] Result<std::vector<std::uint64_t>> numbers() const;
+  // A starting node challenges the newest entry, and a running one answers with the next. A challenge stays for good.
+  [[nodiscard]] Result<void> challenge(std::uint64_t number) const;
+  [[nodiscard]] Result<bool> is_challenged(std::uint64_t number) const;
 
  private:
   // A busy hospital writes more entries than one key may encrypt under random nonces.

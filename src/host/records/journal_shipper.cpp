@@ -8,6 +8,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::size_t usual_entry_limit = 1U << 20U;  // bytes
+constexpr std::uint64_t idle_entry_every = 60'000;  // ms; only a write shows that the destination is full
 
 }  // namespace
 
@@ -15,11 +16,18 @@ Result<JournalShipper::Outcome> JournalShipper::ship(const Clock& clock) {
   TRY_VOID(connect());
   // A second try follows a taken number, which may be an entry of ours whose reply was lost.
   for (int tries = 0; tries < 2; ++tries) {
-    if (!std::exchange(knows_end_, false)) {
-      TRY(const bool is_ours, find_end(clock()));
+    if (std::exchange(knows_end_, false)) {
+      TRY(knows_end_, renew_by_reading(clock()));
+      if (knows_end_) return Outcome::shipped;
+    } else {
+      TRY(const bool is_ours, find_end());
       if (!is_ours) return Outcome::fenced;
     }
-    if (!has_claimed_ && earlier_lease_ && distance(clock(), *earlier_lease_) < journal_lease) return Outcome::waiting;
+    TRY(const bool may_write, has_outlasted_predecessor(clock));
+    if (!may_write) {
+      knows_end_ = true;
+      return Outcome::waiting;
+    }
     TRY(knows_end_, append(clock));
     if (knows_end_) return Outcome::shipped;
   }
@@ -44,7 +52,7 @@ Result<void> JournalShipper::connect() {
   return {};
 }
 
-Result<bool> JournalShipper::find_end(Time now) {
+Result<bool> JournalShipper::find_end() {
   JournalState end = records_.state();
   // The list comes first: an entry of ours that arrives late must not pass for another node's.
   TRY(const auto numbers, entries_->numbers());
@@ -66,9 +74,26 @@ Result<bool> JournalShipper::find_end(Time now) {
         "it lacks this node's newest entry. Mount its volume; if that is lost, restart with a new --journal, then make a backup");
   }
   has_head_ = last.has_value();
-  if (last && !earlier_lease_) earlier_lease_ = std::min(last->entry.time, now);
   records_.confirm(end.head, end.shipped);
   return true;
+}
+
+Result<bool> JournalShipper::has_outlasted_predecessor(const Clock& clock) {
+  if (has_claimed_ || !has_head_) return true;
+  const std::uint64_t newest = records_.state().head.number;
+  if (!challenged_ || challenged_->first != newest) {
+    TRY_VOID(entries_->challenge(newest));
+    challenged_.emplace(newest, clock());
+  }
+  return distance(clock(), challenged_->second) >= journal_lease;
+}
+
+Result<bool> JournalShipper::renew_by_reading(Time now) {
+  const JournalState state = records_.state();
+  if (!has_claimed_ || state.shipped < state.written || distance(now, newest_entry_time_) >= idle_entry_every) return false;
+  TRY(const bool is_challenged, entries_->is_challenged(state.head.number));
+  if (!is_challenged) leased_ = now;
+  return !is_challenged;
 }
 
 Result<void> JournalShipper::copy_blobs(const JournalEntry& entry) {
@@ -93,8 +118,7 @@ Result<void> JournalShipper::copy_blobs(const JournalEntry& entry) {
 Result<bool> JournalShipper::append(const Clock& clock) {
   const JournalState before = records_.state();
   // The first batch of a process is one that no copy of its disk has.
-  if (!has_claimed_ || before.shipped == before.written) TRY_VOID(records_.attach({}));
-  has_claimed_ = true;
+  if (!std::exchange(has_own_batch_, true) || before.shipped == before.written) TRY_VOID(records_.attach({}));
   JournalEntry entry{before.head, {}, {}};
   TRY(entry.batches.items, records_.outbox(usual_entry_limit));
   TRY_VOID(copy_blobs(entry));
@@ -111,8 +135,8 @@ Result<bool> JournalShipper::append(const Clock& clock) {
     const bool has_moved = !has_head_ && before.destination != Bytes32{};
     TRY_VOID(records_.bind(name, has_moved ? entry.time : before.since));
   }
-  has_head_ = true;
-  newest_entry_time_ = entry.time;
+  has_head_ = has_claimed_ = true;
+  leased_ = newest_entry_time_ = entry.time;
   return true;
 }
 

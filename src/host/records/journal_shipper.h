@@ -8,8 +8,8 @@
 
 namespace caduceus {
 
-// A node may speak for this many ms from the time of its newest entry. A successor waits as long before its first.
-constexpr std::uint64_t journal_lease = 3000;
+// A node may speak for this many ms after it created an entry, or found it unchallenged. A challenger waits as long.
+constexpr std::uint64_t journal_lease = 2500;
 
 struct JournalTarget {
   std::string name;  // under a new name, a journal may begin in an empty destination
@@ -30,10 +30,10 @@ class JournalShipper {
   JournalShipper(JournalledStore& records, const store::BlobStore& blobs, JournalTarget target, SecretKey table_key, Rng& rng)
       : records_(records), blobs_(blobs), target_(std::move(target)), table_key_(std::move(table_key)), rng_(rng) {}
 
-  // Creates the next entry, after its blobs, even if the outbox is empty. REQUIRES: one call at a time.
+  // Creates the next entry, after its blobs, or only renews the lease if there is nothing new. REQUIRES: one call at a time.
   [[nodiscard]] Result<Outcome> ship(const Clock& clock);
-  // REQUIRES: ship() is not running.
-  [[nodiscard]] Time newest_entry_time() const { return newest_entry_time_; }
+  // Returns when the lease began. REQUIRES: ship() is not running.
+  [[nodiscard]] Time leased() const { return leased_; }
 
   // Any thread may call these.
   // Copies a blob, unless it is there already, or is not here.
@@ -47,7 +47,10 @@ class JournalShipper {
  private:
   [[nodiscard]] Result<void> connect();
   // Finds the end of the journal. Returns false if this store does not reach it.
-  [[nodiscard]] Result<bool> find_end(Time now);
+  [[nodiscard]] Result<bool> find_end();
+  [[nodiscard]] Result<bool> has_outlasted_predecessor(const Clock& clock);
+  // Returns false if it takes an entry.
+  [[nodiscard]] Result<bool> renew_by_reading(Time now);
   [[nodiscard]] Result<void> copy_blobs(const JournalEntry& entry);
   [[nodiscard]] Result<bool> append(const Clock& clock);
 
@@ -58,11 +61,11 @@ class JournalShipper {
   Rng& rng_;
   std::shared_ptr<store::BlobStore> destination_;
   std::optional<JournalEntries> entries_;
-  Time newest_entry_time_;
+  Time leased_, newest_entry_time_;
   bool knows_end_ = false;
   bool has_head_ = false;  // the destination has the store's head
-  bool has_claimed_ = false;
-  std::optional<Time> earlier_lease_;  // when it began
+  bool has_own_batch_ = false, has_claimed_ = false;
+  std::optional<std::pair<std::uint64_t, Time>> challenged_;  // which entry, and when
   std::atomic<store::BlobStore*> reached_ = nullptr;
   std::atomic<bool> ignores_conditions_ = false;
   std::atomic<std::uint64_t> progress_ = 0;

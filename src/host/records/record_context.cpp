@@ -26,6 +26,8 @@ void check(const Result<void>& done) {
   if (!done) halt(done.error().message);
 }
 
+Reject refusal_for_lack_of(Durability needs) { return needs == Durability::journalled ? Reject::hospital_busy : Reject::sup_behind; }
+
 // What a delivery was about to make its own, or an order to erase, when the node was killed, or when the blobs' service did not answer,
 // goes as the records open.
 Result<RecordStore> open_records(SealedTables& tables, store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng) {
@@ -116,6 +118,19 @@ RecordContext::RecordContext(Runtime& runtime, const sup::Genesis& genesis, Hosp
   }
 }
 
+void RecordContext::start(Transport& transport) {
+  transport_ = &transport;
+  held_transport_.emplace(
+      transport, [this](Runtime::Then send) { journal_->when_durable([send = std::move(send)](Durability /*reached*/) { send(); }); });
+}
+
+bool RecordContext::require(RecordCall& call, Durability needs) {
+  call.needs = needs;
+  if (journal_->attainable() >= needs) return true;
+  refuse(call, refusal_for_lack_of(needs));
+  return false;
+}
+
 std::size_t RecordContext::received(const Identity& caller, std::size_t bytes) {
   unanswered_.add(caller, bytes + request_charge, *transport_);
   return bytes + request_charge;
@@ -128,8 +143,13 @@ void RecordContext::answer(const RecordCall& call, const roles::RecordResponse& 
   } else {
     ++answer_counts_.served;
   }
-  unanswered_.done(call.caller, call.size, *transport_);
-  transport_->send(call.peer, frame_of(Channel::answer, roles::NumberedResponse{call.number, response}));
+  const auto frame = [number = call.number](const roles::RecordResponse& one) {
+    return frame_of(Channel::answer, roles::NumberedResponse{number, one});
+  };
+  journal_->when_durable([this, call, frame, answered = frame(response)](Durability reached) {
+    unanswered_.done(call.caller, call.size, *transport_);
+    transport_->send(call.peer, reached >= call.needs ? answered : frame(Refusal::of(refusal_for_lack_of(call.needs))));
+  });
   if (!call.turn.empty()) turns_.end(call.turn);
 }
 

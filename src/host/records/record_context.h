@@ -24,6 +24,8 @@
 #include "core/sup/query.h"
 #include "core/sup/rules.h"
 #include "core/sup/state.h"
+#include "host/records/held_transport.h"
+#include "host/records/journal.h"
 #include "host/records/long_value_reader.h"
 #include "host/records/record_store.h"
 #include "host/runtime/channel.h"
@@ -95,11 +97,12 @@ class AnswerMasks {
   void mask(auto& memory, const Bytes32& request, Time time) {
     if (Secret<Scalar>* const a = a_of(memory, request)) a->expose() += mask_of(request, time, true)->expose();
   }
-  // As it was. Of a request that is too old it stays noise.
+  // As it was. Without its key, which no journal has, the request gets a fresh secret.
   void unmask(auto& memory, const Bytes32& request, Time time) {
     Secret<Scalar>* const a = a_of(memory, request);
     if (a == nullptr) return;
-    if (const auto mask = mask_of(request, time, false)) a->expose() -= mask->expose();
+    const auto mask = mask_of(request, time, false);
+    a->expose() -= mask ? mask->expose() : Scalar::random(rng_);
   }
 
   // Those of minutes that are over. It takes long.
@@ -142,6 +145,7 @@ struct RecordCall {
   Bytes turn;
   bool is_registered = false;  // the caller's certificate is signed under its L on SUP
   std::optional<Identity> sponsor{};  // the hospital that admitted the caller; none if the authority did
+  Durability needs = Durability::local;  // with less, it is refused instead of answered
 };
 
 // Counts answers since the start. A request is unavailable if the same one may be served later.
@@ -167,7 +171,9 @@ class RecordContext {
   [[nodiscard]] static Result<std::unique_ptr<RecordContext>> open(Runtime& runtime, const sup::Genesis& genesis, HospitalKeys keys,
                                                                    store::Store& store, store::BlobStore& blobs, ChainAccess& chains);
 
-  void start(Transport& transport) { transport_ = &transport; }
+  // REQUIRES: the journal is that of the store, and outlives this object.
+  void use_journal(Journal& journal) { journal_ = &journal; }
+  void start(Transport& transport);
   // No job begins any more, and nothing is called: what works here may go.
   void stop() { runtime_.stop(); }
 
@@ -180,7 +186,9 @@ class RecordContext {
   [[nodiscard]] RecordStore& records() { return records_; }
   [[nodiscard]] LongValueReader& long_values() { return long_values_; }
   [[nodiscard]] AnswerMasks& answer_masks() { return answer_masks_; }
-  [[nodiscard]] Transport& transport() { return *transport_; }
+  [[nodiscard]] Journal& journal() { return *journal_; }
+  // Its frames, like answers, wait for the journal.
+  [[nodiscard]] Transport& transport() { return *held_transport_; }
   [[nodiscard]] Time now() const { return runtime_.now(); }
   [[nodiscard]] Rng& random() { return runtime_.random(); }
   // Says whether the newest committed Sblock here is recent enough to act on (docs/protocol.md §6).
@@ -242,6 +250,8 @@ class RecordContext {
   void drop(const Identity& caller, std::size_t charge) { unanswered_.done(caller, charge, *transport_); }
   void answer(const RecordCall& call, const roles::RecordResponse& response);
   void refuse(const RecordCall& call, Reject reason) { answer(call, Refusal::of(reason)); }
+  // Sets what the call's answer needs. Refuses the call, and returns false, if that is out of reach.
+  [[nodiscard]] bool require(RecordCall& call, Durability needs);
   [[nodiscard]] const AnswerCounts& answer_counts() const { return answer_counts_; }
 
   // Says whether a member of staff still has the account under which they acted.
@@ -303,7 +313,10 @@ class RecordContext {
   std::function<void()> after_job_;
   AccountCheck account_check_;
   AnswerMasks answer_masks_;
+  Journal no_journal_;
+  Journal* journal_ = &no_journal_;
   Transport* transport_ = nullptr;
+  std::optional<HeldTransport> held_transport_;
   KeyedQueue turns_;
   AnswerCounts answer_counts_;
   std::uint64_t changes_ = 0;

@@ -15,6 +15,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::minutes sweep_every{5};
+constexpr std::uint64_t copied_with_entry = 1U << 20U;  // bytes of a record, at most; other answers wait for that
 
 // The store keeps bytes; what they are stands in the tables.
 MediaType any_bytes() { return {{"application/octet-stream"}}; }
@@ -135,13 +136,21 @@ void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arri
   const roles::UploadedRecord whole{arriving->writer->id(), arriving->writer->hash(), arriving->size, arriving->digest};
   roles::WriteSet step = context_.step();
   roles::expect_bodies(step, {&whole, 1});
-  context_.write(step, [this, call, arriving, whole] {
-    context_.work([arriving](RecordContext::Worker& /*own*/) { return or_busy(arriving->writer->commit()); },
-                  [this, call, arriving, whole](const Checked<void>& committed) {
-                    if (!committed) return give_up(call, arriving, committed.error());
+  const auto key = std::make_shared<store::Batch>();
+  const auto keep = [this, call, arriving, whole, key](bool is_stored) {
+    if (!is_stored) return give_up(call, arriving, Reject::hospital_busy);
+    context_.work([this, key](RecordContext::Worker& /*own*/) { return or_busy(context_.records().keep(*key)); },
+                  [this, call, arriving, whole](const Checked<void>& kept) {
+                    if (!kept) return give_up(call, arriving, kept.error());
                     arriving->writer.reset();
                     arriving->whole = whole;
                     context_.answer(call, roles::Uploaded{arriving->bytes});
+                  });
+  };
+  context_.write(step, [this, arriving, whole, key, keep] {
+    context_.work([arriving, key](RecordContext::Worker& /*own*/) { return or_busy(arriving->writer->commit_into(*key)).has_value(); },
+                  [this, whole, keep](bool is_stored) {
+                    is_stored && whole.size > copied_with_entry ? context_.journal().copy_ahead(whole.body, keep) : keep(is_stored);
                   });
   });
 }

@@ -93,7 +93,8 @@ void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool 
   if (!has_room) return context_.refuse(call, Reject::hospital_busy);
   if (context_.chains().sup().departure(context_.self())) return context_.refuse(call, Reject::hospital_gone);
   for (roles::IntakeChange& change : order->write.changes.items) hide(change.key);
-  claim(std::make_shared<Write>(Write{call, std::move(*order)}));
+  const auto job = std::make_shared<Write>(Write{call, std::move(*order)});
+  if (context_.require(job->call, Durability::journalled)) claim(job);
 }
 
 void RecordIntake::read(const RecordCall& call, const Bytes32& body, std::uint64_t offset) {

@@ -92,9 +92,11 @@ void RecordPublisher::hand_in(std::uint64_t number, const med::SignedBundle& bun
                 [this, number](Checked<med::Signed<med::SignedBundle>> verified) {
                   handing_in_.erase(number);
                   if (!verified) return refused(number, verified.error());
-                  const auto taken = context_.chains().publish(*std::move(verified));
-                  if (taken || taken.error() == Reject::pool_known) pooled_until_[number] = context_.now() + time_in_pool;
-                  if (!taken) refused(number, taken.error());
+                  context_.journal().when_durable([this, number, item = *std::move(verified)](Durability /*reached*/) {
+                    const auto taken = context_.chains().publish(item);
+                    if (taken || taken.error() == Reject::pool_known) pooled_until_[number] = context_.now() + time_in_pool;
+                    if (!taken) refused(number, taken.error());
+                  });
                 });
 }
 

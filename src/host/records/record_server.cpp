@@ -21,6 +21,17 @@ Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const Seale
   return decode<roles::AccessRequest>(opened.expose());
 }
 
+// A new record is acknowledged only from the journal; RecordIntake does the same for its writes. A read outside an emergency
+// must not vanish from the audit log unnoticed.
+Durability durability_for(const roles::RecordRequest& request, const std::optional<Checked<roles::AccessRequest>>& access) {
+  if (std::holds_alternative<roles::Upload>(request) || std::holds_alternative<roles::Deliver>(request) ||
+      std::holds_alternative<roles::AddDocument>(request) || std::holds_alternative<roles::HandOver>(request)) {
+    return Durability::journalled;
+  }
+  const bool is_consented = access && *access && std::holds_alternative<GrantRequest>(**access);
+  return is_consented || std::holds_alternative<roles::AskAuthored>(request) ? Durability::declared : Durability::local;
+}
+
 }  // namespace
 
 // What a worker made of a frame. Opening what is sealed takes a multiplication, so that is done there, too.
@@ -43,6 +54,7 @@ Result<std::unique_ptr<RecordServer>> RecordServer::open(Runtime& runtime, const
                                                          ChainAccess& chains, const Options& options) {
   TRY(auto context, RecordContext::open(runtime, genesis, std::move(keys), store, blobs, chains));
   context->check_accounts_by(options.is_current_account);
+  if (options.journal != nullptr) context->use_journal(*options.journal);
   return std::unique_ptr<RecordServer>(new RecordServer(std::move(context), std::move(hospitals), options));
 }
 
@@ -135,7 +147,8 @@ RecordServer::Figures RecordServer::figures() {
           .is_current = context_->is_sup_current() && endings_.are_applied(),
           .lacks_share = !held && held.error() == Reject::share_missing,
           .feeds = roles::all_feeds(context_->step()).items,
-          .notifications = notifications_.health()};
+          .notifications = notifications_.health(),
+          .journal = context_->journal().status()};
 }
 
 bool RecordServer::admits(const Caller& caller) const { return caller ? std::holds_alternative<Identity>(*caller) : backups_.has_place(); }
@@ -249,6 +262,7 @@ void RecordServer::serve(RecordCall call, Decoded decoded) {
   if (roles::is_uninvited(context_->step(), call.caller)) return context_->refuse(call, Reject::invitation_cancelled);
   if (front_desk_.shuts_out(call.caller, request)) return context_->refuse(call, Reject::representation_ended);
   if (!has_room_for(request)) return context_->refuse(call, Reject::hospital_busy);
+  if (!context_->require(call, durability_for(request, decoded.access))) return;
   if (!decoded.access) return dispatch(std::move(call), std::move(request));
   if (!*decoded.access) return context_->refuse(call, decoded.access->error());
   if (const auto* list = std::get_if<roles::AskEmergencyList>(&request)) {

@@ -51,6 +51,7 @@ class RecordServer final : public TransportEvents {
     MirroredFolders mirrored{};
     ProgressReporter::OnLoss on_loss{};
     BlobScrub::Options scrub{};
+    Journal* journal = nullptr;  // of the store, if the hospital keeps one
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
@@ -61,6 +62,7 @@ class RecordServer final : public TransportEvents {
     bool lacks_share = false;
     std::vector<roles::Feed> feeds{};
     const SenderHealth* notifications = nullptr;
+    Journal::Status journal = Journal::Status::off;
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as

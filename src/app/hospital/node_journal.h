@@ -1,0 +1,37 @@
+// Sets up the continuous backup of `hospital serve`: its destination, its threads, its alarms.
+#pragma once
+
+#include "client/hospital/hospital_folder.h"
+#include "host/records/held_transport.h"
+#include "host/records/journal.h"
+
+namespace caduceus {
+
+// Returns the destination that the options name, or else the remembered one. Writes nothing.
+// Failure: as JournalOptions::resolve(); it would be lost together with what it protects.
+[[nodiscard]] Result<std::optional<JournalPlace>> journal_place_for(const HospitalFolder& folder, const JournalOptions& options);
+
+class NodeJournal {
+ public:
+  // Remembers the destination, and runs the loop until this node has the journal or the destination counts as down. If
+  // another node takes over later, the process halts. REQUIRES: the loop has no other work yet; it, the store and the blobs
+  // outlive the result. Failure: a new destination cannot be opened; another node has got further.
+  [[nodiscard]] static Result<std::unique_ptr<NodeJournal>> start(boost::asio::io_context& loop, const HospitalFolder& folder,
+                                                                  const JournalOptions& options, JournalledStore& records,
+                                                                  const store::BlobStore& blobs, SecretKey table_key);
+
+  [[nodiscard]] Journal& journal() { return *journal_; }
+  // Returns a transport that sends only while no successor can be running. REQUIRES: one call.
+  [[nodiscard]] Transport& leased(Transport& transport);
+
+ private:
+  // Tells the log and `hospital status`.
+  void report(const HospitalFolder& folder, const JournalledStore& records) const;
+
+  std::optional<JournalShipper> shipper_;
+  std::optional<Journal> journal_{std::in_place};
+  std::optional<HeldTransport> leased_;
+  std::optional<AsioRuntime> runtime_;  // ends first
+};
+
+}  // namespace caduceus
