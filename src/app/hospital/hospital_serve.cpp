@@ -52,8 +52,10 @@ constexpr std::size_t wait_for_blobs = 8;
 struct InitOverrides {
   std::string mine, confirm;
   std::optional<std::uint64_t> publish_seconds;
+  JournalOptions journal;
 
   void declare(const Command& command) {
+    journal.declare(command);
     command.add_option("--mine", mine, "Whether to mine blocks of the public chain (MED); by default as set by init").one_of({"yes", "no"});
     command.add_option("--publish-seconds", publish_seconds, "How many seconds to collect new records for MED; by default as set by init")
         .range(1, HospitalConfig::longest_publish);
@@ -66,6 +68,8 @@ struct InitOverrides {
     if (!mine.empty()) config.mines = mine == "yes";
     if (!confirm.empty()) config.confirms_emergencies = confirm == "yes";
     config.publish_seconds = publish_seconds.value_or(config.publish_seconds);
+    TRY(config.journal, journal.resolve(config.journal));
+    TRY_VOID(check_journal_place(folder, config));
     return config;
   }
 };
@@ -98,7 +102,6 @@ struct HospitalServeOptions : LanguageOption {
   std::uint64_t keep_med_blocks = 0;
   unsigned share = 100;
   std::size_t cache_mb = 64;
-  JournalOptions journal;
   FhirOptions fhir;
   PagesOptions pages;
   DoorOptions door;
@@ -128,7 +131,6 @@ struct HospitalServeOptions : LanguageOption {
         .range(std::uint64_t{1}, ~std::uint64_t{0});
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     command.add_option("--cache-mb", cache_mb, "The size of the databases' read cache, in MiB").range(1, 1'048'576).shows_default();
-    journal.declare(command);
     fhir.declare(command);
     pages.declare(command);
     door.declare(command);
@@ -295,9 +297,6 @@ Result<void> check_settings(const HospitalServeOptions& options, const Network& 
   listeners.reserve("MED", ports.med);
   listeners.reserve("records", ports.records);
   TRY_VOID(check_listeners(options, listeners));
-  if (const auto place = journal_place_for(HospitalFolder(options.directory), options.journal); !place) {
-    return at_setting(options.config_file, {"journal"}, options.journal.place, place.error());
-  }
   const auto advise = [&](const std::string& name, std::uint64_t kept, std::uint64_t advised) {
     if (kept == 0 || kept >= advised) return;
     const Failure warning("{0} counts blocks, not days: {1} is less than the advised {2}. See Pruning in operations.md",
@@ -367,7 +366,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets, options.threads));
   folder.remove_old_checkpoint();
   boost::asio::io_context loop(1);
-  TRY(const auto journal, NodeJournal::start(loop, folder, options.journal, *record_store, *blobs.store, secrets.table_key()));
+  TRY(const auto journal, NodeJournal::start(loop, folder, config.journal, *record_store, *blobs.store, secrets.table_key()));
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);
   SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);

@@ -37,17 +37,15 @@ Result<void> remember_journal(const HospitalFolder& folder, const std::optional<
 
 }  // namespace
 
-Result<std::optional<JournalPlace>> journal_place_for(const HospitalFolder& folder, const JournalOptions& options) {
-  TRY(const HospitalConfig config, folder.config());
-  TRY(auto place, options.resolve(config.journal));
-  if (!place || !shares_storage(*place, folder, config.blobs)) return place;
+Result<void> check_journal_place(const HospitalFolder& folder, const HospitalConfig& config) {
+  const auto& place = config.journal;
+  if (!place || !shares_storage(*place, folder, config.blobs)) return {};
   return failure("the journal cannot be in {0}, where the records are: choose another disk or bucket", {place->name()});
 }
 
 Result<std::unique_ptr<NodeJournal>> NodeJournal::start(boost::asio::io_context& loop, const HospitalFolder& folder,
-                                                        const JournalOptions& options, JournalledStore& records,
+                                                        const std::optional<JournalPlace>& place, JournalledStore& records,
                                                         const store::BlobStore& blobs, SecretKey table_key) {
-  TRY(const auto place, journal_place_for(folder, options));
   TRY_VOID(remember_journal(folder, place));
   TRY_VOID(records.turn(place.has_value(), wall_clock()));
   TRY_VOID(write_journal_note(folder.path(), std::nullopt));

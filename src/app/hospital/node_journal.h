@@ -7,9 +7,8 @@
 
 namespace caduceus {
 
-// Returns the destination that the options name, or else the remembered one. Writes nothing.
-// Failure: as JournalOptions::resolve(); it would be lost together with what it protects.
-[[nodiscard]] Result<std::optional<JournalPlace>> journal_place_for(const HospitalFolder& folder, const JournalOptions& options);
+// Refuses a destination that would be lost together with what it protects.
+[[nodiscard]] Result<void> check_journal_place(const HospitalFolder& folder, const HospitalConfig& config);
 
 class NodeJournal {
  public:
@@ -17,7 +16,7 @@ class NodeJournal {
   // another node takes over later, the process halts. REQUIRES: the loop has no other work yet; it, the store and the blobs
   // outlive the result. Failure: a new destination cannot be opened; another node has got further.
   [[nodiscard]] static Result<std::unique_ptr<NodeJournal>> start(boost::asio::io_context& loop, const HospitalFolder& folder,
-                                                                  const JournalOptions& options, JournalledStore& records,
+                                                                  const std::optional<JournalPlace>& place, JournalledStore& records,
                                                                   const store::BlobStore& blobs, SecretKey table_key);
 
   [[nodiscard]] Journal& journal() { return *journal_; }
