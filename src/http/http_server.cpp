@@ -100,7 +100,8 @@ std::string head_of(const HttpResponse& response, bool goes_on) {
     std::ranges::copy_if(value, std::back_inserter(head), [](char one) { return static_cast<unsigned char>(one) >= 0x20 && one != 0x7f; });
     head += "\r\n";
   }
-  if (!response.is_event_stream && response.status != 304) head += "Content-Length: " + std::to_string(response.body.size()) + "\r\n";
+  if (!response.is_event_stream && response.status != 204 && response.status != 304)
+    head += "Content-Length: " + std::to_string(response.body.size()) + "\r\n";
   return head + (goes_on ? "Connection: keep-alive\r\n\r\n" : "Connection: close\r\n\r\n");
 }
 

@@ -1,5 +1,6 @@
 // Fuzzes the messages of docs/protocol.md §17, as they are once they have been unsealed.
 #include "core/roles/catalogue_request.h"
+#include "core/roles/endpoints.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/new_keys_request.h"
 #include "test/fuzz/mutator.h"
@@ -37,6 +38,7 @@ FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
   if (asked != nullptr && asked->terms) accepted = check_terms(asked->policy, *asked->terms).has_value();
 }
 
+FUZZ_DECODER(endpoints_question, roles::EndpointsQuestion) {}
 FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
 FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 

@@ -38,9 +38,13 @@ struct AddressAnnouncer {
     std::vector<Identity> rest;
     for (const Seat& seat : committees.newest().seats) {
       if (seat.hospital != self && !told.contains(seat.hospital)) rest.push_back(seat.hospital);
-      if (const auto node = client.client_of(seat.hospital)) (*node)->abandon_when([stop] { return stop.stop_requested(); });
     }
-    if (rest.empty() || !committees.newest().place_of(self)) return false;
+    if (rest.empty() || committees.departure_of(self) != nullptr) return false;
+    const auto end_with_thread = [&](const Identity& hospital) {
+      if (const auto node = client.client_of(hospital)) (*node)->abandon_when([stop] { return stop.stop_requested(); });
+    };
+    end_with_thread(self);
+    for (const Identity& member : rest) end_with_thread(member);
     const auto give_own_node = [&](const roles::EndpointList& offered) { return ask_endpoints(client, {&self, 1}, {{}, offered})[self]; };
     const roles::EndpointList held = give_own_node({});
     const roles::SignedEndpoints* const own = held.of(self);

@@ -84,6 +84,7 @@ caduceus_library(patient_roles
 caduceus_test(roles
   SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
+          endpoints_test.cpp
           hospital/hospital_directories_test.cpp hospital/hospital_desk_codes_test.cpp hospital/hospital_succession_test.cpp patient/patient_succession_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/catalogues_test.cpp hospital/coverage_test.cpp hospital/long_file_test.cpp

@@ -10,6 +10,11 @@ namespace {
 
 constexpr std::string_view endpoints_purpose = "endpoints";
 
+bool names_own_machine(std::string_view address) {
+  constexpr std::array beginnings{"127.", "localhost:", "0.0.0.0:", "[::1]", "[::]"};
+  return std::ranges::any_of(beginnings, [&](const char* one) { return address.starts_with(one); });
+}
+
 auto place_of_endpoints(auto& all, const Identity& hospital) {
   return std::ranges::partition_point(all, [&](const SignedEndpoints& one) { return one.endpoints.hospital < hospital; });
 }
@@ -42,7 +47,9 @@ void supersede_endpoints(Endpoints& next, const Endpoints& earlier) {
 
 std::string Endpoints::follow(NodePort port, const std::string& known) const {
   const bool has_left = std::ranges::any_of(former.items, [&](const SeatAddresses& one) { return (one.*port).value == known; });
-  return has_left ? (present.*port).value : known;
+  const std::string& now = (present.*port).value;
+  // A copy that an operator tries out on loopback must not draw anybody away from the real node.
+  return has_left && (names_own_machine(known) || !names_own_machine(now)) ? now : known;
 }
 
 Checked<void> verify(const G1& ppub, const std::optional<VerificationKey>& registered, const SignedEndpoints& one) {

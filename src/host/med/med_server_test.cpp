@@ -221,6 +221,14 @@ TEST_F(med_server, only_a_node_that_prunes_fetches_a_state_because_it_is_far_beh
   for (std::size_t i = 0; i < 2; ++i) EXPECT_FALSE(nodes_[i]->server->node().is_joining());
 }
 
+TEST(miner, rests_by_processor_time) {
+  using std::chrono::milliseconds;
+  for (const int elapsed : {20, 100, 400}) {
+    EXPECT_EQ(milliseconds(elapsed) + Miner::rest(5, milliseconds(20), milliseconds(elapsed)), milliseconds(400));
+  }
+  EXPECT_EQ(Miner::rest(5, milliseconds(20), milliseconds(900)), milliseconds(0));
+}
+
 TEST(miner, takes_no_more_than_its_share) {
   const MedWorld world(3);
   med::Candidate hard{{}, med::Mempool().assemble({}, {}, {Height(1), Time(1), 1000})};  // a target of 0

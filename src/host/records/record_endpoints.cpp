@@ -39,6 +39,8 @@ bool RecordEndpoints::state_own(const roles::Endpoints* rival) {
 
 void RecordEndpoints::redirect_peers() const {
   for (const roles::SignedEndpoints& one : list_.all.items) {
+    const bool has_moved = one.endpoints.hospital != own_.hospital && !one.endpoints.former.items.empty();
+    if (has_moved) backups_.name_also(one.endpoints.present.records.value);
     for (std::size_t i = 0; i < transports_.size(); ++i) {
       const auto follow = [&](const std::string& known) { return one.endpoints.follow(roles::node_ports.at(i), known); };
       transports_[i]->redirect(one.endpoints.hospital, follow);

@@ -3,21 +3,22 @@
 
 #include "core/roles/endpoints.h"
 #include "host/net/tls_transport.h"
+#include "host/records/backup_keeper.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {
 
 class RecordEndpoints {
  public:
-  // REQUIRES: the context and the list of the other hospitals, which may grow, outlive it.
-  RecordEndpoints(RecordContext& context, const std::vector<Identity>& others, std::filesystem::path folder)
-      : context_(context), others_(others), folder_(std::move(folder)) {}
+  // REQUIRES: the context, the keeper and the list of the other hospitals, which may grow, outlive it.
+  RecordEndpoints(RecordContext& context, BackupKeeper& backups, const std::vector<Identity>& others, std::filesystem::path folder)
+      : context_(context), backups_(backups), others_(others), folder_(std::move(folder)) {}
 
   // Until this is called, the node knows no addresses. REQUIRES: the transports are in the order of roles::node_ports, and
   // live as long as the loop runs.
   void start(roles::Endpoints own, std::span<const std::unique_ptr<TlsTransport>> transports);
   void on(const RecordCall& call, const roles::AskEndpoints& ask);
-  // Points the transports at the present addresses of their peers.
+  // Points the transports, and wallets that look for their recovery backups, at the present addresses.
   void redirect_peers() const;
 
  private:
@@ -26,6 +27,7 @@ class RecordEndpoints {
   void save();
 
   RecordContext& context_;
+  BackupKeeper& backups_;
   const std::vector<Identity>& others_;
   std::filesystem::path folder_;
   std::span<const std::unique_ptr<TlsTransport>> transports_;

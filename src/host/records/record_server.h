@@ -121,7 +121,6 @@ class RecordServer final : public TransportEvents {
   RecordCallers keys_;
   LevelAnnouncer level_;
   DirectoryExchange directories_;
-  RecordEndpoints endpoints_{*context_, hospitals_, folder_};
   RecordEndings endings_;
   ProgressReporter progress_;
   FileMirror files_;
@@ -151,6 +150,7 @@ class RecordServer final : public TransportEvents {
   EnrolmentFront front_;
   SuccessorTokens successors_;
   BackupKeeper backups_;
+  RecordEndpoints endpoints_{*context_, backups_, hospitals_, folder_};
   LongValueMover mover_{*context_};
   BlobScrub scrub_;
   ShareKeeper shares_;

@@ -8,7 +8,7 @@ export function ConnectionNews({ person }: { person: Person }) {
   const { outage } = person.worker;
   if (!outage) return <Troubles of={person} />;
   if (!outage.through && !navigator.onLine) return <Troubles of={{ error: say("offline") }} />;
-  const hospital = hospitalName(outage.hospital) || say("your_hospital");
+  const hospital = hospitalName(outage.hospital) || location.host;
   return (
     <>
       <Notice tone="warning" title={say("hospital_unavailable", { hospital })}>

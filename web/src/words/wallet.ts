@@ -126,7 +126,6 @@ export const { say, tell, table } = wordsOf({
   keep_longer: ["To keep them for longer, choose “Add to Home Screen” in the browser's menu. On an iPhone or iPad, that app starts empty and needs your recovery code.", "在浏览器菜单中选择“添加到主屏幕”可保存更久。在 iPhone 和 iPad 上，添加后需要输入恢复码。"],
   no_longer_updated: ["Your access has ended. These records are no longer updated.", "代管已终止，这里的病历不再更新。"],
   offline: ["You are offline. What you decide now counts once you are online again.", "您已离线。现在所作的决定将在恢复联网后生效。"],
-  your_hospital: ["Your hospital", "您的医院"],
   hospital_unavailable: ["{hospital} is unavailable", "{hospital}暂时无法连接"],
   connected_through: ["The app is connected through {hospital} instead. You can still share your records at other hospitals, and stop sharing them.", "应用已改由{hospital}连接。您仍可共享或停止共享其他医院的病历。"],
   no_other_gateway: ["The app can reach no other hospital either, so check your connection, too. What you decide now takes effect once the app is connected again.", "应用也无法连接其他医院，请同时检查网络。现在所作的决定将在恢复连接后生效。"],

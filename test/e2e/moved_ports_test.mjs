@@ -1,0 +1,43 @@
+// Hospitals move to other ports, and nobody else changes a file or restarts.
+//   node moved_ports_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { rmSync, writeFileSync } from 'node:fs';
+import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+const net = new Devnet(forTest('moved-ports'));
+const patient = (...args) => net.of('pat-a', 'patient', ...args);
+
+// Its network file has the founding addresses of all others.
+async function move(name, { losesAddresses = false } = {}) {
+  const { network } = net;
+  const at = (offset) => `127.0.0.1:${net.port + 10 * hospitals.indexOf(name) + offset}`;
+  network.hospitals[name] = { sup: at(15), med: at(16), records: at(17) };
+  writeFileSync(net.path('moved.json'), JSON.stringify(network));
+  await net.daemon(name).stop();
+  if (losesAddresses) rmSync(net.path(name, 'endpoints')); // as after a restore
+  await net.of(name, 'hospital', 'init', '--genesis', net.path('genesis'), '--network', net.path('moved.json'), ...net.hospitalSettings);
+  await net.start(name);
+  await net.waitForSup(Date.now());
+}
+
+// A record at h4 takes all three of its ports to be confirmed, and h1's to be announced.
+async function recordArrives(count) {
+  writeFileSync(net.path('note.txt'), `Visit ${count}.\n`);
+  await net.of('dr-okafor', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path('note.txt'));
+  await until(`record ${count} is confirmed`, async () => (await net.attemptOf('pat-a', 'patient', 'sync')).json?.anchored === count);
+}
+
+await runAndReset(net, async () => {
+  await net.up();
+  await patient('visit', '--hospital', 'h4');
+  await recordArrives(1);
+  await move('h4', { losesAddresses: true }); // it dials no other hospital
+  await move('h1'); // it dials all
+  await recordArrives(2);
+  await move('h2');
+  await move('h3');
+  await recordArrives(3);
+  await net.of('dr-okafor', 'doctor', 'ask', '--patient', net.path('pat-a', 'card'), '--hospital', 'h4', '--purpose', 'after the move');
+  assert.equal((await patient('sync')).questions, 1);
+});
