@@ -2,9 +2,9 @@
 
 caduceus_library(app
   HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
-          config_file.h fhir_options.h
+          config_file.h installed_hospital.h fhir_options.h
   SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp fhir_options.cpp serve_pages.cpp terminal.cpp
-          config_file.cpp
+          config_file.cpp installed_hospital.cpp
   USES formats store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.
@@ -23,6 +23,8 @@ caduceus_library(commands
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
           hospital/restored_erasures.h hospital/backup_reader.h hospital/portal_backup.h hospital/restored_records.h
           hospital/loss_notes.h
+          consortium/authority_server.h consortium/new_genesis.h consortium/pkg_hand_over.h hospital/founder_authority.h
+          hospital/node_setup.h node/background_port.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/backup_blobs.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
@@ -33,6 +35,8 @@ caduceus_library(commands
           hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp hospital/node_journal.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           hospital/account_commands.cpp node/service_notifier.cpp node/verify_wallet.cpp
+          consortium/authority_server.cpp consortium/new_genesis.cpp hospital/founder_authority.cpp hospital/hospital_found.cpp
+          hospital/hospital_hand_over.cpp hospital/node_setup.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S

@@ -8,6 +8,7 @@
 #include "app/command_help.h"
 #include "app/command_names.h"
 #include "app/config_file.h"
+#include "app/installed_hospital.h"
 #include "client/words/refusals.h"
 
 namespace caduceus {
@@ -152,6 +153,7 @@ int run_command_line(const Command& program, const std::string& version, int arg
   Invocation invocation{language_in(words), {}};
   if (!words.empty() && words.front() == "help") words.front() = "--help";
   auto configured = with_config_file(program, std::move(words));
+  if (configured) configured = with_installed_hospital(program, *std::move(configured));
   if (!configured) {
     std::cerr << "caduceus: " << in_words(invocation.language, configured.error()) << '\n';
     return 2;

@@ -4,7 +4,7 @@ caduceus_library(words
   HEADERS words/bulk_phrases.h words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h words/front_desk_phrases.h
-          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/submission_phrases.h words/scan_phrases.h
+          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/founding_phrases.h words/submission_phrases.h words/scan_phrases.h
           words/directory_phrases.h words/sharing_phrases.h
   SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
@@ -97,7 +97,7 @@ caduceus_library(hospital_client
           hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
-          hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/portal_note.h
+          hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/pilot_limits.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/peer_progress.h
@@ -111,7 +111,7 @@ caduceus_library(hospital_client
           hospital/staff_log_queue.cpp hospital/staff_logging.cpp hospital/staff_log_search.cpp
           hospital/hospital_rules.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
-          hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/portal_note.cpp
+          hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/pilot_limits.cpp hospital/portal_note.cpp
           hospital/order_client.cpp hospital/order_commands.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp

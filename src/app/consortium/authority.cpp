@@ -194,6 +194,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
     return *std::move(again);
   }
   if (now >= token->expires) return reject(Reject::token_expired);
+  if (host_ && host_->was_cancelled(identity, Time(token->expires.value() - invitation_life))) return reject(Reject::invitation_cancelled);
 
   SystemRandom random;
   auto keys = issue_keys(secrets_.master, secrets_.known.parameters, request.registration, random);
@@ -206,7 +207,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
 
   const Bytes answer = seal(secrets_.answers, encode(identity), encode_secret(enrolled).expose(), random);
   const Issued issued{identity, token->hospital, token_name(request.token), hash_of_request(request), public_point, {answer}};
-  TRY_VOID(write_durably(folder_.issued(identity), encode(issued), IfExists::fail));
+  TRY_VOID(record(folder_.issued(identity), encode(issued)));
   return enrolled;
 }
 
@@ -227,13 +228,27 @@ Result<Checked<PatientAccount>> EnrolmentAuthority::account(const Identity& pati
   if (!terms) {
     TRY(auto made, sign_terms(patient, request.net));
     if (!made) return reject(made.error());
-    TRY_VOID(write_durably(path, encode(*made), IfExists::fail));
+    TRY_VOID(record(path, encode(*made)));
     terms = *std::move(made);
   }
   return PatientAccount{request.net, *terms, extract_aggregate_key(secrets_.master.aggregate, terms->account)};
 }
 
+Result<void> EnrolmentAuthority::record(const std::filesystem::path& file, const Bytes& content) const {
+  if (host_) TRY_VOID(host_->keep(file, content));
+  return write_durably(file, content, IfExists::fail);
+}
+
+Result<Checked<Identity>> EnrolmentAuthority::new_node(const Identity& hospital, const InvitationRequest& request) const {
+  Identity node{request.role, {request.name.value}, request.version};
+  const bool is_valid = !node.name.value.empty() && decode<Identity>(encode(node)) && (node.role == Role::miner || node.version == 1);
+  if (!host_ || hospital != host_->founder() || !is_valid) return reject(Reject::token_identity);
+  if (node == hospital || std::filesystem::exists(folder_.issued(node))) return reject(Reject::identity_enrolled);
+  return node;
+}
+
 Result<Checked<Identity>> EnrolmentAuthority::newcomer(const Identity& hospital, const InvitationRequest& request) const {
+  if (request.role == Role::hospital || request.role == Role::miner) return new_node(hospital, request);
   if (request.role == Role::patient) {
     SystemRandom random;
     if (!request.name.value.empty() || request.version != 1) return reject(Reject::token_identity);
@@ -265,7 +280,7 @@ Result<Checked<Invitation>> EnrolmentAuthority::invite(const Identity& hospital,
   Invitation made{{}, fingerprint(secrets_.server_certificate.value), *who, now + invitation_life};
   random.fill(made.secret.expose());
   const IssuedToken issued{made.identity, who->role == Role::doctor ? hospital : *who, made.expires};
-  TRY_VOID(write_durably(folder_.token(made.secret), encode(issued), IfExists::fail));
+  TRY_VOID(record(folder_.token(made.secret), encode(issued)));
   return made;
 }
 

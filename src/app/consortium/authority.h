@@ -63,6 +63,10 @@ class AuthorityFolder {
   [[nodiscard]] Result<void> check(Language language) const;
   [[nodiscard]] bool exists() const { return std::filesystem::exists(keystore()) || std::filesystem::exists(handed_over()); }
 
+  [[nodiscard]] bool has_handed_over() const { return std::filesystem::exists(handed_over()) && !std::filesystem::exists(keystore()); }
+  // Makes the folders and public files that are missing.
+  [[nodiscard]] Result<void> publish(const AuthoritySecrets& secrets) const;
+
   // Keeps a hand-over and a server apart, for as long as the descriptor lives. Failure: the other one runs.
   enum class Use : std::uint8_t { beside_others, alone };
   [[nodiscard]] Result<FileDescriptor> lock(Use use, Language language) const;
@@ -74,15 +78,33 @@ class AuthorityFolder {
 
  private:
   [[nodiscard]] std::filesystem::path handed_over() const { return folder_ / "handed-over"; }
-  [[nodiscard]] Result<void> publish(const AuthoritySecrets& secrets) const;
 
   std::filesystem::path folder_;
+};
+
+// The node of a founding hospital, in which the authority runs.
+class AuthorityHost {
+ public:
+  AuthorityHost() = default;
+  AuthorityHost(const AuthorityHost&) = delete;
+  AuthorityHost& operator=(const AuthorityHost&) = delete;
+  virtual ~AuthorityHost() = default;
+
+  // Returns who may invite hospitals and miners.
+  [[nodiscard]] virtual const Identity& founder() const = 0;
+  [[nodiscard]] virtual bool was_cancelled(const Identity& newcomer, Time invited) const = 0;
+  [[nodiscard]] virtual Result<roles::NetworkFiles> network_files() const = 0;
+  // Backs up a file that is about to be written.
+  [[nodiscard]] virtual Result<void> keep(const std::filesystem::path& file, const Bytes& content) = 0;
+  // Erases all that it has kept.
+  [[nodiscard]] virtual Result<void> forget() = 0;
 };
 
 // Does what is asked of the authority. A Failure is its disk's, a Reject the asker's fault.
 class EnrolmentAuthority {
  public:
-  EnrolmentAuthority(AuthorityFolder folder, AuthoritySecrets secrets) : folder_(std::move(folder)), secrets_(std::move(secrets)) {}
+  EnrolmentAuthority(AuthorityFolder folder, AuthoritySecrets secrets, std::unique_ptr<AuthorityHost> host = nullptr)
+      : folder_(std::move(folder)), secrets_(std::move(secrets)), host_(std::move(host)) {}
 
   // Returns keys and a certificate for the token's identity, which are on disk then. The same request again, also with
   // a later token of the identity's, gets the same answer: the first may have been lost on its way. Errors:
@@ -103,9 +125,12 @@ class EnrolmentAuthority {
   // disk then. Errors: Reject::caller_other, if no hospital asks; token_identity, if the newcomer is neither a doctor
   // with a name nor a patient without; account_hospital, if another hospital's doctor has the name; identity_enrolled,
   // if its own doctor has these keys; account_issued, if the version is not the next one; hospital_busy, if the
-  // hospital had its tokens of the day.
+  // hospital had its tokens of the day. The founder may also invite hospitals and miners.
   [[nodiscard]] Result<Checked<Invitation>> invite(const Identity& hospital, const InvitationRequest& request, Time now) const;
 
+  [[nodiscard]] const AuthorityFolder& folder() const { return folder_; }
+  // Null for an authority that runs by itself.
+  [[nodiscard]] AuthorityHost* host() const { return host_.get(); }
   [[nodiscard]] const sup::Authority& known() const { return secrets_.known; }
   [[nodiscard]] TlsCredentials credentials() const;
   // Returns credentials that trust this authority.
@@ -115,9 +140,12 @@ class EnrolmentAuthority {
   // Returns whom the hospital may invite. Errors: as invite().
   [[nodiscard]] Result<Checked<Identity>> newcomer(const Identity& hospital, const InvitationRequest& request) const;
   [[nodiscard]] Result<Checked<PatientRegistrationTerms>> sign_terms(const Identity& patient, const NetworkId& net) const;
+  [[nodiscard]] Result<Checked<Identity>> new_node(const Identity& hospital, const InvitationRequest& request) const;
+  [[nodiscard]] Result<void> record(const std::filesystem::path& file, const Bytes& content) const;
 
   AuthorityFolder folder_;
   AuthoritySecrets secrets_;
+  std::unique_ptr<AuthorityHost> host_;
 };
 
 // Add the subcommands of `caduceus pkg` that set an authority to work.

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/commands.h"
+#include "app/consortium/new_genesis.h"
 #include "app/terminal.h"
 #include "client/consortium/member.h"
 #include "core/base/shown_text.h"
@@ -12,14 +13,9 @@
 namespace caduceus {
 namespace {
 
-struct NewOptions : LanguageOption {
-  std::string name;
+struct NewOptions : LanguageOption, GenesisChoices {
   std::filesystem::path authority;
   std::vector<std::filesystem::path> hospitals;
-  unsigned depth = 2;
-  std::string votes;
-  bool devnet = false;
-  unsigned least_work = 0;  // 0: as the kind of network has it
   std::filesystem::path out;
   bool json = false;
 
@@ -101,30 +97,15 @@ void show_genesis(const LanguageOption& words, const sup::Genesis& genesis, bool
 }
 
 Result<void> make_new(const NewOptions& options) {
-  sup::Genesis genesis;
-  genesis.name.value = options.name;
-  genesis.time = wall_clock();
-  TRY(genesis.authority, load<sup::Authority>(options.authority, "an authority's public file"));
+  TRY(const auto authority, load<sup::Authority>(options.authority, "an authority's public file"));
+  std::vector<sup::Hospital> hospitals;
   for (const auto& path : options.hospitals) {
-    TRY(sup::Hospital hospital, hospital_in(options, path, genesis.authority));
-    genesis.hospitals.items.push_back(std::move(hospital));
+    TRY(hospitals.emplace_back(), hospital_in(options, path, authority));
   }
-  genesis.format = {genesis.newest_format()};
-  // Where the default is all-to-all, genesis names no choice, so that the network turns linear as it grows.
-  const bool is_large = sup::routing_for(options.hospitals.size(), std::nullopt) == sup::VoteRouting::linear;
-  genesis.votes.value = options.votes.empty() && is_large ? sup::VoteRouting::linear : sup::routing_named(options.votes);
-  genesis.commit_depth = static_cast<Byte>(options.depth);
-  genesis.med = options.devnet ? sup::devnet_med : sup::production_med;
-  if (options.least_work != 0) {
-    const unsigned bit = options.least_work - 1;  // the target 2^(256 − N), counted from its highest bit
-    genesis.med.easiest_target = {};
-    genesis.med.easiest_target.at(bit / 8) = static_cast<Byte>(0x80U >> (bit % 8));
-  }
-  genesis.anchoring = options.devnet ? sup::devnet_anchoring : sup::production_anchoring;
-  if (options.devnet) genesis.timing = sup::devnet_timing;
-  const Bytes bytes = encode(genesis);
-  if (const auto is_right = decode<sup::Genesis>(bytes); !is_right) return options.refuse(Phrase::no_consortium, is_right.error());
-  TRY_VOID(write_durably(options.out, bytes, IfExists::fail));
+  const auto made = new_genesis(options, authority, std::move(hospitals));
+  if (!made) return options.refuse(Phrase::no_consortium, made.error());
+  const sup::Genesis& genesis = *made;
+  TRY_VOID(write_durably(options.out, encode(genesis), IfExists::fail));
   show_genesis(options, genesis, options.json);
   return {};
 }

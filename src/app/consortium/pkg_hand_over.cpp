@@ -1,6 +1,7 @@
 // Runs `caduceus pkg hand-over`: the authority deals its secrets to the hospitals, and destroys them
 // (docs/protocol.md §12). Wherever it stops, the same command goes on.
-#include <iostream>
+#include "app/consortium/pkg_hand_over.h"
+
 #include <thread>
 
 #include "app/consortium/authority.h"
@@ -13,13 +14,9 @@
 namespace caduceus {
 namespace {
 
-struct HandOverOptions : LanguageOption {
-  std::filesystem::path directory;
+struct PkgHandOverOptions : HandOverOptions {
   std::filesystem::path genesis;
-  std::vector<std::string> nodes;
-  bool is_forced = false;
   PassphraseOptions passphrase;
-  bool json = false;
 
   void declare(const Command& command) {
     command.add_option("--dir", directory, "The authority's data directory").required();
@@ -29,9 +26,6 @@ struct HandOverOptions : LanguageOption {
     passphrase.declare(command);
     declare_language(command);
     command.add_flag("--json", json, "Print one JSON object");
-  }
-  void tell(Phrase phrase, std::initializer_list<std::string> with = {}) const {
-    if (!json) std::cerr << say(phrase, with) << '\n';
   }
 };
 
@@ -181,30 +175,40 @@ class HandOverRun {
   SupReader sup_;
 };
 
-Result<void> hand_over(const HandOverOptions& options) {
+Result<void> hand_over(const PkgHandOverOptions& options) {
   const AuthorityFolder folder(options.directory);
   const Language language = language_of(options.language);
   if (!std::filesystem::exists(folder.keystore())) TRY_VOID(folder.check(language));
   TRY(const FileDescriptor lock, folder.lock(AuthorityFolder::Use::alone, language));
   TRY(const sup::Genesis genesis, load<sup::Genesis>(options.genesis, "a genesis"));
   TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::master_passphrase)));
-  TRY(const AuthoritySecrets secrets, open_file<AuthoritySecrets>(folder.keystore(), passphrase));
-  TRY(TlsCredentials credentials, visitors_credentials(secrets));
-  TRY(SupClient client, SupClient::make(genesis, std::move(credentials), options.nodes));
-  TRY(const sup::Custody custody, HandOverRun(options, genesis, secrets, std::move(client)).run());
-  TRY_VOID(folder.end_hand_over(true));
-  std::vector<std::string> holders;
-  holders.reserve(custody.holders.items.size());
-  for (const Identity& one : custody.holders.items) holders.push_back(one.name.value);
-  Report report{{"holders", options.say(Phrase::shares_holders), holders},
-                {"threshold", options.say(Phrase::shares_threshold), custody.threshold()}};
+  TRY(const sup::Custody custody, hand_over_secrets(options, genesis, passphrase));
+  Report report = holders_report(custody, options);
   return show_report(options.json, report.say(options.say(Phrase::hand_over_done, {folder.keystore().string()})));
 }
 
 }  // namespace
 
+Result<sup::Custody> hand_over_secrets(const HandOverOptions& options, const sup::Genesis& genesis, const SecretBytes& passphrase) {
+  const AuthorityFolder folder(options.directory);
+  TRY(const AuthoritySecrets secrets, open_file<AuthoritySecrets>(folder.keystore(), passphrase));
+  TRY(TlsCredentials credentials, visitors_credentials(secrets));
+  TRY(SupClient client, SupClient::make(genesis, std::move(credentials), options.nodes));
+  TRY(sup::Custody custody, HandOverRun(options, genesis, secrets, std::move(client)).run());
+  TRY_VOID(folder.end_hand_over(true));
+  return custody;
+}
+
+Report holders_report(const sup::Custody& custody, const LanguageOption& words) {
+  std::vector<std::string> holders;
+  holders.reserve(custody.holders.items.size());
+  for (const Identity& one : custody.holders.items) holders.push_back(one.name.value);
+  return {{"holders", words.say(Phrase::shares_holders), holders},
+                {"threshold", words.say(Phrase::shares_threshold), custody.threshold()}};
+}
+
 void add_pkg_hand_over(const Command& pkg) {
-  add_command<HandOverOptions>(pkg, "hand-over", "Split the master secrets among the hospitals, and permanently destroy this copy",
+  add_command<PkgHandOverOptions>(pkg, "hand-over", "Split the master secrets among the hospitals, and permanently destroy this copy",
                                "pkg hand-over --dir authority --genesis genesis --node h1=h1.example:7001 --passphrase-file passphrase",
                                hand_over);
 }

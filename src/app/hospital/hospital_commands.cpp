@@ -99,7 +99,9 @@ void add_hospital_init(const Command& hospital) {
 void add_hospital(const Command& app) {
   const Command hospital = app.add_group("hospital", "Run a hospital's node, and manage its patients, staff and audit log");
   add_hospital_init(hospital);
+  add_hospital_found(hospital);
   add_hospital_join(hospital);
+  add_hospital_hand_over(hospital);
   add_hospital_serve(hospital);
   add_hospital_import(hospital);
   add_hospital_backup(hospital);

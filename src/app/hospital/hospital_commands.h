@@ -6,6 +6,8 @@
 namespace caduceus {
 
 void add_hospital_init(const Command& hospital);
+void add_hospital_found(const Command& hospital);
+void add_hospital_hand_over(const Command& hospital);
 void add_hospital_join(const Command& hospital);
 void add_hospital_serve(const Command& hospital);
 void add_hospital_follow(const Command& hospital);

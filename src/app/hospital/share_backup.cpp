@@ -1,5 +1,6 @@
 #include "app/hospital/share_backup.h"
 
+#include "app/consortium/authority.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
 #include "client/hospital/hospital_folder.h"
@@ -10,13 +11,18 @@
 namespace caduceus {
 namespace {
 
-constexpr std::string_view share_backup_use = "backup shares";
+constexpr std::string_view share_backup_use = "backup shares", authority_backup_use = "backup authority";
 
 // Returns no shares for a file that is missing or damaged, as the node does.
 Result<roles::OwnShares> shares_on_disk(const std::filesystem::path& folder, const MemberSecrets& member) {
   TRY(const Bytes stored, ShareFile(folder / "shares").read());
   auto shares = decrypt_shares(member.table_key(), stored);
   return shares ? *std::move(shares) : roles::OwnShares();
+}
+
+// Says whether a restored founder has its master secrets only under the offline key.
+bool lacks_master_secrets(const std::filesystem::path& folder) {
+  return exists(folder / backup_authority_file) && !exists(folder / backup_shares_file) && !AuthorityFolder(founders_authority(folder)).exists();
 }
 
 struct BackupKeyOptions : MemberOptions {
@@ -30,15 +36,12 @@ struct BackupKeyOptions : MemberOptions {
 
 Result<void> make_backup_key(const BackupKeyOptions& options) {
   TRY_VOID(HospitalFolder(options.directory).genesis(options.spoken()));
-  TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
-  const std::filesystem::path file = options.directory / backup_key_file;
-  if (std::filesystem::exists(file) && !options.replaces) return options.fail(Phrase::offline_key_exists);
-  SystemRandom random;
-  const SealingKey key = SealingKey::random(member.known.identity, random);
-  TRY_VOID(write_durably(file, encode(key.public_key), IfExists::replace));
+  TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
+  TRY(const MemberSecrets member, MemberFolder(options.directory).open(passphrase));
+  if (std::filesystem::exists(options.directory / backup_key_file) && !options.replaces) return options.fail(Phrase::offline_key_exists);
+  if (lacks_master_secrets(options.directory)) return options.fail(Phrase::warn_authority_locked);  // They need the present key.
   Report report;
-  report.add({"key", options.say(Phrase::offline_key), in_groups(to_hex(encode_secret(key.secret).expose()))});
-  report.say(options.say(Phrase::offline_key_advice));
+  TRY_VOID(make_offline_key(options.directory, member.known.identity, passphrase, options, report));
   return show_report(options.json, report);
 }
 
@@ -77,10 +80,25 @@ Result<roles::OwnShares> shares_in_backup(const RestoreSharesOptions& options, c
   return *std::move(shares);
 }
 
+Result<void> restore_master_secrets(const RestoreSharesOptions& options, const Identity& founder, const SecretBytes& passphrase) {
+  TRY(const auto encrypted, load<SealedTo>(options.directory / backup_authority_file, options.say(Phrase::master_secrets)));
+  TRY(const SealingKey key, read_offline_key(options, founder));
+  const auto stored = open_sealed(key, authority_backup_use, encrypted);
+  if (!stored) return options.fail(Phrase::offline_key_wrong);
+  const auto secrets = decode<AuthoritySecrets>(stored->expose());
+  if (!secrets) return options.refuse(Phrase::master_secrets, secrets.error());
+  const std::filesystem::path folder = founders_authority(options.directory);
+  TRY_VOID(make_folder(folder));
+  TRY_VOID(seal_file(AuthorityFolder(folder).keystore(), *secrets, passphrase));
+  return show_report(options.json, {{"restored", "", true}, {"", "", options.say(Phrase::authority_restored)}});
+}
+
 Result<void> restore_shares(const RestoreSharesOptions& options) {
   const HospitalFolder folder(options.directory);
   TRY_VOID(folder.genesis(options.spoken()));
-  TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
+  TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
+  TRY(const MemberSecrets member, MemberFolder(options.directory).open(passphrase));
+  if (lacks_master_secrets(options.directory)) return restore_master_secrets(options, member.known.identity, passphrase);
   // The store's lock keeps the node out, which would overwrite the file of shares.
   const auto lock = store::open_rocks_store(folder.records(), RecordContext::columns);
   if (!lock) return options.fail(Phrase::stop_node_for_shares, {options.say(lock.error())});
@@ -98,6 +116,24 @@ Result<void> restore_shares(const RestoreSharesOptions& options) {
 }
 
 }  // namespace
+
+Result<void> make_offline_key(const std::filesystem::path& folder, const Identity& hospital, const SecretBytes& passphrase,
+                              const LanguageOption& words, Report& report) {
+  SystemRandom random;
+  const SealingKey key = SealingKey::random(hospital, random);
+  const std::filesystem::path keystore = AuthorityFolder(founders_authority(folder)).keystore();
+  const bool is_founder = exists(keystore);
+  if (is_founder) {
+    TRY(const auto secrets, open_file<AuthoritySecrets>(keystore, passphrase));
+    const SealedTo copy = seal_to(hospital, key.public_key, authority_backup_use, encode_secret(secrets).expose(), random);
+    TRY_VOID(write_durably(folder / backup_authority_file, encode(copy), IfExists::replace));
+  }
+  TRY_VOID(write_durably(folder / backup_key_file, encode(key.public_key), IfExists::replace));
+  report.add({"key", words.say(Phrase::offline_key), in_groups(to_hex(encode_secret(key.secret).expose()))});
+  report.say(words.say(Phrase::offline_key_advice));
+  if (is_founder) report.say(words.say(Phrase::offline_key_of_founder));
+  return {};
+}
 
 Result<bool> refresh_share_backup(const std::filesystem::path& folder, const MemberSecrets& member) {
   if (!std::filesystem::exists(folder / backup_key_file)) return false;

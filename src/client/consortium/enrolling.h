@@ -28,6 +28,7 @@ class AuthorityClient {
   [[nodiscard]] Result<AccountSignature> ask(const AccountRequest& request) { return answer<AccountSignature>(request); }
   [[nodiscard]] Result<PatientAccount> ask(const PatientAccountRequest& request) { return answer<PatientAccount>(request); }
   [[nodiscard]] Result<Invitation> ask(const InvitationRequest& request) { return answer<Invitation>(request); }
+  [[nodiscard]] Result<roles::NetworkFiles> ask(const roles::AskNetwork& request) { return answer<roles::NetworkFiles>(request); }
 
  private:
   template <class T>

@@ -9,6 +9,7 @@
 #include "core/chain/sup_transaction.h"
 #include "core/crypto/registration.h"
 #include "core/roles/newcomer.h"
+#include "core/roles/newcomer_request.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 
@@ -75,7 +76,7 @@ struct InvitationRequest {
   static auto fields(auto& self, auto visit) { return visit(self.role, self.name, self.version); }
 };
 
-using AuthorityRequest = std::variant<AskAuthority, EnrolmentRequest, AccountRequest, PatientAccountRequest, InvitationRequest>;
+using AuthorityRequest = std::variant<AskAuthority, EnrolmentRequest, AccountRequest, PatientAccountRequest, InvitationRequest, roles::AskNetwork>;
 
 struct Enrolled {
   IssuedKeys keys;
@@ -117,7 +118,7 @@ struct Invitation {
   static auto fields(auto& self, auto visit) { return visit(self.secret, self.server, self.identity, self.expires); }
 };
 
-using AuthorityAnswer = std::variant<Refusal, sup::Authority, Enrolled, AccountSignature, PatientAccount, Invitation>;
+using AuthorityAnswer = std::variant<Refusal, sup::Authority, Enrolled, AccountSignature, PatientAccount, Invitation, roles::NetworkFiles>;
 
 // The licence of an invited doctor's first device, without what stands elsewhere: both parties are in the invitation,
 // and the hospital's public point is on SUP.

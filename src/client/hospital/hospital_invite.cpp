@@ -55,10 +55,8 @@ struct GivenToken {
 Result<GivenToken> token_of_authority(const std::optional<InNetwork>& known, const MemberSecrets& hospital, const InviteInput& input,
                                       const Speaker& speaker) {
   const Role role = invited_role(input);
-  if (role != Role::doctor && role != Role::patient) {
-    return failure(
-        "until the authority has handed over, it alone invites hospitals and miners: ask its operator to run caduceus pkg token");
-  }
+  const bool is_founder = known && known->genesis.hospitals.items.size() == 1 && known->genesis.place_of(hospital.known.identity);
+  if (role != Role::doctor && role != Role::patient && !is_founder) return speaker.fail(Phrase::invite_needs_founder);
   const std::string address = input.authority.empty() && known ? known->network.pkg : input.authority;
   if (address.empty()) return speaker.fail(Phrase::desk_no_authority);
   if (!parse_address(address) || address.size() > 255) return speaker.fail(Phrase::no_address, {address});
@@ -363,7 +361,7 @@ Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& inpu
 void InviteInput::declare(const Command& command) {
   command.add_option("--authority", authority, "The enrolment authority's HOST:PORT; by default taken from the network file")
       .for_operator();
-  command.add_option("--role", role, "The new member's role; miners and hospitals can be invited only after the hand-over")
+  command.add_option("--role", role, "The new member's role; before the hand-over, only the founder invites miners and hospitals")
       .required()
       .one_of({"doctor", "patient", "miner", "hospital"});
   command.add_option("--name", name, "The account name (a-z, 0-9, dots and hyphens); a patient gets a random one");

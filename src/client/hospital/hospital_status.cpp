@@ -13,6 +13,7 @@
 #include "client/hospital/journal_note.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
+#include "client/hospital/pilot_limits.h"
 #include "client/hospital/portal_note.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
@@ -283,6 +284,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   std::ifstream failures(desk.folder().path() / notification_failures_note);
   for (std::string line; std::getline(failures, line);) warnings.push_back(desk.say(Phrase::warn_notifications, {line}));
   if (auto silent = feed_warnings(desk)) std::ranges::move(*silent, std::back_inserter(warnings));
+  if (node.sup > Height(0)) std::ranges::move(pilot_warnings(desk, committees.newest().seats.size()), std::back_inserter(warnings));
 
   Reported<HospitalStatus> report;
   HospitalStatus& output = report.output;

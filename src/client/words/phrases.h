@@ -12,6 +12,7 @@
 #include "client/words/continuity_phrases.h"
 #include "client/words/directory_phrases.h"
 #include "client/words/doctor_phrases.h"
+#include "client/words/founding_phrases.h"
 #include "client/words/front_desk_phrases.h"
 #include "client/words/hospital_phrases.h"
 #include "client/words/notification_phrases.h"
@@ -72,6 +73,7 @@ namespace caduceus {
   CADUCEUS_DESK_PHRASES(X)       \
   CADUCEUS_DIRECTORY_PHRASES(X)  \
   CADUCEUS_DOCTOR_PHRASES(X)     \
+  CADUCEUS_FOUNDING_PHRASES(X)   \
   CADUCEUS_FRONT_DESK_PHRASES(X) \
   CADUCEUS_HOSPITAL_PHRASES(X)   \
   CADUCEUS_HOUSE_PHRASES(X)      \
