@@ -203,14 +203,13 @@ Report holders_report(const sup::Custody& custody, const LanguageOption& words) 
   std::vector<std::string> holders;
   holders.reserve(custody.holders.items.size());
   for (const Identity& one : custody.holders.items) holders.push_back(one.name.value);
-  return {{"holders", words.say(Phrase::shares_holders), holders},
-                {"threshold", words.say(Phrase::shares_threshold), custody.threshold()}};
+  return {{"holders", words.say(Phrase::shares_holders), holders}, {"threshold", words.say(Phrase::shares_threshold), custody.threshold()}};
 }
 
 void add_pkg_hand_over(const Command& pkg) {
   add_command<PkgHandOverOptions>(pkg, "hand-over", "Split the master secrets among the hospitals, and permanently destroy this copy",
-                               "pkg hand-over --dir authority --genesis genesis --node h1=h1.example:7001 --passphrase-file passphrase",
-                               hand_over);
+                                  "pkg hand-over --dir authority --genesis genesis --node h1=h1.example:7001 --passphrase-file passphrase",
+                                  hand_over);
 }
 
 }  // namespace caduceus

@@ -11,6 +11,7 @@
 #include "client/hospital/pilot_limits.h"
 #include "client/network/joining.h"
 #include "host/runtime/door_sessions.h"
+#include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
@@ -100,7 +101,8 @@ Result<void> found_hospital(const FoundOptions& options) {
   if (founder.known.identity != self || genesis.hospitals.items.size() != 1 || !genesis.place_of(self))
     return options.fail(Phrase::found_other_member, {folder.path().string()});
 
-  const std::vector<std::string> limits = pilot_limits({.members = 1, .has_authority = true}, options.spoken());
+  TRY(const CommitteeChain committees, load_epochs(folder.path(), genesis.committees()));
+  const std::vector<std::string> limits = pilot_limits({committees.newest().seats.size(), is_founders(folder.path())}, options.spoken());
   Report report{{"identity", options.say(Phrase::hospital), to_string(self)},
                 {"network", options.say(Phrase::network), to_hex(genesis.network())},
                 {"limits", "", limits}};

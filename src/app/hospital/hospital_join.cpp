@@ -57,7 +57,8 @@ Result<JoinedNetwork> network_of_inviter(const HospitalJoinOptions& options, con
   return JoinedNetwork{*std::move(genesis), std::move(network)};
 }
 
-Result<JoinedNetwork> network_to_join(const HospitalJoinOptions& options, const HospitalFolder& folder, const EnrolmentToken& token, const MemberSecrets& member) {
+Result<JoinedNetwork> network_to_join(const HospitalJoinOptions& options, const HospitalFolder& folder, const EnrolmentToken& token,
+                                      const MemberSecrets& member) {
   const bool is_given = !options.genesis.empty();
   if (!is_given && !folder.is_made()) return network_of_inviter(options, token, member);
   TRY(sup::Genesis genesis, is_given ? options.load_genesis(options.genesis) : folder.genesis());
@@ -89,7 +90,8 @@ Report report_of_waiting(const HospitalJoinOptions& options, const Identity& sel
   return report;
 }
 
-Report report_of_applying(const HospitalJoinOptions& options, const NodeSetup& setup, const Identity& self, const MemberApplication& application) {
+Report report_of_applying(const HospitalJoinOptions& options, const NodeSetup& setup, const Identity& self,
+                          const MemberApplication& application) {
   Report report = join_report(options, self, "applied");
   report.add({"file", options.say(Phrase::seat_application), application.file});
   report.add({"fingerprint", options.say(Phrase::fingerprint), application.fingerprint}).say("");
@@ -120,7 +122,8 @@ Result<void> join_hospital(const HospitalJoinOptions& options) {
   if (enrolment_in(keys) != Enrolment::done) speaker.tell(Phrase::start_enrols);
   const auto member = enrol(token, keys, passphrase, speaker);
   if (!member) {
-    if (const auto fingerprint = awaited_fingerprint(member.error())) return show_report(options.json, report_of_waiting(options, self, *fingerprint));
+    if (const auto fingerprint = awaited_fingerprint(member.error()))
+      return show_report(options.json, report_of_waiting(options, self, *fingerprint));
     return tl::unexpected(member.error());
   }
 

@@ -22,7 +22,8 @@ Result<roles::OwnShares> shares_on_disk(const std::filesystem::path& folder, con
 
 // Says whether a restored founder has its master secrets only under the offline key.
 bool lacks_master_secrets(const std::filesystem::path& folder) {
-  return exists(folder / backup_authority_file) && !exists(folder / backup_shares_file) && !AuthorityFolder(founders_authority(folder)).exists();
+  return exists(folder / backup_authority_file) && !exists(folder / backup_shares_file) &&
+         !AuthorityFolder(founders_authority(folder)).exists();
 }
 
 struct BackupKeyOptions : MemberOptions {

@@ -76,7 +76,8 @@ struct InvitationRequest {
   static auto fields(auto& self, auto visit) { return visit(self.role, self.name, self.version); }
 };
 
-using AuthorityRequest = std::variant<AskAuthority, EnrolmentRequest, AccountRequest, PatientAccountRequest, InvitationRequest, roles::AskNetwork>;
+using AuthorityRequest =
+    std::variant<AskAuthority, EnrolmentRequest, AccountRequest, PatientAccountRequest, InvitationRequest, roles::AskNetwork>;
 
 struct Enrolled {
   IssuedKeys keys;

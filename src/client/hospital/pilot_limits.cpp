@@ -11,7 +11,9 @@ bool has_master_keystore(const std::filesystem::path& hospital) { return exists(
 
 }  // namespace
 
-bool is_founders(const std::filesystem::path& hospital) { return has_master_keystore(hospital) || exists(hospital / backup_authority_file); }
+bool is_founders(const std::filesystem::path& hospital) {
+  return has_master_keystore(hospital) || exists(hospital / backup_authority_file);
+}
 
 std::vector<std::string> pilot_limits(const NetworkStage& stage, Language language) {
   std::vector<std::string> all;

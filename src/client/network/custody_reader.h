@@ -3,6 +3,7 @@
 
 #include "client/network/sup_client.h"
 #include "core/sup/custody.h"
+#include "core/sup/seating.h"
 
 namespace caduceus {
 
@@ -16,6 +17,14 @@ namespace caduceus {
 [[nodiscard]] inline Result<bool> has_level(SupReader& sup, sup::Level level) {
   TRY(const auto known, sup.read<sup::Level>(sup::StateKey::level()));
   return known.value.value_or(sup::base_level) >= level;
+}
+
+// Says whether a network has never had enough members to hold the secrets.
+[[nodiscard]] inline bool is_too_small_for_custody(const CommitteeChain& committees) {
+  for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
+    if (committees.at(epoch).seats.size() >= sup::fewest_seats) return false;
+  }
+  return true;
 }
 
 }  // namespace caduceus

@@ -187,6 +187,7 @@ Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveL
 Result<G1> key_for_locks(Wallet& wallet) {
   TRY(const auto custody, read_custody(wallet.chains().sup()));
   TRY(const bool has_locks, has_level(wallet.chains().sup(), sup::locks_level));
+  if (!custody && is_too_small_for_custody(wallet.chains().committees())) return wallet.fail(Phrase::small_network);
   if (!custody || !has_locks) return wallet.fail(Phrase::needs_locks_level);
   return custody->vault().public_key();
 }

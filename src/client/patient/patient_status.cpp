@@ -1,6 +1,7 @@
 // caduceus patient status: what the wallet has, what waits for her, and what she should do now.
 
 #include "client/directory/directory_operation.h"
+#include "client/network/custody_reader.h"
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/own_entry.h"
@@ -148,9 +149,10 @@ struct PatientStatusOutput {
   Flattened<OwnEntryOutput> entry{};
   std::optional<Time> as_of{};
   Omittable<EarlierKeysOutput> earlier_keys{};
+  bool small_network = false;  // no card or finger can be set up yet
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -197,6 +199,8 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   report.output.entry = say_own_entry(wallet, report);
   if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);
+  report.output.small_network = is_too_small_for_custody(wallet.chains().committees());
+  if (report.output.small_network) report.say(wallet.say(Phrase::small_network));
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;

@@ -65,6 +65,7 @@ function State({ status, onChange }: Setup) {
   const hospitals = formatList(status.unconfirmed_choices.map(hospitalName));
   if (hospitals) return warning(say("not_active"), say("choices_wait", { hospitals }));
   if (status.locks_pending) return warning(say("not_active"), whyPending(status));
+  if (!status.has_biometrics && status.small_network) return warning(say("no_cards_yet"), say("small_network"));
   if (!status.has_biometrics && status.earlier_keys)
     return warning(sayStaff("no_new_card"), sayStaff("new_card"), <MakeCard status={status} onChange={onChange} />);
   if (!status.has_biometrics)

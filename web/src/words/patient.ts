@@ -243,6 +243,8 @@ export const { say, tell, table } = wordsOf({
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital}的{doctor}通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
   first_card_why: ["If you are unconscious, an emergency card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭急救卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
+  no_cards_yet: ["Emergency access is not available yet", "暂时无法使用急救功能"],
+  small_network: ["Emergency cards and fingerprints do not work until at least four hospitals have joined this network. Carry a list of your allergies and medicines.", "本网络至少有四家医院加入后，才能使用急救卡和指纹。请随身携带您的过敏和用药清单。"],
   card_later: ["Not now", "暂不"],
   emergency_lead: ["A doctor can scan your card or finger to read your records. You will see who did.", "医生扫描您的急救卡或指纹即可查看病历，事后您会看到是谁。"],
   card_lead: ["A doctor can scan your emergency card to read your records. You will see who did.", "医生扫描您的急救卡即可查看病历，事后您会看到是谁。"],

@@ -99,6 +99,7 @@
   X(145, findable_since, backed_up)            \
   X(146, lookup_counts, backed_up)             \
   X(147, answered_lookups, backed_up)          \
+  X(166, authority_files, backed_up)           \
   X(162, successor_counts, backed_up)          \
   X(172, desk_codes, backed_up)                \
   X(173, codes_by_newcomer, backed_up)         \
