@@ -58,7 +58,7 @@ add_custom_target(api_types ALL
   DEPENDS caduceus COMMENT "Checking the web apps against the operations' types" VERBATIM)
 
 caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
-  config_file_test.cpp hospital/metrics_service_test.cpp node/service_notifier_test.cpp
+  config_file_test.cpp hospital/metrics_service_test.cpp hospital/portal_backup_test.cpp node/service_notifier_test.cpp
   terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
   doctor/emr_test.cpp hospital/backup_blobs_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
 add_executable(app_test ${app_tests})

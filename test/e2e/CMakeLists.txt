@@ -55,7 +55,7 @@ endif()
 # Processes that are killed, disks that are full, clocks that are wrong, machines that are lost.
 stories_of(faults faults outage restore years)
 stories_of(faults clock_jump endings erasure renewals resume)
-stories_of(faults long_index lost_records pruning resend)
+stories_of(faults backup long_index lost_records pruning resend)
 stories_of(faults import trips emergency_scan)
 stories_of(faults moved_ports stalled_med)
 caduceus_check(e2e.kills SLICE faults ALONE COMMAND ${NODE} ${here}/kills_test.mjs ${CMAKE_BINARY_DIR} 40)

@@ -71,7 +71,7 @@ await runAndReset(net, async () => {
   await hospital('name-patient', '--patient', identity, '--known-as', 'Greta Holm', '--born', '1955-04-03');
   await hospital('bind-number', '--patient', identity, '--number', '501');
   await patient('emergency', 'card', '--out', net.path('emergency card'));
-  let token = await newToken();
+  const token = await newToken();
   await prescribe(token, 'Warfarin');
   const heldChart = async (doctor = 'dr-okafor') =>
     (await net.of(doctor, 'doctor', 'chart', '--patient', net.path('pat-a', 'card'))).summary;
@@ -95,7 +95,6 @@ await runAndReset(net, async () => {
   assert.match((await heldChart(who)).patient.warnings.join(), /no longer provides some unread records \(1\)/);
   expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2, /unread records \((\d+)\)\. The list may be outdated/);
 
-  token = await newToken();
   for (const name of late) await prescribe(token, name);
   await feed.must(200, 'MedicationRequest/Digoxin', { method: 'DELETE', token });
   await catchUp();

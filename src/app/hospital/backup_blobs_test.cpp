@@ -133,6 +133,44 @@ TEST_F(backup_blobs, an_unreadable_blob_is_tried_until_it_is_back) {
   expect_mirror();
 }
 
+TEST_F(backup_blobs, a_damaged_blob_is_named_and_never_replaces_a_good_copy) {
+  const auto old = put();
+  back_up();
+  const FileContent good = read_content(out.path() / blob_path(old)).value();
+  RecordWriter record = records.create(Secret<Bytes32>(Bytes32{1}), 100, {{"text/plain"}}).value();
+  ASSERT_TRUE(record.append(Bytes(100, 1)) && record.commit());
+  for (const auto& id : {old, record.id()}) std::fstream(hospital.path() / blob_path(id)) << "0000";
+  back_up();
+  EXPECT_EQ(manifest.blobs.missing, std::set{record.id()});
+  std::fstream(out.path() / manifest.blobs.name()) << "0000";
+  back_up(true);
+  EXPECT_EQ(manifest.blobs.missing, std::set{record.id()});
+  EXPECT_EQ(read_content(out.path() / blob_path(old)).value(), good);
+}
+
+TEST_F(backup_blobs, a_blob_that_the_hospital_has_lost_comes_from_the_journal) {
+  const TemporaryFolder elsewhere;
+  const auto journal = store::open_file_blob_store(elsewhere.path()).value();
+  const auto id = put();
+  ASSERT_TRUE(store::copy_blob(*blobs, *journal, id).value() && blobs->erase(id));
+  BlobBackup backup({SecretKey(Bytes32{1}), {blobs.get(), journal.get()}}, out.path(), manifest, false);
+  EXPECT_TRUE(update(backup, keys));
+  EXPECT_EQ(fs::file_size(out.path() / blob_path(id)), 100U);
+}
+
+TEST_F(backup_blobs, a_store_from_before_a_backup_is_older_even_with_the_same_blobs) {
+  back_up();
+  const auto older = keys.snapshot().value();
+  ASSERT_TRUE(records.mark_backup());
+  EXPECT_EQ(back_up(), 0U);
+  expect_mirror();
+  BlobLogPosition position = manifest.blobs.position;
+  EXPECT_TRUE(has_passed(keys, position).value());
+  EXPECT_FALSE(has_passed(*older, position).value());
+  position.tag = {};
+  EXPECT_FALSE(has_passed(keys, position).value()) << "it has written as much since";
+}
+
 TEST_F(backup_blobs, a_store_with_another_history_is_compared_in_full) {
   put();
   back_up();

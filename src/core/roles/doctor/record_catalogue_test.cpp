@@ -507,6 +507,21 @@ TEST_F(ReaderRows, stamps_date_only_a_right_whose_last_listing_succeeded) {
   EXPECT_EQ(basis().hospitals[storing].as_of, now + 5);
 }
 
+TEST_F(ReaderRows, a_lost_period_is_news_once_for_the_charts_of_its_hospital) {
+  give_and_read({1}, 1);
+  LostPeriods lost;
+  lost.items.push_back({Time(1), now});
+  const std::uint64_t version = basis().version;
+  note_lost_periods(writes, Identity{Role::hospital, {"elsewhere"}, 1}, lost);
+  EXPECT_TRUE(basis().lost_periods.empty());
+  note_lost_periods(writes, storing, lost);
+  const std::uint64_t changed = basis().version;
+  EXPECT_GT(changed, version);
+  note_lost_periods(writes, storing, lost);
+  EXPECT_EQ(basis().version, changed);
+  EXPECT_EQ(basis().lost_periods.at(storing), lost);
+}
+
 TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {
   ASSERT_TRUE(meet(writes, self, card));
   writes.put(written_records, {subject, htxm(1)}, {{}, {}, {}, {}, false, RecordPlace{1, 1}});
