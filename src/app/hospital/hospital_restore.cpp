@@ -10,9 +10,12 @@
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/lost_periods.h"
+#include "client/hospital/pilot_limits.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_publishing.h"
+#include "host/hospital/chain_revival.h"
 #include "host/records/mirrored_files.h"
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
@@ -30,6 +33,8 @@ struct HospitalRestoreOptions : MemberOptions {
   bool is_without_damaged = false;
   JournalOptions journal;
   std::string until;
+  bool was_journal_down = false, are_all_lost = false;
+  fs::path members_from;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's new data directory");
@@ -40,6 +45,12 @@ struct HospitalRestoreOptions : MemberOptions {
                      "Continue if record contents in the backup are damaged or missing; the lost records are listed");
     journal.declare(command);
     command.add_option("--until", until, "Replay the journal only up to this time, such as 2026-11-30T12:00:00Z");
+    command.add_flag("--journal-was-down", was_journal_down,
+                     "Record a gap after the journal's last entry; a network of one cannot detect that by itself");
+    command.add_flag("--all-hospitals-lost", are_all_lost,
+                     "Use the backup's chains, because no hospital has kept its own; give this at one hospital only");
+    command.add_option("--members-from", members_from,
+                       "A directory with a copy of another member's epochs/, if hospitals have joined since the backup");
   }
 };
 
@@ -63,12 +74,14 @@ class HospitalRestore {
   HospitalRestore(const HospitalRestoreOptions& options, const OpenedBackup& backup, const fs::path& directory, Time now, Report& report)
       : options_(options), backup_(backup), folder_(directory), now_(now), report_(report) {}
 
-  Result<void> run(const ReplayOptions& replay) {
+  Result<void> run(ReplayOptions replay) {
     TRY_VOID(unpack_backup(backup_, folder_.path()));
     TRY(const sup::Genesis genesis, folder_.genesis(options_.spoken()));
     TRY(HospitalConfig config, folder_.config(options_.spoken()));
     TRY(config.journal, options_.journal.resolve(config.journal));
     TRY(const auto records, JournalledStore::open(folder_.records()));
+    TRY(ChainRevival chains, open_chains(genesis));
+    replay.on_attachment = std::bind_front(&ChainRevival::apply, &chains);
     TRY(const RestoredRecords restored, restore_records(backup_, folder_, config, *records, replay));
     if (!restored.damage.empty() && !options_.is_without_damaged) return options_.fail(Phrase::go_on_without_bodies, {restored.damage});
 
@@ -79,7 +92,9 @@ class HospitalRestore {
     report_.add({"lost", lost.empty() ? "" : options_.say(Phrase::lost_bodies), lost});
     TRY_VOID(restore_files(step, config.journal));
     TRY_VOID(account_for_time(step, restored.replay, config.journal.has_value()));
-    TRY_VOID(begin_waits(step, genesis));
+    TRY(const Revived revived, chains.finish(backup_.manifest.hospital, options_.are_all_lost));
+    TRY_VOID(say_chains(genesis, revived, restored.replay.time));
+    TRY_VOID(begin_waits(step, genesis, revived));
     TRY_VOID(tables.write(step));
     TRY_VOID(BackupDisks(folder_.path()).remember(backup_.folder, backup_.manifest.time));
     report_.add({"warnings", "", warnings_});
@@ -99,11 +114,45 @@ class HospitalRestore {
     return {};
   }
 
-  Result<void> begin_waits(roles::WriteSet& step, const sup::Genesis& genesis) {
+  Result<ChainRevival> open_chains(const sup::Genesis& genesis) {
+    const fs::path epochs = options_.members_from / "epochs";
+    if (!options_.members_from.empty() && !fs::is_directory(epochs)) return options_.fail(Phrase::no_such_folder, {epochs.string()});
+    TRY(CommitteeChain committees, load_epochs(folder_.path(), genesis.committees()));
+    TRY(committees, load_epochs(options_.members_from, committees));
+    TRY_VOID(keep_epochs(folder_.path(), committees));
+    if (options_.are_all_lost || is_only_member(committees, backup_.manifest.hospital))
+      TRY_VOID(unpack_part(backup_, backup_chains, folder_.path()));
+    return ChainRevival::open(folder_.path(), genesis.committees());
+  }
+
+  Result<void> say_chains(const sup::Genesis& genesis, Revived revived, Time last_entry) {
+    TRY(const CommitteeChain committees, load_epochs(folder_.path(), genesis.committees()));
+    report_.add({"chains", "", revived != Revived::no});
+    if (revived == Revived::no) {
+      if (options_.are_all_lost || is_only_member(committees, backup_.manifest.hospital))
+        warn(Failure(
+            "This backup has no chains, and no other hospital has them either: the node cannot serve records. Use a backup that this release has made."));
+    } else if (revived == Revived::older || !is_complete_) {
+      warn(Failure(
+          "The chains go back to an earlier state, and later enrolments and revocations are lost: see backup.md. If another hospital has joined since, do not start this node: restore again with --members-from."));
+    } else {
+      warn(Failure(
+          "No other hospital can confirm that the node stopped on {0}. If it ran on without its journal, restore again with --journal-was-down.",
+          {to_text(last_entry)}));
+    }
+    if (is_founders(folder_.path())) warn(Failure(options_.say(Phrase::warn_authority_locked)));
+    return {};
+  }
+
+  Result<void> begin_waits(roles::WriteSet& step, const sup::Genesis& genesis, Revived revived) {
     const std::uint64_t epoch = genesis.med.epoch_length;
     roles::after_restore(step, {.net = genesis.network(), .epoch_length = epoch}, now_, is_complete_);
     const Time publishes(step.get(roles::hospital_slots, Byte{0}).value().not_before.value() * epoch);
     report_.add({"publishes_again", options_.say(Phrase::publishes_again), publishes});
+    if (revived != Revived::no) {  // Nobody else could certify the block that ends an abstention.
+      report_.add({"votes_again", options_.say(Phrase::votes_again), now_});
+      return {};
+    }
 
     const sup::Abstention abstention = sup::abstain_from(now_, epoch);
     TRY(const auto sup, store::open_rocks_store(folder_.sup().store(), SupStore::columns));
@@ -113,7 +162,7 @@ class HospitalRestore {
 
   Result<void> account_for_time(roles::WriteSet& step, const JournalReplay& replay, bool has_journal) {
     const Time reached = std::clamp(replay.time, backup_.manifest.time, now_);
-    const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole);
+    const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole && !options_.was_journal_down);
     report_.add({"replayed", "", replay.entries});
     report_.add({"restored_to", "", reached});
     is_complete_ = !lost;

@@ -9,6 +9,7 @@
 #include "app/fhir_options.h"
 #include "app/hospital/address_announcer.h"
 #include "app/hospital/command_logging.h"
+#include "app/hospital/founder_authority.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_monitor.h"
 #include "app/hospital/hospital_pages.h"
@@ -33,7 +34,9 @@
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "hospital_fhir/feed_server.h"
+#include "host/hospital/chain_mirror.h"
 #include "host/hospital/hospital_node.h"
+#include "host/hospital/journal_barrier.h"
 #include "host/records/blob_guard.h"
 #include "host/records/record_server.h"
 #include "host/runtime/epoch_files.h"
@@ -369,8 +372,13 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const auto journal, NodeJournal::start(loop, folder, config.journal, *record_store, *blobs.store, secrets.table_key()));
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);
+  const auto journalled = journal_barrier(loop, journal->journal());
+  ChainMirror mirror(*sup_store, *med_store, folder.path(), genesis.committees(), self,
+                     {std::bind_front(&JournalledStore::attach, record_store.get()), journalled});
+  const auto authority = start_founder_authority(folder.path(), network, secrets, passphrase, *record_store, journalled);
+  if (!authority) std::clog << "ALARM: nobody can enrol, since the authority has not started: " + authority.error().message + "\n";
   SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);
-  TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {*sup_store, *med_store}, identities_of(med_peers_of_ours),
+  TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {mirror.sup(), mirror.med()}, identities_of(med_peers_of_ours),
                                           options.of_node(self, config)));
   secrets.consensus.reset();
   LocalChains chains(node->sup(), node->med());
@@ -389,6 +397,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.mirrored = {folder.path(), portal_doctors_of(folder.path())};
   record_options.on_loss = note_losses_in(folder.path(), config.journal.has_value());
   record_options.journal = &journal->journal();
+  record_options.on_checkpoint = std::bind_front(&ChainMirror::add_to, &mirror);
   record_options.backups = options.capacity.backups();
   record_options.scrub = scrub_options(folder.path(), config.journal);
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };

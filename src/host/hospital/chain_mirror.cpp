@@ -1,5 +1,7 @@
 #include "host/hospital/chain_mirror.h"
 
+#include <iostream>
+
 #include "host/runtime/epoch_files.h"
 #include "host/sup/sup_store.h"
 
@@ -60,10 +62,14 @@ Result<void> ChainMirror::note_and_write(Side& side, const store::Batch& batch) 
   return side.inner_.write(batch);
 }
 
-Result<void> ChainMirror::add_to(const std::filesystem::path& checkpoint) {
+void ChainMirror::add_to(const std::filesystem::path& checkpoint) {
+  const std::filesystem::path folder = checkpoint / chain_snapshot_folder;
   const std::scoped_lock lock(sup_.mutex_, med_.mutex_);
-  TRY_VOID(sup_.inner_.checkpoint(checkpoint / chain_snapshot_folder / "sup"));
-  return med_.inner_.checkpoint(checkpoint / chain_snapshot_folder / "med");
+  const auto made = sup_.inner_.checkpoint(folder / "sup").and_then([&] { return med_.inner_.checkpoint(folder / "med"); });
+  if (made) return;
+  std::clog << "ALARM: the backup lacks the chains: " + made.error().message + "\n";
+  std::error_code ignored;
+  std::filesystem::remove_all(folder, ignored);
 }
 
 }  // namespace caduceus

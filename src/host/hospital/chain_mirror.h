@@ -23,8 +23,9 @@ class ChainMirror {
 
   [[nodiscard]] store::Store& sup() { return sup_; }
   [[nodiscard]] store::Store& med() { return med_; }
-  // Adds both stores, as of one moment, to a checkpoint of the records that has just been made.
-  [[nodiscard]] Result<void> add_to(const std::filesystem::path& checkpoint);
+  // Adds both stores, as of one moment, to a checkpoint of the records that has just been made. After a failure, which
+  // it logs, the checkpoint has neither.
+  void add_to(const std::filesystem::path& checkpoint);
 
  private:
   class Side final : public store::Store {

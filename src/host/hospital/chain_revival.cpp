@@ -45,6 +45,11 @@ Result<Revived> ChainRevival::finish(const Identity& self, bool are_others_lost)
   TRY_VOID(write_pending());
   TRY(committees_, load_epochs(folder_, committees_));
   const bool is_used = sup_ && (is_only_member(committees_, self) || are_others_lost);
+  if (is_used && !is_only_member(committees_, self)) {  // The snapshot may be from the wait after an earlier restore.
+    store::Batch batch;
+    batch.erase(SupStore::Columns::meta, as_bytes(SupStore::abstention_key));
+    TRY_VOID(sup_->write(batch));
+  }
   sup_.reset();
   med_.reset();
   const std::filesystem::path snapshot = folder_ / chain_snapshot_folder;

@@ -70,6 +70,7 @@ void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {
           std::error_code error;
           std::filesystem::remove_all(checkpoint_, error);
           const auto made = context_.checkpoint(checkpoint_);
+          if (made && on_checkpoint_) on_checkpoint_(checkpoint_);
           return made ? std::string() : made.error().message.substr(0, 1024);
         },
         [this, mine](std::string problem) { context_.answer(mine, roles::Checkpoint{{std::move(problem)}}); });

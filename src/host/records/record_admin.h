@@ -12,15 +12,19 @@ namespace caduceus {
 
 class RecordAdmin {
  public:
+  // Is called on a worker with each new checkpoint, to add to it.
+  using OnCheckpoint = std::function<void(const std::filesystem::path&)>;
+
   // `checkpoint` is the folder that copies of the store are made in. Beside it lies the network file that newcomers get.
   RecordAdmin(RecordContext& context, RecordAnalyses& analyses, RecordEndings& endings, RecordLetters& letters, RecordStreams& streams,
-              std::filesystem::path checkpoint)
+              std::filesystem::path checkpoint, OnCheckpoint on_checkpoint)
       : context_(context),
         analyses_(analyses),
         endings_(endings),
         letters_(letters),
         streams_(streams),
-        checkpoint_(std::move(checkpoint)) {}
+        checkpoint_(std::move(checkpoint)),
+        on_checkpoint_(std::move(on_checkpoint)) {}
   // Indexes older data, a little at a time, and keeps the indexes of the log up to date.
   void start();
   // Carries out the portal's erasures as they fall due, one at a time.
@@ -50,6 +54,7 @@ class RecordAdmin {
   RecordLetters& letters_;
   RecordStreams& streams_;
   std::filesystem::path checkpoint_;
+  OnCheckpoint on_checkpoint_;
 };
 
 // Answers a patient with her entries of the access log after the first so many.

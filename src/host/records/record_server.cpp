@@ -79,7 +79,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       vault_(*context_, letters_, [this] { return has_room(); }),
       backings_(*context_),
       disputes_(*context_, letters_),
-      admin_(*context_, analyses_, endings_, letters_, streams_, options.checkpoint),
+      admin_(*context_, analyses_, endings_, letters_, streams_, options.checkpoint, options.on_checkpoint),
       handovers_(*context_),
       signers_(*context_, options.enrol_signer),
       submissions_(*context_, deliveries_, signers_, letters_, admin_),

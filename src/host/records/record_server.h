@@ -52,6 +52,7 @@ class RecordServer final : public TransportEvents {
     ProgressReporter::OnLoss on_loss{};
     BlobScrub::Options scrub{};
     Journal* journal = nullptr;  // of the store, if the hospital keeps one
+    RecordAdmin::OnCheckpoint on_checkpoint{};
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
