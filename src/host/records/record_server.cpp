@@ -254,7 +254,7 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
 
 void RecordServer::serve(RecordCall call, Decoded decoded) {
   progress_.compare();
-  if (progress_.must_stop()) return context_.refuse(call, Reject::sup_behind);
+  if (progress_.must_stop()) return context_->refuse(call, Reject::sup_behind);
   roles::RecordRequest& request = decoded.request->request;
   const auto is_current = roles::check_not_replaced(context_->step(), call.caller, request, context_->now());
   if (!is_current) return context_->refuse(call, is_current.error());
