@@ -62,7 +62,7 @@ wallet_unit(core chains
   core/med/ anchored_client emr_index receipt signing state
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
-  core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
+  core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox outbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica author_request grant_messages profession
     front_desk representation endpoints
     record_origin
@@ -92,7 +92,7 @@ wallet_unit(linked client
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
-  client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client receipt_file successions sup_client
+  client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests

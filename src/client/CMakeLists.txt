@@ -23,10 +23,10 @@ caduceus_library(member_client
 caduceus_library(network_client
   HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
           network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
-          network/address_book.h network/med_stall.h network/successions.h
+          network/address_book.h network/med_stall.h network/post.h network/silent_hosts.h network/successions.h
   SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
           network/med_places.cpp network/med_places_singly.cpp
-          network/address_book.cpp network/network_file.cpp
+          network/address_book.cpp network/network_file.cpp network/post.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp network/successions.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
@@ -143,7 +143,7 @@ caduceus_test(client
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp
-          hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
+          hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp network/silent_hosts_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/sharing_offers_test.cpp
           patient/index_order_test.cpp patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp

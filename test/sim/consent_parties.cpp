@@ -347,7 +347,7 @@ void Parties::deliver(const wallet::GrantView& grant) {
     const Id reader = people().number_of(letter.envelope.to);
     Step own(*agents_.at(reader));
     CHECK(roles::receive_letter(own, people().reader(reader), letter.envelope, now(), rng_).has_value());
-    wallet::letter_sent(step, number);
+    wallet::wallet_outbox.drop(step, number);
   }
   if (grant.reader().role != Role::hospital) return;
   const roles::CatalogueGrantContent content = wallet::grant_content(step, grant).value();
@@ -365,6 +365,8 @@ void Parties::revoke(Id grant) {
     Step there(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
     roles::revoke_grant(there, wallet::begin_revocation(step, people().patient, grants_[grant].held.policy.id, now(), rng_).value());
     wallet::revocation_done(step, grants_[grant].held.policy.id, now());
+    // The message to the reader is lost, so the hospital alone has to end the right.
+    for (const auto& [number, letter] : wallet::letters_to_send(step)) wallet::wallet_outbox.drop(step, number);
   }
   write_journal(h);
 }

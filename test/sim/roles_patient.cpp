@@ -50,7 +50,7 @@ void PatientNode::sync() {
         answer_questions([this] {
           std::vector<Outgoing> letters;
           for (auto& [number, letter] : pat::letters_to_send(step())) letters.push_back({number, letter.relay, std::move(letter.envelope)});
-          const auto sent = [this](std::uint64_t number) { change([number](WriteSet& step) { pat::letter_sent(step, number); }, [] {}); };
+          const auto sent = [this](std::uint64_t number) { change([number](WriteSet& step) { step.erase(pat::outbox, number); }, [] {}); };
           post(std::move(letters), sent, [this] {
             send_revocations([this] {
               go_on_with_disputes([this] { look_at_med([this] { publish([this] { retire_tokens([this] { end(); }); }); }); });

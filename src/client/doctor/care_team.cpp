@@ -32,6 +32,15 @@ Checked<void> keep_team_grants(DoctorSession& session, roles::WriteSet& step, co
   return {};
 }
 
+Result<void> end_team_grants(DoctorSession& session, const Identity& patient, const roles::PolicyHashes& revoked) {
+  roles::WriteSet step = session.step();
+  for (const roles::agent::Right& right : roles::agent::rights_of(step, patient)) {
+    if (right.grant.is_team && !right.has_ended && std::ranges::count(revoked.items, right.subject) > 0)
+      roles::take_revocation(step, patient, right.grant.id);
+  }
+  return step.writes().empty() ? Result<void>() : session.write(step);
+}
+
 }  // namespace
 
 RecordsClient::Call ask_team_grants(const DoctorSession& session, const Identity& patient) {
@@ -45,6 +54,7 @@ RecordsClient::Call ask_team_grants(const DoctorSession& session, const Identity
 Result<bool> take_team_grants(DoctorSession& session, const Identity& patient, RecordsClient::Call call) {
   for (std::size_t page = 0;; ++page) {
     TRY(const auto given, team_answer<roles::TeamGrants>(call));
+    if (given.revoked.value) TRY_VOID(end_team_grants(session, patient, *given.revoked.value));
     if (given.grants.items.empty()) return page > 0;
     roles::WriteSet step = session.step();
     if (const auto kept = keep_team_grants(session, step, patient, given); !kept)

@@ -28,7 +28,8 @@ std::optional<Phrase> gap_of_new_keys(const roles::CaseHospital& hospital, const
 
 Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
   // The reads that follow must not wait behind a round that tries these.
-  for (const Identity& hospital : options.unreachable) session.silent_since[hospital] = session.now();
+  for (const Identity& hospital : options.unreachable)
+    session.hospitals().silent().add(hospital, session.now(), SilentHosts::longest_pause);
   std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
   // An entry without a token only names a gap.
   std::erase_if(rights, [&](const roles::agent::Right& right) {

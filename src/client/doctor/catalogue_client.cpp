@@ -53,10 +53,9 @@ class CatalogueLister {
     }
   }
 
-  // A hospital that refuses the connection costs no time, and is asked again at once.
+  // A watch has connections of its own.
   void note_silence(const Identity& hospital, Time began) {
-    constexpr std::uint64_t long_wait = 4000;  // ms
-    if (distance(began, session_.now()) > long_wait) session_.silent_since[hospital] = session_.now();
+    if (options_.watch != nullptr) session_.hospitals().silent().note_failure(hospital, began, session_.now());
   }
 
   void leave_to_older(const Identity& hospital, std::vector<Right>& rights) {
@@ -177,7 +176,7 @@ class CatalogueLister {
     outcome_.answered.insert(call.hospital);
     if (const auto& lost = answer->lost_periods.value) roles::agent::note_lost_periods(step, call.hospital, *lost);
     if (batch.requester.request().wants_stamps) outcome_.stamps[call.hospital] = std::move(answer->stamps.items);
-    session_.silent_since.erase(call.hospital);
+    session_.hospitals().silent().forget(call.hospital);
     const Time as_of = std::min(answer->time, session_.now());
     for (std::size_t i = 0; i < batch.rights.size(); ++i)
       take(step, batch.rights[i], batch.requester.request().queries.items[i], std::move(answer->results.items[i]), as_of);

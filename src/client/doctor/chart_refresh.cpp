@@ -57,6 +57,7 @@ class ChartRefresh {
     std::vector<Right> rights = concerned_rights();
     std::erase_if(rights, [&](const Right& right) { return right.is_settled() || (!is_thorough && is_refused_as_forged(right)); });
     std::erase_if(open, [&](const Identity& patient) { return !is_team_patient(patient); });
+    add_unconfirmed_teams(rights, open);
     TRY_VOID(list(std::move(rights), open));
     return finish_round(is_thorough);
   }
@@ -72,12 +73,7 @@ class ChartRefresh {
   };
 
   // An emergency would have to wait behind each attempt to reach a hospital that hangs.
-  void spare_silent_hospitals() {
-    constexpr std::uint64_t pause_after_silence = 120'000;  // ms
-    for (const auto& [hospital, since] : session_.silent_since) {
-      if (distance(since, session_.now()) < pause_after_silence) options_.unreachable.insert(hospital);
-    }
-  }
+  void spare_silent_hospitals() { options_.unreachable.merge(session_.hospitals().silent().at(session_.now())); }
 
   void spare_late_hospitals(std::vector<Right> rights) {
     if (options_.extent != Extent::page) return;
@@ -154,11 +150,24 @@ class ChartRefresh {
     return session_.step().get(roles::care_team_patients, patient).has_value();
   }
 
-  // A doctor who runs only commands has no round that would collect a new grant. Returns whether there was mail.
-  Result<bool> collect_if_any(const RecordsClient::Call& peeked) {
-    const auto* const mail = peeked.answer<roles::MailList>();
-    if (mail == nullptr || mail->envelopes.items.empty()) return false;
-    if (const auto collected = session_.collect(); !collected) troubles_.push_back(session_.say(collected.error()));
+  // While the storing hospital is down, only the team's own can say that a patient who has left its list has revoked.
+  void add_unconfirmed_teams(std::span<const Right> rights, std::vector<Identity>& patients) const {
+    constexpr std::size_t most = 64;  // A hospital reads no more from a caller who has about twice as many unanswered.
+    for (const Right& right : rights) {
+      const Identity& patient = right.key.patient;
+      if (!right.grant.is_team || right.listing.contact != roles::agent::Contact::failed || !right.is_in_force(session_.now())) continue;
+      if (patients.size() < most && !is_team_patient(patient) && std::ranges::count(patients, patient) == 0) patients.push_back(patient);
+    }
+  }
+
+  // A doctor who runs only commands has no round that would collect a new grant, or the revocation of one whose hospital is down.
+  // Returns whether there was mail.
+  Result<bool> collect_if_any(const roles::MailList* peeked, bool has_outage) {
+    const bool may_have_mail = peeked != nullptr ? !peeked->envelopes.items.empty() : has_outage && !progress_.has_more;
+    if (options_.is_background || !may_have_mail) return false;
+    const auto collected = session_.collect(Polling::never);
+    if (!collected && peeked != nullptr) troubles_.push_back(session_.say(collected.error()));
+    if (peeked == nullptr && (!collected || collected->letters == 0)) return false;
     roles::WriteSet step = session_.step();
     roles::agent::count_change(step);
     TRY_VOID(session_.write(step));
@@ -170,22 +179,23 @@ class ChartRefresh {
     spare_late_hospitals(rights);
     const Identity& home = session_.self().hospital();
     const bool is_home_there = !options_.unreachable.contains(home);
-    if (!is_home_there) open.clear();
     std::vector<RecordsClient::Call> calls;
     calls.reserve(open.size() + 1);
-    for (const Identity& patient : open) calls.push_back(ask_team_grants(session_, patient));
+    const std::size_t team_calls = is_home_there ? open.size() : 0;
+    for (std::size_t i = 0; i < team_calls; ++i) calls.push_back(ask_team_grants(session_, open[i]));
     if (options_.is_background && is_home_there) calls.push_back(ask_team_patients(session_));
-    const bool peeks = !options_.is_background && !open.empty();
+    const bool peeks = !options_.is_background && team_calls > 0;
     if (peeks) calls.push_back({home, roles::Collect{}});
     ListingOptions first = options_;
     first.beside = calls;
     for (const auto& [hospital, known] : stamps_) first.stamps_from.insert(hospital);
     const Time asked = session_.now();
     TRY(ListingOutcome outcome, list_rights(session_, std::move(rights), first));
-    TRY(const bool had_mail, peeks ? collect_if_any(calls.back()) : Result<bool>(false));
+    const auto* const peeked = peeks ? calls.back().answer<roles::MailList>() : nullptr;
+    TRY(const bool had_mail, collect_if_any(peeked, !open.empty() || !outcome.failures.empty()));
     std::vector<Right> added;
     for (std::size_t i = 0; i < open.size(); ++i) {
-      const auto is_new = take_team_grants(session_, open[i], std::move(calls[i]));
+      const auto is_new = i < team_calls ? take_team_grants(session_, open[i], std::move(calls[i])) : Result<bool>(false);
       if (!is_new) outcome.failures.try_emplace(home, is_new.error());
       if (!is_new.value_or(false) && !had_mail) continue;
       std::ranges::copy_if(roles::agent::rights_of(session_.step(), open[i]), std::back_inserter(added),
@@ -193,7 +203,8 @@ class ChartRefresh {
     }
     // The round reports a hospital that does not give the doctor's mail.
     if (options_.is_background && is_home_there) static_cast<void>(take_team_patients(session_, std::move(calls.back())));
-    if (!added.empty()) session_.directory().keep_current(session_.hospitals(), session_.chains().sup(), home);
+    if (!added.empty() && session_.hospitals().is_reached(home))
+      session_.directory().keep_current(session_.hospitals(), session_.chains().sup(), home);
     std::ranges::move(changed_rights(outcome), std::back_inserter(added));
     for (const Right& right : added) concerned_.insert(right.key);
     spare_silent_hospitals();

@@ -141,9 +141,10 @@ Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet
 
 // The patient is asked once: a message that the mailbox host does not take now goes with the next sync.
 Result<void> post_request(DoctorSession& session, const Identity& patient, const roles::QuestionId& id, Report& report) {
-  std::set<Identity> moved;
-  if (const auto sent = session.post(&moved); !sent) report.troubles.push_back(session.say(sent.error()));
-  if (!moved.contains(patient)) return {};
+  DoctorSession::Posted posted;
+  if (const auto sent = session.post(&posted); !sent) report.troubles.push_back(session.say(sent.error()));
+  std::ranges::move(posted.troubles, std::back_inserter(report.troubles));
+  if (!posted.moved.contains(patient)) return {};
   roles::WriteSet change = session.step();
   change.erase(roles::doctor_questions, id);
   TRY_VOID(session.write(change));
@@ -187,6 +188,7 @@ Result<Reported<SentRequest>> ask_by_card(DoctorSession& session, const AskInput
 }
 
 Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input) {
+  const RecordsClient::Sparing sparing(session.hospitals());
   TRY_VOID(check_question(session, input));
   TRY(const roles::Card card, input.patient.read(session));
   auto sent = ask_by_card(session, input, card);
@@ -197,10 +199,11 @@ Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input)
 
 }  // namespace
 
-Result<void> exchange_mail(DoctorSession& session) {
-  TRY_VOID(session.collect());
+Result<std::vector<std::string>> exchange_mail(DoctorSession& session) {
+  auto mail = session.collect();
   static_cast<void>(session.post());  // what was not sent goes with the next exchange
-  return {};
+  if (!mail) return tl::unexpected(mail.error());
+  return std::move(mail->troubles);
 }
 
 bool has_agreed(const DoctorSession& session, const Identity& patient) {

@@ -235,6 +235,7 @@ Result<void> deliver_waiting(DoctorSession& session, std::uint64_t most_bytes) {
 
 void deliver_first(DoctorSession& session, Report& report, std::uint64_t most_bytes) {
   if (roles::pending_deliveries(session.step()).empty()) return;
+  const RecordsClient::Sparing sparing(session.hospitals());
   if (const auto done = deliver_waiting(session, most_bytes); !done) report.troubles.push_back(session.say(done.error()));
 }
 

@@ -47,6 +47,9 @@ MissingRecord refused_record(const DoctorSession& session, const UsedGrant& gran
 Result<UsedGrant> grant_of(DoctorSession& session, const roles::GrantId& id) {
   const auto grant = session.step().get(roles::doctor_grants, id);
   if (!grant) return session.refused(session.say(Phrase::the_grant, {to_hex(id)}), Reject::grant_unknown);
+  // The storing hospital may not know yet.
+  if (roles::has_stated_revocation(session.step(), grant->content.grant.policy.patient, id))
+    return session.refused(session.say(Phrase::the_grant, {to_hex(id)}), Reject::grant_revoked);
   return UsedGrant{*grant, roles::catalogue_grant_of(session.step(), grant->content.grant),
                    roles::agent::key_of(grant->content.grant.policy)};
 }

@@ -227,6 +227,7 @@ Result<Reported<DoctorGrants>> grants(DoctorSession& session, const GrantListInp
     const auto before = session.step().get(roles::doctor_mail_read, Byte{0});
     const std::string when = before ? to_text(*before) : session.say(Phrase::unknown_time);
     if (!mail) report.troubles.push_back(session.say(Phrase::list_as_of, {when, session.say(mail.error())}));
+    if (mail) report.troubles.insert(report.troubles.end(), mail->begin(), mail->end());
     if (mail) refresh_all(session, report.troubles);
     if (mail) TRY_VOID(check_notifications(session));
   }

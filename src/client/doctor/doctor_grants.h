@@ -9,9 +9,9 @@
 namespace caduceus {
 
 // Takes and reads the mail, and sends what waits: what a patient's wallet wrote may want an answer. Remembers when that
-// was.
-// Failure: the doctor's hospital, which keeps his mail, does not answer. Letters that could not be sent wait.
-[[nodiscard]] Result<void> exchange_mail(DoctorSession& session);
+// was. Returns the troubles of collecting.
+// Failure: as DoctorSession::collect(). Letters that could not be sent wait.
+[[nodiscard]] Result<std::vector<std::string>> exchange_mail(DoctorSession& session);
 
 // Whether the patient's wallet has agreed on keys with this doctor. Until then a question reaches her only after both
 // have synced once more.

@@ -23,15 +23,6 @@ std::optional<std::uint32_t> parse_number(std::string_view text) {
   return number;
 }
 
-Result<roles::RecordResponse> deposit_letter(RecordsClient& hospitals, const roles::DoctorLetter& letter, bool is_request) {
-  roles::Deposit deposit{letter.envelope};
-  if (is_request) {
-    TRY(const bool is_upgraded, hospitals.has_protocol_3(letter.relay));
-    if (is_upgraded) deposit.notification.value = roles::NotificationKind::request;
-  }
-  return hospitals.exchange(letter.relay, std::move(deposit));
-}
-
 }  // namespace
 
 DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& passphrase, Language language, ChainReader chains,
@@ -42,7 +33,10 @@ DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& pa
       chains_(std::move(chains)),
       copies_key_(derive_key(KeyHash::hsk, "copies", {chains_.member().table_key().expose()})),
       hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials(),
-                 chains_.addresses().records_relocator()) {
+                 chains_.addresses().records_relocator()),
+      post_({chains_, hospitals_, random_, roles::agent_outbox, [this] { return step(); },
+             [this](const roles::WriteSet& change) { return write(change); },
+             [this](std::uint64_t number) { return step().get(roles::announced_requests, number).has_value(); }}) {
   use_licence(std::move(licence));
   chains_.set_home(self().hospital());
 }
@@ -114,31 +108,17 @@ Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
   return accounts_.emplace(identity, account).first->second;
 }
 
-namespace {
-
-bool says_patient_moved(const Result<roles::RecordResponse>& response) {
-  const auto* const refusal = response ? std::get_if<Refusal>(&*response) : nullptr;
-  return refusal != nullptr && refusal->reason.value == name(Reject::patient_moved);
-}
-
-}  // namespace
-
-Result<void> DoctorSession::post(std::set<Identity>* moved, const Identity* only) {
-  std::string trouble;
-  std::set<Identity> silent;  // a relay that did not answer is not waited for again
-  for (const auto& [number, letter] : roles::doctor_letters(step())) {
-    if (silent.contains(letter.relay) || (only != nullptr && letter.relay != *only)) continue;
-    const auto done = deposit_letter(hospitals_, letter, step().get(roles::announced_requests, number).has_value());
-    if (!done) silent.insert(letter.relay);
-    if (!done || !std::holds_alternative<roles::Done>(*done)) {
-      trouble += (trouble.empty() ? "" : "; ") + say(done ? RecordsClient::unexpected(letter.relay, *done).value() : done.error());
-      if (!says_patient_moved(done)) continue;
-      if (moved != nullptr) moved->insert(letter.envelope.to);
+Result<void> DoctorSession::post(Posted* outcome, const Identity* only) {
+  TRY(PostedMail posted, post_.send(only));
+  if (outcome != nullptr) {
+    outcome->moved = std::move(posted.moved);
+    std::set<Identity> hosts;
+    for (const auto& [recipient, host] : posted.diverted) {
+      if (hosts.insert(host).second) outcome->troubles.push_back(say(Phrase::mail_diverted, {display_name(host)}));
     }
-    roles::WriteSet sent = step();
-    sent.erase(roles::doctor_outbox, number);
-    TRY_VOID(write(sent));
   }
+  std::string trouble;
+  for (const auto& [host, why] : posted.failures) trouble += (trouble.empty() ? "" : "; ") + say(why);
   if (!trouble.empty()) return fail(Phrase::letters_wait, {trouble});
   return {};
 }
@@ -149,25 +129,28 @@ bool DoctorSession::read(roles::WriteSet& change, const roles::NumberedEnvelope&
   return received.has_value();
 }
 
-Result<std::size_t> DoctorSession::collect() {
-  std::size_t letters = 0;
-  std::uint64_t after = 0;
-  for (std::size_t page = 0; page < roles::Mailbox::most_pages; ++page) {
-    TRY(const roles::MailList mail, hospitals_.ask<roles::MailList>(self().hospital(), roles::Collect{after}));
-    const bool is_last = mail.is_all || mail.envelopes.items.empty();
+Result<DoctorSession::Collected> DoctorSession::collect(Polling polling) {
+  Collected collected;
+  const auto take = [&](const roles::MailList& page, bool /*will_discard*/) -> Result<void> {
     roles::WriteSet change = step();
-    for (const roles::NumberedEnvelope& envelope : mail.envelopes.items) {
-      if (read(change, envelope)) ++letters;
-      after = envelope.number;
+    for (const roles::NumberedEnvelope& envelope : page.envelopes.items) {
+      if (read(change, envelope)) ++collected.letters;
     }
-    if (is_last) change.put(roles::doctor_mail_read, Byte{0}, now());
+    return change.writes().empty() ? Result<void>() : write(change);
+  };
+  const Identity& home = self().hospital();
+  TRY(const CollectedMail mail, post_.collect(home, take, polling));
+  collected.host = mail.host;
+  if (mail.outage) {
+    collected.troubles.push_back(mail.host == home ? say(*mail.outage)
+                                                   : say(Phrase::mail_by_fallback, {display_name(home), display_name(mail.host)}));
+  } else if (!mail.has_more) {
+    roles::WriteSet change = step();
+    change.put(roles::doctor_mail_read, Byte{0}, now());
     TRY_VOID(write(change));
-    // The hospital forgets letters once they are on disk here.
-    if (!mail.envelopes.items.empty()) TRY_VOID(hospitals_.ask<roles::Done>(self().hospital(), roles::Discard{after}));
-    if (is_last) break;
   }
   TRY_VOID(take_referrals(*this));
-  return letters;
+  return collected;
 }
 
 std::string to_text(const RecordPlace& place) { return std::to_string(place.batch) + "." + std::to_string(place.index); }

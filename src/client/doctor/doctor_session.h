@@ -13,6 +13,7 @@
 #include "client/doctor/chart_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
+#include "client/network/post.h"
 #include "client/operation/operation.h"
 #include "core/roles/doctor/doctor.h"
 #include "host/runtime/sealed_tables.h"
@@ -69,20 +70,25 @@ class DoctorSession final : public Session {
   // none.
   [[nodiscard]] Result<MemberAccount> account_of(const Identity& identity);
 
-  // Leaves the letters of the outbox at their relays. Failure: a relay does not take its letters; the others have theirs.
-  // A message to a patient who has replaced their keys is dropped, and the patient is added to `moved`.
-  // With `only`, no other mailbox host is waited for.
-  [[nodiscard]] Result<void> post(std::set<Identity>* moved = nullptr, const Identity* only = nullptr);
-  // Collects and reads the mail. Returns how many letters there were. One that is refused is told of (tell()), dropped,
-  // and not counted.
-  [[nodiscard]] Result<std::size_t> collect();
+  struct Posted {
+    std::set<Identity> moved;  // see PostedMail
+    std::vector<std::string> troubles;  // about messages that only a fallback has
+  };
+  // Does Post::send(). Failure: nobody has taken some message; the others are sent.
+  [[nodiscard]] Result<void> post(Posted* outcome = nullptr, const Identity* only = nullptr);
+  struct Collected {
+    std::size_t letters = 0;
+    Identity host{};  // the doctor's hospital, or else the fallback that has answered
+    std::vector<std::string> troubles{};
+  };
+  // Collects and reads the mail, as Post::collect(). A letter that is refused is told of (tell()), dropped, and not counted.
+  [[nodiscard]] Result<Collected> collect(Polling polling = Polling::when_due);
 
   ChartCache charts;
   PersonCache persons;
   OpenCharts open_charts;
   Time rights_asked;  // when a round of sync last refreshed the charts, and asked for renewals
   Time thoroughly_asked;
-  std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights
   std::map<Identity, Time> late_since;  // see late_hospitals()
   std::map<TransactionHash, std::shared_ptr<IndexReader>> unread_indexes;  // by htxU; only the network's thread uses them
 
@@ -101,6 +107,7 @@ class DoctorSession final : public Session {
   std::map<Identity, MemberAccount> accounts_;  // that were used since the session began
   std::map<Identity, std::vector<Identity>> successors_;  // of the hospitals whose records came from another one
   SystemRandom random_;
+  Post post_;
   std::deque<SignedLicence> licences_;
   std::deque<roles::DoctorSelf> selves_;  // one for each licence
   std::atomic<const roles::DoctorSelf*> self_ = nullptr;  // the newest

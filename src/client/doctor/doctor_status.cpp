@@ -142,8 +142,8 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
 
 Result<Reported<DoctorRound>> sync(DoctorSession& session, const PageInput& input) {
   session.rights_asked = {};
-  session.silent_since.clear();
-  return sync_round(session, input.extent());
+  session.hospitals().silent().clear();
+  return sync_round(session, input.extent(), Polling::now);
 }
 
 }  // namespace
@@ -172,16 +172,21 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   return all;
 }
 
-Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent) {
+Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent, Polling polling) {
   TRY_VOID(read_overdue_indexes(session, extent));
   // Rights end at other hospitals even while the one that keeps the mail is down.
-  Result<std::size_t> collected = session.collect();
-  if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());
-  if (collected.value_or(0) > 0) session.rights_asked = {};
-  const std::vector<std::string> troubles = ask_for_news(session, collected.has_value(), extent);
-  TRY(const std::size_t letters, std::move(collected));
-  session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
-  const Result<void> delivered = deliver_waiting(session), posted = session.post();
+  const RecordsClient::Sparing sparing(session.hospitals());
+  const Identity& home = session.self().hospital();
+  auto collected = session.collect(polling);
+  if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), collected->host);
+  const std::size_t letters = collected ? collected->letters : 0;
+  if (letters > 0) session.rights_asked = {};
+  const std::vector<std::string> troubles = ask_for_news(session, collected && collected->host == home, extent);
+  DoctorSession::Posted outcome;
+  const Result<void> posted = session.post(&outcome);
+  if (!collected) return tl::unexpected(collected.error());
+  session.hospitals().bind_key(home, session.self().ppub, session.self().keys.signing, session.random());
+  const Result<void> delivered = deliver_waiting(session);
   TRY(const std::size_t notifications, check_notifications(session));
   roles::WriteSet view = session.step();
   const roles::agent::RightsOverview overview = roles::agent::overview_of(view, session.now());
@@ -190,7 +195,7 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::E
                               count_ended(view), session.self().licence.licence.expires, session.directory().names()->version(),
                               notifications, roles::agent::progress_of(view).version});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
-  report.troubles = troubles;
+  for (const auto& some : {collected->troubles, troubles, outcome.troubles}) std::ranges::copy(some, std::back_inserter(report.troubles));
   for (const Result<void>& one : {delivered, posted}) {
     if (!one) report.missing += (report.missing.empty() ? "" : "; ") + session.say(one.error());
   }

@@ -39,6 +39,7 @@ struct DoctorRound {
 // Reads the mail, and sends what waits: letters, and records that were signed. What cannot be sent keeps nothing else
 // from it, and is in the report's `missing`: the next round tries again.
 // Failure: the doctor's hospital, which keeps his mail, does not answer; the disk fails.
-[[nodiscard]] Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent = roles::agent::Extent::page);
+[[nodiscard]] Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent = roles::agent::Extent::page,
+                                                       Polling polling = Polling::when_due);
 
 }  // namespace caduceus

@@ -53,6 +53,7 @@ Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandO
   const auto handed = roles::hand_over(change, session.self(), opened, colleague, session.now(), session.random());
   if (!handed) return session.refused(session.say(Phrase::the_case, {one_line(input.of_case)}), handed.error());
   TRY_VOID(session.write(change));
+  session.hospitals().silent().forget(colleague.relay);
   TRY_VOID(session.post(nullptr, &colleague.relay));
   Reported report(handover_row(*handed));
   report.say(session.say(Phrase::handover_sent, {session.display_name(colleague.key.identity), to_text(opened.until())}));
@@ -66,7 +67,10 @@ Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandO
 }
 
 Result<std::vector<roles::HandedEmergency>> handovers_waiting(DoctorSession& session, bool is_offline) {
-  if (!is_offline) TRY_VOID(session.collect());
+  if (!is_offline) {
+    session.hospitals().silent().forget(session.self().hospital());
+    TRY_VOID(session.collect(Polling::never));
+  }
   TRY_VOID(check_may_read(session));
   roles::WriteSet view = session.step();
   return roles::sweep_handovers(view, session.now());

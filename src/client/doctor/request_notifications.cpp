@@ -1,7 +1,5 @@
 #include "client/doctor/request_notifications.h"
 
-#include <set>
-
 namespace caduceus {
 namespace {
 
@@ -28,7 +26,7 @@ Result<std::size_t> check_notifications(DoctorSession& session) {
   constexpr std::uint64_t longest_wait = 120'000;  // ms
   roles::WriteSet step = session.step();
   const Time now = session.now();
-  std::set<Identity> silent;
+  const RecordsClient::Sparing sparing(session.hospitals());
   std::size_t known = 0;
   for (auto& [letter, one] : all_announced(step)) {
     const auto asked = step.get(roles::doctor_questions, one.question);
@@ -37,8 +35,7 @@ Result<std::size_t> check_notifications(DoctorSession& session) {
       continue;
     }
     if (one.state == roles::NotificationState::waiting && one.next_check <= now && !step.get(roles::doctor_outbox, letter)) {
-      const auto state = silent.contains(one.host) ? std::nullopt : ask_notified(session.hospitals(), one.host, asked->patient);
-      if (!state) silent.insert(one.host);
+      const auto state = ask_notified(session.hospitals(), one.host, asked->patient);
       one.state = state.value_or(one.state);
       one.next_check = now + (state ? std::min(distance(asked->asked, now) / 4, longest_wait) : longest_wait);
       step.put(roles::announced_requests, letter, one);
@@ -51,7 +48,11 @@ Result<std::size_t> check_notifications(DoctorSession& session) {
 
 std::map<roles::QuestionId, roles::NotificationState> notifications_by_request(const roles::WriteSet& view) {
   std::map<roles::QuestionId, roles::NotificationState> states;
-  for (const auto& [letter, one] : all_announced(view)) states.insert_or_assign(one.question, one.state);
+  for (const auto& [letter, one] : all_announced(view)) {
+    // Only the patient's own host has the channels.
+    const roles::Posting posting = roles::agent_outbox.posting(view, letter);
+    states.insert_or_assign(one.question, posting.is_copied && !posting.delivered ? roles::NotificationState::failed : one.state);
+  }
   return states;
 }
 

@@ -132,7 +132,7 @@ void MedReader::leave() {
   for (Node& node : nodes_) {
     node.client.reset();
     if (node.is_silent) node.has_pages = false;  // it may come back as another release
-    node.is_silent = false;
+    if (std::exchange(node.is_silent, false)) silent_.add(node.where.identity, wall_clock());
   }
   client_.reset();  // another program of this folder may see a newer anchor meanwhile
   has_advanced_ = false;
@@ -194,7 +194,7 @@ Result<std::vector<med::ClientResponse>> MedReader::ask_all(Node& node, const st
 
 void MedReader::prefer(const std::optional<Identity>& hospital) {
   const auto found = std::ranges::find_if(nodes_, [&](const Node& node) { return node.where.identity == hospital; });
-  if (found != nodes_.end()) std::rotate(nodes_.begin(), found, found + 1);
+  if (found != nodes_.end() && !silent_.has(found->where.identity, wall_clock())) std::rotate(nodes_.begin(), found, found + 1);
 }
 
 Result<void> MedReader::ask_around(const Step& step) {

@@ -148,6 +148,7 @@ class MedReader {
   std::optional<med::AnchoredClient> client_;
   bool has_advanced_ = false;
   std::vector<Failure> lies_;
+  SilentHosts silent_;  // prefer() leaves these last
 };
 
 }  // namespace caduceus

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/door/x509.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -102,7 +103,19 @@ Result<void> NodeClient::exchange(const Frame& request, std::chrono::millisecond
   return failure("no node answered:\n  {0}", {*troubles});
 }
 
+Result<void> RecordsClient::check_not_spared(const Identity& hospital) const {
+  if (!is_sparing_ || !silent_.has(hospital, wall_clock())) return {};
+  return failure("{0}: {1}", {to_string(hospital), Failure("no answer in time")});
+}
+
+tl::unexpected<Failure> RecordsClient::unanswered(const Identity& hospital, Time began, const Failure& why) {
+  upgraded_.erase(hospital);
+  silent_.note_failure(hospital, began, wall_clock());
+  return failure("{0}: {1}", {to_string(hospital), why});
+}
+
 Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
+  TRY_VOID(check_not_spared(hospital));
   auto client = hospitals_.find(hospital);
   if (client == hospitals_.end()) {
     TRY(const std::string address, address_of_(hospital));
@@ -116,8 +129,9 @@ Result<unsigned> RecordsClient::protocol_of(const Identity& hospital) {
   if (const auto known = upgraded_.find(hospital); known != upgraded_.end()) return known->second;
   TRY(NodeClient* const client, client_of(hospital));
   // A hospital that is down costs one attempt to connect, and not three.
+  const Time began = wall_clock();
   const auto protocol = client->protocol();
-  if (!protocol) return failure("{0}: {1}", {to_string(hospital), protocol.error()});
+  if (!protocol) return unanswered(hospital, began, protocol.error());
   if (*protocol >= 3) return upgraded_[hospital] = *protocol;
   TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
   if (const auto* const stated = std::get_if<roles::ProtocolNumber>(&response)) return upgraded_[hospital] = stated->number;
@@ -180,7 +194,8 @@ std::optional<roles::BindKey> RecordsClient::key_binding(const Identity& hospita
   return roles::BindKey{{own_certificate(self_.key, ppub, member, {}, rng)}};
 }
 
-void RecordsClient::connect_for(std::span<Call> calls) {
+void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait) {
+  const Time began = wall_clock();
   std::vector<Identity> hospitals;
   std::vector<ClientOptions> servers;
   const auto fail = [&](const Identity& hospital, const Failure& why) {
@@ -197,11 +212,11 @@ void RecordsClient::connect_for(std::span<Call> calls) {
     hospitals.push_back(call.hospital);
     servers.push_back((*node)->options_for_first());
   }
-  std::vector<Result<Client>> clients = Client::connect_each(servers, connecting);
+  std::vector<Result<Client>> clients = Client::connect_each(servers, wait);
   for (std::size_t i = 0; i < clients.size(); ++i) {
     clients[i] = hospitals_.at(hospitals[i]).or_relocated(std::move(clients[i]));
     if (!clients[i]) {
-      fail(hospitals[i], Failure("{0}: {1}", {to_string(hospitals[i]), Failure("no node answered:\n  {0}", {clients[i].error()})}));
+      fail(hospitals[i], unanswered(hospitals[i], began, Failure("no node answered:\n  {0}", {clients[i].error()})).value());
       continue;
     }
     if (clients[i]->protocol() >= 3) upgraded_[hospitals[i]] = clients[i]->protocol();
@@ -211,12 +226,12 @@ void RecordsClient::connect_for(std::span<Call> calls) {
   for (const Call& call : calls) {
     if (call.is_done || hospitals_.at(call.hospital).client_) continue;
     if (const auto connected = hospitals_.at(call.hospital).connect_to_first(); !connected)
-      fail(call.hospital, Failure("{0}: {1}", {to_string(call.hospital), Failure("no node answered:\n  {0}", {connected.error()})}));
+      fail(call.hospital, unanswered(call.hospital, began, Failure("no node answered:\n  {0}", {connected.error()})).value());
   }
 }
 
-void RecordsClient::try_each(std::span<Call> calls) {
-  connect_for(calls);
+void RecordsClient::try_each(std::span<Call> calls, std::chrono::seconds wait) {
+  connect_for(calls, wait);
   // A request has its index in `calls` as its number. No other is under way on these connections.
   std::vector<Client*> clients(calls.size());
   std::vector<Client::Call> sent;
@@ -228,7 +243,7 @@ void RecordsClient::try_each(std::span<Call> calls) {
     clients[i] = &client;
     sent.push_back({&client, *frame_of(Channel::request, roles::NumberedRequest{i, call.request})});
   }
-  Client::call_each(sent, connecting);
+  Client::call_each(sent, wait);
   for (const Client::Call& one : sent) {
     if (one.answer.empty() || one.answer.front() != static_cast<Byte>(Channel::answer)) continue;
     auto answer = decode<roles::NumberedResponse>(ByteView(one.answer).subspan(1));
@@ -237,13 +252,18 @@ void RecordsClient::try_each(std::span<Call> calls) {
     if (clients[index] != one.client) continue;
     calls[index].response = std::move(answer->response);
     calls[index].is_done = true;
+    silent_.forget(calls[index].hospital);
   }
   for (std::size_t i = 0; i < calls.size(); ++i) {
     if (clients[i] != nullptr && !calls[i].is_done) hospitals_.at(calls[i].hospital).client_.reset();
   }
 }
 
-void RecordsClient::finish(Call& call) {
+void RecordsClient::finish(Call& call, Patience patience) {
+  if (patience == Patience::brief && !hospitals_.at(call.hospital).client_) {
+    call.response = unanswered(call.hospital, wall_clock(), Failure("no answer in time"));
+    return;
+  }
   if (!understands(call.hospital, call.request)) {
     if (const auto protocol = protocol_of(call.hospital); !protocol) {
       call.response = tl::unexpected(protocol.error());
@@ -254,8 +274,9 @@ void RecordsClient::finish(Call& call) {
   call.response = call.is_unsupported ? earlier_release(call.hospital) : exchange(call.hospital, call.request);
 }
 
-void RecordsClient::exchange_each(std::span<Call> calls) {
-  connect_for(calls);
+void RecordsClient::exchange_each(std::span<Call> calls, Patience patience) {
+  const std::chrono::seconds wait = patience == Patience::brief ? std::chrono::seconds(2) : connecting;
+  connect_for(calls, wait);
   std::set<Identity> unknown;
   std::vector<Call> probes;
   for (const Call& call : calls) {
@@ -264,14 +285,14 @@ void RecordsClient::exchange_each(std::span<Call> calls) {
     if (shown >= 3) upgraded_[call.hospital] = shown;
     if (shown < 3 && unknown.insert(call.hospital).second) probes.push_back({call.hospital, roles::protocol_probe()});
   }
-  try_each(probes);
+  try_each(probes, wait);
   for (const Call& one : probes) {
     if (const auto* const stated = one.answer<roles::ProtocolNumber>()) upgraded_[one.hospital] = stated->number;
   }
-  try_each(calls);
-  try_each(calls);  // servers end connections that are idle
+  try_each(calls, wait);
+  try_each(calls, wait);  // servers end connections that are idle
   for (Call& call : calls) {
-    if (!call.is_done) finish(call);  // a slow hospital, or one of an earlier release
+    if (!std::exchange(call.is_done, true)) finish(call, patience);  // a slow hospital, or one of an earlier release
     if (std::holds_alternative<roles::BindKey>(call.request) && call.answer<roles::Done>() != nullptr) bound_.insert(call.hospital);
   }
 }
@@ -283,7 +304,14 @@ Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, 
     if (!understands(hospital, request)) return earlier_release(hospital);
   }
   roles::NumberedRequest numbered{0, std::move(request)};
-  if (const auto protocol = client->protocol(); protocol && *protocol == 1) {
+  const Time began = wall_clock();
+  const auto may_try_again = [&] {
+    silent_.note_failure(hospital, began, wall_clock());
+    return check_not_spared(hospital).has_value();
+  };
+  const auto protocol = client->protocol();
+  if (!protocol && !may_try_again()) return unanswered(hospital, began, protocol.error());
+  if (protocol && *protocol == 1) {
     auto older = roles::for_protocol_1(std::move(numbered.request));
     if (!older)
       return failure("{0} runs release 0.1.0, which does not know this request: it has to be upgraded first", {to_string(hospital)});
@@ -291,11 +319,9 @@ Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, 
   }
   const std::chrono::seconds patience = patience_for(numbered.request);
   auto answer = client->ask<roles::NumberedResponse>(numbered, patience);
-  if (!answer) answer = client->ask<roles::NumberedResponse>(numbered, patience);
-  if (!answer) {
-    upgraded_.erase(hospital);
-    return failure("{0}: {1}", {to_string(hospital), answer.error()});
-  }
+  if (!answer && may_try_again()) answer = client->ask<roles::NumberedResponse>(numbered, patience);
+  if (!answer) return unanswered(hospital, began, answer.error());
+  silent_.forget(hospital);
   // The connection may be a new one, to a hospital that was upgraded meanwhile.
   if (const unsigned shown = client->protocol().value_or(0); shown >= 3 && is_reached(hospital)) upgraded_[hospital] = shown;
   return std::move(answer->response);

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <set>
+#include <utility>
 
 #include "client/network/network_file.h"
+#include "client/network/silent_hosts.h"
 #include "core/roles/record_request.h"
 #include "host/net/client.h"
 #include "host/net/tls_transport.h"
@@ -158,8 +160,25 @@ class RecordsClient {
     }
   };
   // Does exchange() with many hospitals, in as many round trips as with one. REQUIRES: the requests are answered quickly, and
-  // are safe to repeat.
-  void exchange_each(std::span<Call> calls);
+  // are safe to repeat. Calls that are done are left as they are. A brief exchange gives each step two seconds.
+  enum class Patience : std::uint8_t { full, brief };
+  void exchange_each(std::span<Call> calls, Patience patience = Patience::full);
+
+  // Every exchange updates this.
+  [[nodiscard]] SilentHosts& silent() { return silent_; }
+  // While one exists, requests to a silent hospital fail at once. It is for work that is repeated later, and never for an emergency.
+  class Sparing {
+   public:
+    explicit Sparing(RecordsClient& client) : client_(client), before_(std::exchange(client.is_sparing_, true)) {}
+    Sparing(const Sparing&) = delete;
+    Sparing& operator=(const Sparing&) = delete;
+    ~Sparing() { client_.is_sparing_ = before_; }
+
+   private:
+    RecordsClient& client_;
+    bool before_;
+  };
+  [[nodiscard]] Result<void> check_not_spared(const Identity& hospital) const;
 
   // Sends the protocol probe once. Returns nothing if the hospital runs an earlier release. Failure: no answer in time.
   [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);
@@ -184,16 +203,18 @@ class RecordsClient {
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
 
  private:
+  // Notes that an attempt has brought no answer, and returns the failure.
+  [[nodiscard]] tl::unexpected<Failure> unanswered(const Identity& hospital, Time began, const Failure& why);
   // Returns the hospital's records protocol, by the handshake or else by the probe.
   [[nodiscard]] Result<unsigned> protocol_of(const Identity& hospital);
   // Says whether the hospital is known to understand the request, if it is of protocol 3 or later.
   [[nodiscard]] bool understands(const Identity& hospital, const roles::RecordRequest& request) const;
   // Connects for the calls that are not done. Those whose hospital cannot be reached are done afterwards.
-  void connect_for(std::span<Call> calls);
+  void connect_for(std::span<Call> calls, std::chrono::seconds wait);
   // Sends those calls once that are not done, and that their hospitals are known to understand.
-  void try_each(std::span<Call> calls);
+  void try_each(std::span<Call> calls, std::chrono::seconds wait);
   // Makes the call by itself, if its hospital understands it.
-  void finish(Call& call);
+  void finish(Call& call, Patience patience);
 
   AddressOf address_of_;
   Relocate relocate_;
@@ -201,6 +222,8 @@ class RecordsClient {
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
   std::map<Identity, unsigned> upgraded_;  // the protocols of hospitals that are known to have 3 or a later one
   std::set<Identity> bound_;  // that know the member's key
+  SilentHosts silent_;
+  bool is_sparing_ = false;
 };
 
 }  // namespace caduceus

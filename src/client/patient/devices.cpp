@@ -90,6 +90,7 @@ Result<void> replicate(Wallet& wallet, std::vector<std::string>& troubles) {
 }
 
 void share_changes(Wallet& wallet) {
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   std::vector<std::string> ignored;
   if (!next_replica_request(wallet).changes.items.empty()) static_cast<void>(replicate(wallet, ignored));
 }

@@ -222,6 +222,7 @@ Result<void> check_may_grant(const Wallet& wallet) {
 Result<Reported<GivenConsent>> run_grant(Wallet& wallet, const GrantInput& input) {
   if ((input.question + input.doctor + input.team).empty() && input.card.empty()) return wallet.fail(Phrase::grant_to_whom);
   TRY_VOID(check_may_grant(wallet));
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   Reported<GivenConsent> report;
   TRY(const pat::ConsentChoice choice, decide_grant(wallet, input, report.troubles));
   if (!input.is_sure && input.team.empty() && is_dismissed(wallet, choice.reader, report.troubles).value_or(false))
@@ -269,6 +270,7 @@ Result<void> decide_extension(Wallet& wallet, const ExtendInput& input, std::spa
 
 Result<Reported<ExtendedConsent>> run_extend(Wallet& wallet, const ExtendInput& input) {
   TRY_VOID(check_may_grant(wallet));
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   Reported<ExtendedConsent> report;
   // Another device may have revoked the consent.
   if (const auto current = replicate(wallet, report.troubles); !current) report.troubles.push_back(wallet.say(current.error()));

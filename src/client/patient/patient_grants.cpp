@@ -4,7 +4,6 @@
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
 #include "client/patient/consent_upkeep.h"
-#include "client/patient/devices.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -127,19 +126,22 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const GrantNumber& input
   TRY_VOID(wallet.commit(step));
 
   Reported<RevokedConsent> report(RevokedConsent{true, to_hex(named.policy.id), {}});
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   std::set<Identity> silent;
   std::set<std::string> hospitals;
   for (const pat::HeldGrant& one : all) {
     report.output.grants.push_back(to_hex(one.policy.id));
     hospitals.insert(wallet.display_name(one.policy.hospital));
     if (silent.contains(one.policy.hospital)) continue;
+    wallet.hospitals().silent().forget(one.policy.hospital);
     if (const auto sent = send_revocation(wallet, one.policy.id, *one.revocation); !sent) {
       silent.insert(one.policy.hospital);
       report.troubles.push_back(wallet.say(sent.error()));
     }
   }
-  if (silent.empty() && named.policy.doctor == care_team()) deliver_team_grants(wallet, report.troubles);
-  share_changes(wallet);
+  if (named.policy.doctor == care_team()) deliver_team_grants(wallet, report.troubles);
+  std::vector<std::string> unsent;  // The hospitals decide, and the next sync reports these.
+  send_letters(wallet, unsent);
   if (!silent.empty()) return failure(wallet.say(Phrase::revocation_waits) + ": " + clinical::joined(report.troubles, "; "));
   report.say(wallet.say(Phrase::you_revoked, {doctor_in_words(wallet, pat::view_of(wallet.step(), named).reader()),
                                               clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));

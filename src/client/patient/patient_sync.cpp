@@ -1,8 +1,6 @@
 // caduceus patient sync: her mail, and what she asked for and did not get yet.
 #include "client/patient/patient_sync.h"
 
-#include <set>
-
 #include "client/patient/access_logs.h"
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/devices.h"
@@ -77,8 +75,8 @@ void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outco
 
 // Another device may have read the messages before these, so its changes come first. It will not see these, so their
 // effects are in the replica before they are discarded.
-Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const NumberedEnvelope> envelopes, Synced& synced) {
-  TRY_VOID(replicate(wallet, synced.troubles));
+Result<void> take_mail(Wallet& wallet, std::span<const NumberedEnvelope> envelopes, bool will_discard, Synced& synced) {
+  if (will_discard) TRY_VOID(replicate(wallet, synced.troubles));
   if (envelopes.empty()) return {};
   TRY_VOID(take_letters(wallet, envelopes, synced));
   synced.letters += envelopes.size();
@@ -86,9 +84,7 @@ Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const Num
   pat::note_mail_taken(step);
   pat::compare_after_much_mail(step);
   TRY_VOID(wallet.commit(step));
-  TRY_VOID(replicate(wallet, synced.troubles));
-  TRY_VOID(wallet.hospitals().ask<Done>(host, Discard{envelopes.back().number}));
-  return {};
+  return will_discard ? replicate(wallet, synced.troubles) : Result<void>();
 }
 
 // Mail comes oldest first, with a signature for each record. The comparison with each hospital reports what fails here.
@@ -101,30 +97,38 @@ void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   }
 }
 
-Result<void> read_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
+Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synced) {
   TRY(const Card card, wallet.card());
-  std::uint64_t after = 0;
-  for (std::size_t page = 0; page < std::min<std::uint64_t>(pages, Mailbox::most_pages); ++page) {
-    TRY(const auto answer, wallet.hospitals().try_ask<MailList>(card.relay, Collect{after}));
-    if (const auto* const refusal = std::get_if<Refusal>(&answer)) {
-      const auto why = RecordsClient::unexpected(card.relay, *refusal);
-      if (refusal->reason.value != name(Reject::hospital_busy)) return why;
-      // A message that the host cannot read at present holds up nothing else.
-      synced.troubles.push_back(wallet.say(Phrase::mail_not_fetched, {wallet.say(why.value())}));
-      return replicate(wallet, synced.troubles);
-    }
-    const auto& mail = std::get<MailList>(answer);
-    if (page == 0 && (!mail.is_all || mail.envelopes.items.size() > least_mailed_records)) load_ahead_of_mail(wallet, pages, synced);
-    TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
-    if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
-    if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
-    if (mail.is_all || mail.envelopes.items.empty()) {
-      wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-      return wallet.note_mail_read();
-    }
+  const std::uint64_t pages = options.pages.value_or(UINT64_MAX);
+  const auto take = [&](const MailList& page, bool will_discard) -> Result<void> {
+    const bool is_much = !page.is_all || page.envelopes.items.size() > least_mailed_records;
+    if (synced.letters == 0 && is_much) load_ahead_of_mail(wallet, pages, synced);
+    TRY_VOID(take_mail(wallet, page.envelopes.items, will_discard, synced));
+    if (!page.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
+    return {};
+  };
+  TRY(const CollectedMail mail, wallet.post().collect(card.relay, take, options.asks_all ? Polling::now : Polling::when_due, pages));
+  synced.has_more_mail = mail.has_more;
+  synced.lacks_mail = mail.has_loss || mail.host != card.relay;
+  if (mail.has_loss) {
+    WriteSet step = wallet.step();
+    for (const Identity& hospital : pat::visited(step)) pat::compare_soon(step, hospital);
+    TRY_VOID(wallet.commit(step));
   }
-  synced.has_more_mail = true;
-  return {};
+  if (mail.host != card.relay) {
+    if (synced.letters > 0) fetch_names_from_fallback(wallet, mail.host);
+    synced.troubles.insert(synced.troubles.begin(),
+                           wallet.say(Phrase::mail_by_fallback, {wallet.display_name(card.relay), wallet.display_name(mail.host)}));
+    return {};
+  }
+  if (mail.outage) {
+    // A message that the host cannot read at present holds up nothing else.
+    synced.troubles.push_back(wallet.say(Phrase::mail_not_fetched, {wallet.say(*mail.outage)}));
+    return replicate(wallet, synced.troubles);
+  }
+  if (mail.has_more) return {};
+  wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
+  return wallet.note_mail_read();
 }
 
 // A grant that expired long ago has ended by any hospital's clock.
@@ -191,20 +195,15 @@ void look_after_disputes(Wallet& wallet, bool is_thorough, std::vector<std::stri
 }  // namespace
 
 void send_letters(Wallet& wallet, std::vector<std::string>& troubles) {
-  std::set<Identity> silent;  // a relay that did not take one letter is not waited for again
-  for (auto& [number, letter] : pat::letters_to_send(wallet.step())) {
-    if (silent.contains(letter.relay)) continue;
-    const auto done = wallet.hospitals().ask<Done>(letter.relay, Deposit{std::move(letter.envelope)});
-    if (!done) {
-      troubles.push_back(wallet.say(done.error()));
-      silent.insert(letter.relay);
-      continue;
-    }
-    WriteSet step = wallet.step();
-    pat::letter_sent(step, number);
-    note(wallet, troubles, wallet.commit(step));
+  const auto posted = wallet.post().send();
+  if (!posted) return troubles.push_back(wallet.say(posted.error()));
+  for (const auto& [host, why] : posted->failures) troubles.push_back(wallet.say(why));
+  for (const auto& [doctor, host] : posted->diverted) {
+    // Only agents that take catalogue grants poll fallbacks.
+    if (!pat::has_catalogue(wallet.step(), doctor))
+      troubles.push_back(wallet.say(Phrase::mail_awaits_host, {wallet.display_name(doctor), wallet.display_name(host)}));
   }
-  if (silent.empty()) share_changes(wallet);
+  share_changes(wallet);
 }
 
 Result<void> send_revocation(Wallet& wallet, const pat::PolicyId& id, const RevokeGrant& revocation) {
@@ -239,6 +238,7 @@ Result<void> take_letters(Wallet& wallet, std::span<const NumberedEnvelope> enve
 }
 
 Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   Synced synced;
   TRY_VOID(note_device(wallet));
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
@@ -250,13 +250,13 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
     return synced;
   }
   // Records come from the other hospitals even while the one that keeps the mail is down.
-  const auto mail = read_mail(wallet, options.pages.value_or(UINT64_MAX), synced);
+  const auto mail = read_mail(wallet, options, synced);
   compare_with_hospitals(wallet, options, synced);
   refresh_own_entries(wallet, options.asks_all, mail);
   if (mail) refresh_earlier_logs(wallet, options.asks_all);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
-  if (mail) send_revocations(wallet, synced.troubles);
+  send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
   TRY_VOID(mail);
@@ -370,6 +370,7 @@ struct PatientSyncInput {
 };
 
 Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   const TableFolder::Work before = wallet.work();
   TRY_VOID(note_device(wallet, input.device));
   TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));

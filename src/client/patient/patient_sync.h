@@ -25,7 +25,7 @@ struct Visited {
 // visit the backup is written again. Errors: a hospital that does not answer, or refuses.
 [[nodiscard]] Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital);
 
-// Sends the letters in the outbox to their readers' relays. A letter that does not arrive stays there, and is a
+// Sends the letters in the outbox to their readers' relays. A letter that its reader cannot collect yet is a
 // trouble. Then the other devices learn of what has changed.
 void send_letters(Wallet& wallet, std::vector<std::string>& troubles);
 // Sends a revocation to its hospital, which has it on disk when this returns.
@@ -46,6 +46,7 @@ struct Synced {
   std::size_t derived_again = 0;  // older records
   std::size_t questions = 0;  // open ones, in all
   bool has_more_mail = false;  // a round with a bound on pages has left some
+  bool lacks_mail = false;  // the mailbox host is unavailable, or has lost messages
   bool is_first_page = false;  // a new device has stopped after it, to show it
   std::vector<std::string> troubles;  // what is to be tried again
 };
@@ -57,7 +58,7 @@ struct SyncOptions {
   bool asks_all = false;  // every hospital is asked for what the mail lacked, whether its turn has come or not
   std::optional<std::uint64_t> pages{};  // of records from each hospital; a new device stops after its first
 };
-// Fetches and sends all that waits. Errors: her own mail cannot be had.
+// Fetches and sends all that waits. Errors: the mailbox host refuses, or neither it nor a fallback answers.
 [[nodiscard]] Result<Synced> sync(Wallet& wallet, const SyncOptions& options = {});
 // Does a whole round, as caduceus patient sync: sync(), and then her emergency index is brought up to date, as far as
 // the chain lets it without waiting. "letters" of the report counts what was read: with 0 and no troubles, there is no

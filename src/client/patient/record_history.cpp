@@ -115,6 +115,16 @@ void fetch_accesses(Wallet& wallet, Synced& synced) {
   synced.accesses += std::max(before, count()) - before;
 }
 
+// Hospitals send no copies to a fallback, which would learn from them where the patient is treated.
+bool is_comparison_due(const roles::WriteSet& step, const Identity& hospital, const Synced& synced, Time now) {
+  constexpr std::uint64_t minute = 60'000;
+  return pat::is_catch_up_due(step, hospital, now) || (synced.lacks_mail && distance(pat::cursor_at(step, hospital).asked, now) >= minute);
+}
+
+bool lacks_log_entries(const roles::WriteSet& step, const Synced& synced) {
+  return synced.lacks_mail || pat::lacks_log_entries_of_other_device(step);
+}
+
 bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
   constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
   return cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
@@ -126,7 +136,7 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
   bool has_asked = false, lacks_accesses = false;
   for (const Identity& hospital : pat::visited(wallet.step())) {
     const Time now = wall_clock();
-    if (!options.asks_all && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
+    if (!options.asks_all && !is_comparison_due(wallet.step(), hospital, synced, now)) continue;
     auto is_known = wallet.hospitals().has_protocol_3(hospital);
     if (pauses_loading(wallet, hospital, options.pages, is_known, synced)) continue;
     const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
@@ -148,7 +158,7 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
   if (has_asked || synced.reports > 0) {
     lacks_accesses = lacks_accesses || !std::ranges::all_of(pat::unlogged_reports(wallet.step()), &pat::ReportedAccess::is_compared);
   }
-  if (lacks_accesses || (has_asked && pat::lacks_log_entries_of_other_device(wallet.step()))) fetch_accesses(wallet, synced);
+  if (lacks_accesses || (has_asked && lacks_log_entries(wallet.step(), synced))) fetch_accesses(wallet, synced);
 }
 
 // Each waits for the hospital's journal, so several are under way together.

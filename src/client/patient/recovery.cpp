@@ -61,8 +61,12 @@ Result<SealedBackup> make_backup(Wallet& wallet, const BackupKeys& keys, std::ui
 }
 
 Result<roles::BackupAnswer> ask(Wallet& wallet, const Identity& hospital, const roles::BackupRequest& request) {
+  TRY_VOID(wallet.hospitals().check_not_spared(hospital));
   TRY(const std::string address, wallet.chains().network().records_of(hospital));
-  return ask_about_backup(address, Subject(hospital), trust_in(wallet.genesis().authority), request);
+  const Time began = wall_clock();
+  auto answer = ask_about_backup(address, Subject(hospital), trust_in(wallet.genesis().authority), request);
+  if (!answer) wallet.hospitals().silent().note_failure(hospital, began, wall_clock());
+  return answer;
 }
 
 // Hands a backup to a hospital. Returns its refusal, if it refuses. Errors: it does not answer.

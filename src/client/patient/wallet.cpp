@@ -69,7 +69,14 @@ Wallet::Wallet(std::filesystem::path folder, SecretBytes passphrase, Language la
       net_(chains_.genesis().network()),
       self_{chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing},
       hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials(),
-                 chains_.addresses().records_relocator()) {}
+                 chains_.addresses().records_relocator()),
+      post_({.chains = chains_,
+             .hospitals = hospitals_,
+             .random = random_,
+             .outbox = pat::wallet_outbox,
+             .step = [this] { return step(); },
+             .commit = [this](const roles::WriteSet& change) { return commit(change); },
+             .shares_mailbox = true}) {}
 
 Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder, SecretBytes passphrase, Language language) {
   TRY(ChainReader chains, ChainReader::open(folder, passphrase));

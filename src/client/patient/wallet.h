@@ -17,6 +17,7 @@
 #include "client/directory/directory_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
+#include "client/network/post.h"
 #include "client/operation/operation.h"
 #include "client/patient/round_memory.h"
 #include "core/crypto/key_agreement.h"
@@ -57,6 +58,7 @@ class Wallet final : public Session {
   [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] const MedReader& med() const { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
+  [[nodiscard]] Post& post() { return post_; }
   [[nodiscard]] DirectoryCache& directory() { return directory_; }  // whole directories, which only `patient directory` fetches
   [[nodiscard]] std::string display_name(const Identity& who) const override;  // from wallet_names.h
   [[nodiscard]] Rng& rng() { return random_; }
@@ -112,6 +114,7 @@ class Wallet final : public Session {
   NetworkId net_;
   roles::patient::PatientSelf self_;
   RecordsClient hospitals_;
+  Post post_;
   std::optional<PatientAccount> account_;
   std::unique_ptr<TableFolder> tables_;
   bool has_synced_ = false;

@@ -176,6 +176,10 @@ void refresh_names(Wallet& wallet, bool has_news) {
   if (!reachable.contains(*host)) known.names_at = 0;
 }
 
+void fetch_names_from_fallback(Wallet& wallet, const Identity& fallback) {
+  static_cast<void>(fetch_names(wallet, fallback, true, names_to_ask(wallet.step(), fallback, {fallback}, wall_clock()).at(fallback)));
+}
+
 KnownNames held_names(const roles::WriteSet& step) {
   KnownNames::All all;
   step.for_each_under(held_hospital_names, {}, [&](const Identity& hospital, const roles::DirectoryHead& head) {

@@ -25,6 +25,8 @@ void keep_doctor_name(roles::WriteSet& step, const Identity& doctor, const HeldD
 // Fetches the names that are missing or have changed, from hospitals that have answered lately. Without news it asks at most
 // every ten seconds. What fails is done the next time.
 void refresh_names(Wallet& wallet, bool has_news);
+// Asks a fallback for the names of doctors who have just written through it.
+void fetch_names_from_fallback(Wallet& wallet, const Identity& fallback);
 
 // Returns the held names, as directories that list no other doctors.
 [[nodiscard]] KnownNames held_names(const roles::WriteSet& step);

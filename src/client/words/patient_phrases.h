@@ -74,6 +74,9 @@
   X(as_of, "as of {0}")                                                                                                                                                           \
   X(never_fetched, "nothing was fetched yet: run this again without --offline")                                                                                                   \
   X(mail_not_fetched, "your messages could not be fetched, so this may be out of date: {0}")                                                                                      \
+  X(mail_by_fallback, "{0} is unavailable. Until it is back, your new messages come through {1}.")                                                                                \
+  X(mail_diverted, "{0} is unavailable, so messages for its mailboxes were left with another hospital. Ask the recipients to open their apps. Older apps get the messages only when it is back.") \
+  X(mail_awaits_host, "{0} cannot get your message while {1} is unavailable. Open this app again later to send it.")                                                              \
   X(letter_dropped, "a message was dropped: {0}")                                                                                                                                 \
   X(choice_not_changed, "nothing was changed")                                                                                                                                    \
   X(own_records_loading, "Records still to be loaded: {0}.")                                                                                                                      \

@@ -1,12 +1,12 @@
 caduceus_library(roles
-  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h own_pages.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
+  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h own_pages.h letter.h logged_entry.h long_value.h mailbox.h outbox.h newcomer.h
           notification_request.h
           author_request.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h lost_period.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h representation.h staff_actor.h staff_activity.h
-  SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
+  SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp outbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
           record_origin.cpp
@@ -82,7 +82,7 @@ caduceus_library(patient_roles
   USES roles)
 
 caduceus_test(roles
-  SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
+  SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp outbox_test.cpp doctor/repeated_letters_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
           endpoints_test.cpp
           hospital/hospital_directories_test.cpp hospital/hospital_desk_codes_test.cpp hospital/hospital_succession_test.cpp patient/patient_succession_test.cpp

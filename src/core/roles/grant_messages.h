@@ -118,8 +118,9 @@ struct TeamGrants {
   std::optional<Card> card{};  // if the patient has a team grant here
   List<SealedTo, most_team_grants> grants{};
   bool is_all = true;
+  Tail<PolicyHashes> revoked{};  // among those that the reader knows
 
-  static auto fields(auto& self, auto visit) { return visit(self.card, self.grants, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.grants, self.is_all, self.revoked); }
 };
 // From a member of the hospital's staff: one patient's grants that are not among `known`.
 struct AskTeamGrants {

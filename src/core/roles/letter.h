@@ -4,7 +4,7 @@
 //
 //   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport, TakesCatalogueGrants
 //   doctor → doctor     Referral, ReferralTaken (§6)               SealedHandover (§17)
-//   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, SealedCatalogueGrant, GrantDenied
+//   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, SealedCatalogueGrant, GrantDenied, GrantEnded
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply     ErrorReport
 //   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read     CatalogueChanged (§17)
 #pragma once
@@ -215,11 +215,17 @@ struct SealedHandover {
   static auto fields(auto& self, auto visit) { return visit(self.sealed); }
 };
 
+// Tells a doctor of a revocation, which the storing hospital may be unable to do.
+struct GrantEnded {
+  ByteArray<16> grant{};
+  static auto fields(auto& self, auto visit) { return visit(self.grant); }
+};
+
 struct LetterContentKinds {
   using Variant =
       std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
                    DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken,
-                   ErrorReport, SealedCatalogueGrant, TakesCatalogueGrants, CatalogueChanged, SealedHandover>;
+                   ErrorReport, SealedCatalogueGrant, TakesCatalogueGrants, CatalogueChanged, SealedHandover, GrantEnded>;
 };
 using LetterContent = LargeVariant<LetterContentKinds>;
 

@@ -146,6 +146,17 @@ TEST_F(RecordCataloguesTest, AGrantCannotBeWidenedOrUsedTooOften) {
   EXPECT_EQ(list(guest(), query), "");
 }
 
+TEST_F(RecordCataloguesTest, ATeamsHospitalNamesTheGrantsThatThePatientHasRevoked) {
+  const Identity& team = hospital().identity();
+  const roles::CatalogueGrantContent content{{}, {}, {{team}}, give(clinical::all_topics, team)};
+  const roles::PolicyHashes held = answer_to(patient(), roles::KeepTeamGrant{seal_team_grant(storing(), content, world().rng)});
+  roles::AskTeamGrants wanted{licence_of(doctor()), patient(), held};
+  wanted.known.items.push_back({7});
+  EXPECT_FALSE(answer_to(doctor().identity(), wanted).revoked.value) << "a grant that it lacks may only be lost";
+  EXPECT_TRUE(answer_to(patient(), roles::KeepTeamGrant{{}, wanted.known}).items.empty());
+  EXPECT_EQ(answer_to(doctor().identity(), wanted).revoked.value.value().items, held.items);
+}
+
 TEST_F(RecordCataloguesTest, ATeamsGrantServesOnlyItsPresentStaff) {
   const Identity &team = hospital().identity(), &member = doctor().identity();
   const roles::CatalogueGrantContent content{{}, {}, {{team}}, give(clinical::all_topics, team)};

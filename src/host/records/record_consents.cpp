@@ -7,6 +7,7 @@
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/staff_log.h"
 #include "core/roles/hospital/team_grants.h"
@@ -120,6 +121,9 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskTeam
     found = roles::team_grants_for(step, ask, view.now);
     found.card = link->card;
   }
+  roles::PolicyHashes revoked = ask.known;
+  std::erase_if(revoked.items, [&](const Bytes32& policy) { return !roles::is_revoked(step, {ask.patient, policy}); });
+  if (!revoked.items.empty()) found.revoked.value = std::move(revoked);
   answer(call, step, [this, ask, view, reader, all = std::move(found)](Rng& random) mutable -> Checked<Bytes> {
     TRY_VOID(check_standing(context_.ppub(), ask.licence, view.now, view));
     for (SealedTo& sealed : all.grants.items) {

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/patient_file.h"
@@ -131,7 +132,7 @@ void RecordLetters::sweep() {
 bool RecordLetters::keeps_mail_of(const Identity& owner) {
   if (owner.role == Role::patient) return true;  // Only a patient's card says where her mail is kept.
   const auto account = context_.chains().sup().account(owner);
-  return owner.role == Role::doctor && account && account->hospital == context_.self();
+  return owner.role == Role::doctor && account && (account->hospital == context_.self() || may_notify(owner));
 }
 
 bool RecordLetters::may_notify(const Identity& depositor) {
@@ -184,6 +185,10 @@ void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
     context_.answer(call, list);
   };
   context_.long_values().read({std::move(blobs), std::move(give)});
+}
+
+void RecordLetters::on(RecordCall call, const roles::AskLostPeriods& /*ask*/) {
+  context_.answer(call, roles::EncodedAnswer{{encode(roles::lost_periods_of(context_.step()))}});
 }
 
 void RecordLetters::on(RecordCall call, const roles::Discard& discard) {

@@ -20,6 +20,7 @@ class RecordLetters {
   void on(RecordCall call, roles::Deposit deposit);
   void on(RecordCall call, const roles::Collect& collect);
   void on(RecordCall call, const roles::Discard& discard);
+  void on(RecordCall call, const roles::AskLostPeriods& ask);
   void on(RecordCall call, const roles::TellAgain& ask);
   void on(RecordCall call, const roles::AskLetters& ask);
 

@@ -22,7 +22,7 @@ constexpr bool is_sent_by(Sender sender) {
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
                                 AskRenewals, AskNotified, SignAgain, AskCatalogue, AskAuthored>) {
     return sender == doctor;
-  } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey, AskConsent>) {
+  } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey, AskConsent, AskLostPeriods>) {
     return sender == patient || sender == doctor;
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;

@@ -285,6 +285,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](roles::Deposit& one) { letters_.on(std::move(call), std::move(one)); },
                  [&](const roles::Collect& one) { letters_.on(std::move(call), one); },
                  [&](const roles::Discard& one) { letters_.on(std::move(call), one); },
+                 [&](const roles::AskLostPeriods& one) { letters_.on(std::move(call), one); },
                  [&](const roles::TellAgain& one) { letters_.on(std::move(call), one); },
                  [&](const roles::ManageChannels& one) { notifications_.on(call, one); },
                  [&](const roles::AskNotified& one) { notifications_.on(call, one); },

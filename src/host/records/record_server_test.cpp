@@ -341,7 +341,7 @@ TEST_F(record_server, who_asks_again_and_again_is_told_once) {
             3);
 }
 
-TEST_F(record_server, mail_is_kept_for_patients_and_its_own_doctors) {
+TEST_F(record_server, mail_is_kept_for_patients_and_registered_doctors) {
   const auto letter_to = [&](const SupWorld::Member& to) {
     const roles::Party party{to.keys.signing.verification_key(), to.sealing.public_key, to.hospital};
     return roles::Deposit{
@@ -349,7 +349,11 @@ TEST_F(record_server, mail_is_kept_for_patients_and_its_own_doctors) {
   };
   get<roles::Done>(guest().identity(), letter_to(doctor()));
   get<roles::Done>(guest().identity(), letter_to(patient_->member));
-  EXPECT_EQ(refusal(doctor().identity(), letter_to(guest())), name_of(Reject::account_hospital));
+  roles::Deposit copy = letter_to(guest());
+  get<roles::Done>(doctor().identity(), copy);
+  EXPECT_EQ(get<roles::MailList>(guest().identity(), roles::Collect{}).envelopes.items.size(), 1U);
+  copy.envelope.to.name.value = "dr-nobody";
+  EXPECT_EQ(refusal(doctor().identity(), copy), name_of(Reject::account_hospital));
   const auto mail = get<roles::MailList>(doctor().identity(), roles::Collect{});
   ASSERT_EQ(mail.envelopes.items.size(), 1U);
   EXPECT_TRUE(mail.is_all);

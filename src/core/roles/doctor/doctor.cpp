@@ -17,14 +17,7 @@ std::uint64_t send_letter(WriteSet& step, const DoctorSelf& self, const Party& t
   return number;
 }
 
-std::vector<std::pair<std::uint64_t, DoctorLetter>> doctor_letters(const WriteSet& step) {
-  std::vector<std::pair<std::uint64_t, DoctorLetter>> all;
-  step.for_each_under(doctor_outbox, {}, [&](std::uint64_t number, DoctorLetter letter) {
-    all.emplace_back(number, std::move(letter));
-    return true;
-  });
-  return all;
-}
+std::vector<std::pair<std::uint64_t, OutgoingLetter>> doctor_letters(const WriteSet& step) { return agent_outbox.all_waiting(step); }
 
 bool is_passing(const Refusal& refusal) {
   return refusal.reason.value == name(Reject::hospital_busy) || refusal.reason.value == name(Reject::sup_behind);

@@ -16,6 +16,7 @@
 #include "core/crypto/registration.h"
 #include "core/roles/doctor/doctor_tables.h"
 #include "core/roles/letter.h"
+#include "core/roles/outbox.h"
 
 namespace caduceus::roles {
 
@@ -31,17 +32,12 @@ struct DoctorSelf {
   [[nodiscard]] const Identity& hospital() const { return licence.licence.hospital; }
 };
 
-// A letter that waits until its reader's relay has it. The same bytes are sent until then.
-struct DoctorLetter {
-  Identity relay;
-  Envelope envelope;
-
-  static auto fields(auto& self, auto visit) { return visit(self.relay, self.envelope); }
-};
-
 // Tables 40 to 42. Numbers of letters ascend, and none is used again. The card of each patient whom the doctor met is kept: her L is pinned.
-inline constexpr Table<std::uint64_t, DoctorLetter> doctor_outbox{doctor_table::doctor_outbox};
+inline constexpr Table<std::uint64_t, OutgoingLetter> doctor_outbox{doctor_table::doctor_outbox};
 inline constexpr Table<Byte, std::uint64_t> doctor_outbox_next{doctor_table::doctor_outbox_next};  // one, under 0
+inline constexpr Outbox agent_outbox{doctor_outbox, Table<std::uint64_t, OutgoingLetter>{doctor_table::kept_letters},
+                                     Table<std::uint64_t, Posting>{doctor_table::postings},
+                                     Table<Identity, MailHost>{doctor_table::mail_hosts}};
 inline constexpr Table<Identity, Card> doctor_patients{doctor_table::doctor_patients};
 // Table 57 has accounts of hospitals as SUP proved them: keys, and the hospital itself.
 inline constexpr Table<Identity, Party> proven_accounts{doctor_table::proven_accounts};
@@ -52,7 +48,7 @@ inline constexpr Table<Identity, Party> proven_accounts{doctor_table::proven_acc
 
 // Returns its number in the outbox.
 std::uint64_t send_letter(WriteSet& step, const DoctorSelf& self, const Party& to, LetterContent content, Time now, Rng& rng);
-[[nodiscard]] std::vector<std::pair<std::uint64_t, DoctorLetter>> doctor_letters(const WriteSet& step);
+[[nodiscard]] std::vector<std::pair<std::uint64_t, OutgoingLetter>> doctor_letters(const WriteSet& step);
 
 // Says whether the hospital takes the same request in a while: it had no time, or heard nothing of SUP.
 [[nodiscard]] bool is_passing(const Refusal& refusal);

@@ -65,6 +65,10 @@ struct Reading {
     return answer(denied.question, AnswerState::denied, denied.words) ? Checked<Received>(Received::denial)
                                                                       : reject(Reject::request_unknown);
   }
+  Checked<Received> operator()(const GrantEnded& ended) const {
+    take_revocation(step, patient(), ended.grant);
+    return Received::status;
+  }
   template <class T>
   Checked<Received> operator()(const T& /*nobody writes such to a doctor*/) const {
     return reject(Reject::letter_kind);
@@ -74,6 +78,7 @@ struct Reading {
   [[nodiscard]] bool answer(const QuestionId& id, AnswerState state, Text<0, 1024> words) const {
     auto asked = step.get(doctor_questions, id);
     if (!asked || asked->patient != patient()) return false;
+    if (asked->state == AnswerState::granted) return true;  // Another device's denial may come later, or again.
     asked->state = state;
     asked->words = std::move(words);
     step.put(doctor_questions, id, *asked);
@@ -181,7 +186,23 @@ Checked<Received> keep_grant(WriteSet& step, GrantContent content, Time now) {
   index_row(step, doctor_grants, policy.id, policy.patient);
   step.put(doctor_grants, policy.id, grant);
   agent::add_grant(step, grant);
+  if (has_stated_revocation(step, policy.patient, policy.id)) agent::end_right(step, agent::key_of(policy));
   return Received::grant;
+}
+
+bool has_stated_revocation(const WriteSet& view, const Identity& patient, const GrantId& id) {
+  const auto known = view.get(stated_revocations, patient);
+  return known && std::ranges::count(known->items, id) > 0;
+}
+
+void take_revocation(WriteSet& step, const Identity& patient, const GrantId& id) {
+  if (has_stated_revocation(step, patient, id)) return;
+  StatedRevocations known = step.get(stated_revocations, patient).value_or(StatedRevocations{});
+  if (known.items.size() == most_stated_revocations) known.items.erase(known.items.begin());
+  known.items.push_back(id);
+  step.put(stated_revocations, patient, known);
+  const auto grant = step.get(grant_outlines, id);
+  if (grant && grant->policy.patient == patient) note_refusal(step, id, Refusal::of(Reject::grant_revoked));
 }
 
 std::vector<ReceivedGrant> received_grants(const WriteSet& step) {

@@ -118,6 +118,10 @@ inline constexpr Table<GrantId, GrantHistory> doctor_grant_histories{doctor_tabl
 inline constexpr Table<std::pair<Time, GrantId>, Byte> fetch_deadlines{doctor_table::fetch_deadlines};
 // When the relay was last asked for letters; one, under 0.
 inline constexpr Table<Byte, Time> doctor_mail_read{doctor_table::doctor_mail_read};
+// Each patient's newest revocations that did not come from the storing hospital. One may overtake its grant.
+constexpr std::size_t most_stated_revocations = 256;
+using StatedRevocations = List<GrantId, most_stated_revocations>;
+inline constexpr Table<Identity, StatedRevocations> stated_revocations{doctor_table::stated_revocations};
 
 // An open request whose deposit asks the patient's mailbox host for a notification.
 struct AnnouncedRequest {
@@ -151,6 +155,9 @@ enum class Received : std::uint8_t { agreement, grant, denial, repeat, status, r
 
 // Keeps an opened grant, and adds its right. Errors: grant_factors; request_unknown if another policy has its id.
 [[nodiscard]] Checked<Received> keep_grant(WriteSet& step, GrantContent content, Time now);
+// Ends a grant of this patient, now or when it arrives.
+void take_revocation(WriteSet& step, const Identity& patient, const GrantId& id);
+[[nodiscard]] bool has_stated_revocation(const WriteSet& view, const Identity& patient, const GrantId& id);
 [[nodiscard]] std::vector<ReceivedGrant> received_grants(const WriteSet& step);
 // Returns the ids that begin with these bytes, and decodes no grant.
 [[nodiscard]] std::vector<GrantId> grant_ids_under(const WriteSet& step, ByteView prefix);

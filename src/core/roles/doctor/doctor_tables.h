@@ -32,6 +32,7 @@
   X(227, former_records, backed_up)                                                     \
   X(230, patient_labels, backed_up)                                                     \
   X(239, catalogue_grants, backed_up)                                                   \
+  X(183, stated_revocations, backed_up)                                                 \
   /* Only stores and backups of earlier releases have rows in these. */                 \
   X(99, known_statuses, backed_up)                                                      \
   X(141, known_erasures, backed_up)                                                     \
@@ -65,6 +66,10 @@
   X(51, doctor_asked_readings, local)                                                   \
   /* A restored referral would send the patient its consent request again. */           \
   X(171, unchecked_referrals, local)                                                    \
+  /* Only the device that sent a message repeats it. */                                 \
+  X(180, kept_letters, local)                                                           \
+  X(181, postings, local)                                                               \
+  X(182, mail_hosts, local)                                                             \
   /* A restored draft may have been signed or discarded since. */                       \
   X(231, doctor_drafts, local)                                                          \
   /* Each restore decides these anew. */                                                \

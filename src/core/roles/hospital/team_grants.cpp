@@ -55,6 +55,8 @@ Checked<void> keep_team_grant(WriteSet& step, const Policy& policy, const Sealed
 }
 
 void drop_team_grant(WriteSet& step, const Identity& patient, const Bytes32& policy) {
+  // Staff who have the grant learn of its end here, too, since the storing hospital may be down.
+  if (step.has_under(team_grant_bodies, encode(PolicyKey{patient, policy}))) revoke_grant(step, {patient, {}, policy, {}, {}});
   drop_team_grants_if(step, patient, [&](const HeldTeamGrant& one) { return one.policy == policy; });
 }
 

@@ -15,16 +15,7 @@ void send_letter(WriteSet& step, const PatientSelf& self, const Party& to, Lette
   step.put(outbox_next, only, number + 1);
 }
 
-std::vector<std::pair<std::uint64_t, OutgoingLetter>> letters_to_send(const WriteSet& step) {
-  std::vector<std::pair<std::uint64_t, OutgoingLetter>> all;
-  step.for_each_under(outbox, {}, [&](std::uint64_t number, OutgoingLetter letter) {
-    all.emplace_back(number, std::move(letter));
-    return true;
-  });
-  return all;
-}
-
-void letter_sent(WriteSet& step, std::uint64_t number) { step.erase(outbox, number); }
+std::vector<std::pair<std::uint64_t, OutgoingLetter>> letters_to_send(const WriteSet& step) { return wallet_outbox.all_waiting(step); }
 
 Checked<Meet> begin_visit(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const Card& card, Rng& rng) {
   if (const auto begun = step.get(visits, hospital.identity)) {

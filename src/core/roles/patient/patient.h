@@ -5,6 +5,7 @@
 
 #include "core/base/identity.h"
 #include "core/roles/letter.h"
+#include "core/roles/outbox.h"
 #include "core/roles/patient/patient_tables.h"
 #include "core/roles/record_request.h"
 #include "core/roles/tables.h"
@@ -22,14 +23,6 @@ struct PatientSelf {
   [[nodiscard]] SecretKey key_for(std::string_view use) const;
 };
 
-// A letter that waits until its reader's relay has it: the same bytes are sent until then.
-struct OutgoingLetter {
-  Identity relay;
-  Envelope envelope;
-
-  static auto fields(auto& self, auto visit) { return visit(self.relay, self.envelope); }
-};
-
 // The key in a table that has one entry.
 inline constexpr Byte only{0};
 
@@ -38,11 +31,12 @@ inline constexpr Byte only{0};
 inline constexpr Table<std::uint64_t, OutgoingLetter> outbox{patient_table::outbox};
 inline constexpr Table<Byte, std::uint64_t> outbox_next{patient_table::outbox_next};  // one, under 0
 inline constexpr Table<Byte, Time> mail_read_at{patient_table::mail_read_at};  // one, under 0: when her mailbox was last read to its end
+inline constexpr Outbox wallet_outbox{outbox, Table<std::uint64_t, OutgoingLetter>{patient_table::kept_letters},
+                                      Table<std::uint64_t, Posting>{patient_table::postings},
+                                      Table<Identity, MailHost>{patient_table::mail_hosts}};
 
 void send_letter(WriteSet& step, const PatientSelf& self, const Party& to, LetterContent content, Time now, Rng& rng);
 [[nodiscard]] std::vector<std::pair<std::uint64_t, OutgoingLetter>> letters_to_send(const WriteSet& step);
-// Takes a letter out of the outbox, because its reader's relay has it.
-void letter_sent(WriteSet& step, std::uint64_t number);
 
 // Remembers which hospitals have gone, and who keeps their records (docs/protocol.md §14, "A hospital closes").
 struct Departure {

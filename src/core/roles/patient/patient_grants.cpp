@@ -94,6 +94,8 @@ Checked<RevokeGrant> begin_revocation(WriteSet& step, const PatientSelf& self, c
     const Policy& policy = grant->policy;
     grant->revocation = sign_revocation(self.ppub, self.keys.signing, policy.hospital, policy_hash(policy), now, rng);
     step.put(grants, id, *grant);
+    const auto doctor = has_catalogue(step, policy.doctor) ? step.get(correspondents, policy.doctor) : std::nullopt;
+    if (doctor && now < policy.expires && !step.get(departures, doctor->relay)) send_letter(step, self, *doctor, GrantEnded{id}, now, rng);
   }
   return *grant->revocation;
 }

@@ -40,7 +40,8 @@ struct Consent {
 // Says no to an open question. Errors: request_unknown.
 [[nodiscard]] Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now,
                                  Rng& rng);
-// Returns what she asks the hospital: the same bytes each time, until the grant is revoked. Errors: grant_unknown.
+// Returns what she asks the hospital: the same bytes each time, until the grant is revoked. Also writes to the doctor.
+// Errors: grant_unknown.
 [[nodiscard]] Checked<RevokeGrant> begin_revocation(WriteSet& step, const PatientSelf& self, const PolicyId& id, Time now, Rng& rng);
 // Notes that the hospital has acknowledged the revocation now: what it answers later than a request may take is against
 // her word.

@@ -105,6 +105,9 @@
   X(165, records_scanned_from, cache, per_device)                                             \
   /* A restored wallet is a new device. */                                                    \
   X(154, own_device, local, per_device)                                                       \
+  X(180, kept_letters, local, per_device)                                                     \
+  X(181, postings, local, per_device)                                                         \
+  X(182, mail_hosts, local, per_device)                                                       \
   /* Only the device that began these steps can finish them. */                               \
   X(161, key_replacements, local, per_device)                                                 \
   X(193, email_codes, local, per_device)

@@ -239,7 +239,7 @@ struct TwoDevices : Replication, testing::WithParamInterface<int> {
   void send(WriteSet& one) {
     for (const auto& [number, letter] : letters_to_send(one)) {
       doctor_reads(must(open_letter(doctor_sealing, letter.envelope)).content);
-      letter_sent(one, number);
+      wallet_outbox.drop(one, number);
     }
   }
   void advance(Simulated& device) {
