@@ -1,10 +1,10 @@
 # The simulator: whole clusters on simulated time, network and disks. caduceus-lab runs it; nothing of it is in `caduceus`.
 caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp both_upgrade.cpp med_cluster.cpp med_node.cpp roles_cheats.cpp
-  roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
+  roles_backup.cpp roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
   sup_members.cpp sup_mishaps.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
-caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp staff_hospital.cpp staff_story.cpp)
+caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp mail_story.cpp staff_hospital.cpp staff_story.cpp)
 add_library(sim STATIC ${simulators} ${consent_model})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world nlohmann_json::nlohmann_json caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
@@ -22,6 +22,8 @@ caduceus_check(sim.roles.few_seeds COMMAND ${lab} sim roles --seeds 3)
 caduceus_check(sim.roles.custody.few_seeds COMMAND ${lab} sim roles --custody)
 caduceus_check(sim.consent.few_seeds COMMAND ${lab} sim consent --seeds 30)
 caduceus_check(sim.staff.few_seeds COMMAND ${lab} sim staff --seeds 20)
+caduceus_check(sim.mail.few_seeds COMMAND ${lab} sim mail --seeds 100)
+caduceus_check(sim.roles.disks.few_seeds COMMAND ${lab} sim roles --faults disks,outage,crash --seeds 2)
 caduceus_check(sim.selfish.without_sup
   COMMAND ${lab} sim selfish --rules none --attack eyal-sirer --miners-first 5 --blocks 300 --games 8)
 
@@ -62,6 +64,9 @@ many_seeds(both.upgrades both --upgrade --seeds 30)
 many_seeds(both.crashes both --seeds 100 --faults crash,partition)
 many_seeds(both.flood both --seeds 6 --minutes 3 --faults flood,lying,partition)
 many_seeds(roles.seeds roles --seeds 200)
+many_seeds(roles.disks roles --seeds 40 --faults disks,loss,delay,crash,torn)
+many_seeds(roles.journal_outages roles --seeds 40 --faults disks,outage,delay,partition,crash,torn)
+many_seeds(mail.seeds mail --seeds 2000)
 many_seeds(consent.seeds consent --seeds 2000)
 many_seeds(staff.seeds staff --seeds 500)
 many_seeds(roles.custody.seeds roles --custody --seeds 3)
@@ -156,7 +161,19 @@ injected_bug(roles accept-other-doctor 2 --steps 400 --faults delay,cheats)
 injected_bug(roles check-out-of-turn 2 --steps 400 --faults delay,cheats)
 # Who got no answer enrols again.
 injected_bug(roles keep-first-keyslot 1 --steps 400 --faults loss,crash)
+injected_bug(roles answer-before-journal 1 --faults disks)
+injected_bug(roles replay-without-blobs 1 --faults disks)
+injected_bug(roles prune-without-base 1 --faults disks)
+injected_bug(roles adopt-newest-entry 1 --faults disks)
+injected_bug(roles ignore-spares 1 --faults disks)
+injected_bug(roles undeclared-outage 1 --steps 200 --faults disks,outage)
 
+injected_bug(mail copy-only-waiting 1)
+injected_bug(mail poll-one-fallback 1)
+injected_bug(mail forget-after-copy 1)
+injected_bug(mail unnamed-mailbox-loss 1)
+
+injected_bug(consent unnamed-damage 1)
 injected_bug(consent overlook-label 5)
 injected_bug(consent follow-import 2)
 injected_bug(consent forget-unticked 14)

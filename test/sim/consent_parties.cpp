@@ -222,6 +222,7 @@ void Parties::write_journal(Id hospital) {
 void Parties::analyse(WriteSet& step, const Identity& hospital) const {
   const auto read = [&](const roles::FileRecord& held) -> Checked<SecretBytes> {
     if (held.is_erased) return reject(Reject::record_erased);
+    if (record_at(hospital, held.place) == damaged_) return reject(Reject::record_damaged);
     std::string json = records_[record_at(hospital, held.place)].json;
     if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';
     return SecretBytes(as_bytes(json));
@@ -240,6 +241,20 @@ void Parties::erase(Id record) {
     roles::queue_ending(step, roles::RecordErased{records_[record].htxm, now()});
   }
   write_journal(h);
+}
+
+void Parties::damage(Id record) {
+  damaged_ = record;
+  Hospital& one = hospitals_.at(model_.records[record].hospital);
+  Step step(*one.disk, &one.stamps);
+  if (bug_ != "unnamed-damage") roles::mark_damaged(step, records_[record].htxm);
+}
+
+void Parties::repair() {
+  const Id record = std::exchange(damaged_, std::nullopt).value();
+  Hospital& one = hospitals_.at(model_.records[record].hospital);
+  Step step(*one.disk, &one.stamps);
+  roles::mark_repaired(step, records_[record].htxm);
 }
 
 // An erasure that a restore repeats has only the facts in the backup, and the model does not know which those are.
@@ -530,6 +545,7 @@ ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   for (const agent::ReadableRow& one : listed.records) {
     const agent::RowKey& key = one.row.key;
     if (!one.row.copies.items.empty() || one.row.state != roles::ItemState::current || !is_up(people().number_of(key.hospital))) continue;
+    if (one.is_damaged || record_at(key.hospital, key.place) == damaged_) continue;
     if (one.supplier) {
       wanted[one.supplier->right].items.push_back(key.place);
     } else if (listed.emergency && !one.is_unconfirmed) {
@@ -552,6 +568,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     input.sources.push_back(one.source());
     if (one.row.copies.items.empty()) input.sources.back().content = clinical::Content::not_fetched;
     if (input.sources.back().is_left_out()) found.unread.insert(ids.back());
+    if (one.is_damaged) found.damaged.insert(ids.back());
     if (one.is_unconfirmed) found.unconfirmed.insert(ids.back());
   }
   const clinical::Chart chart = clinical::chart_of(std::move(input));
@@ -561,6 +578,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
   for (const std::size_t entry : agent::outdated_entries(chart, basis)) found.outdated.insert(record_of(entry));
   for (const auto& [hospital, known] : basis.hospitals) {
     if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
+    if (known.unreadable > 0) found.hospitals_with_unreadable.insert(people().number_of(hospital));
     if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
   }
   found.waits_for_urgent = basis.waiting.is_urgent;

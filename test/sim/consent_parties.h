@@ -30,6 +30,8 @@ struct ReaderChart {
   std::set<Id> shown{};  // whose entries the chart has
   std::set<Id> unread{};  // that the chart names as not fetched
   std::set<Id> unconfirmed{};
+  std::set<Id> damaged{};
+  std::set<Id> hospitals_with_unreadable{};
   std::set<Id> current_medicines{};
   std::set<Id> outdated{};
   std::set<Id> silent_hospitals{};
@@ -48,6 +50,9 @@ class Parties {
   void switch_power(Id hospital);
   void store_newest_record();
   void erase(Id record);
+  // Makes one record unreadable at its hospital, until repair().
+  void damage(Id record);
+  void repair();
   void back_up(Id hospital);
   void restore(Id hospital);
   // Asks for a record under a grant that has been shown, whether or not it is listed.
@@ -115,6 +120,7 @@ class Parties {
   std::array<Disk, reader_count> agents_;
   std::array<Hospital, hospital_count> hospitals_;
   std::set<Id> down_;
+  std::optional<Id> damaged_;
   std::vector<Stored> records_;
   std::vector<roles::patient::GrantView> grants_;
   std::map<Bytes32, Id> grants_by_policy_;

@@ -13,13 +13,16 @@ std::string listed(const auto& numbers) {
 
 class Story {
  public:
-  Story(std::uint64_t seed, std::string_view bug) : rng_(seed), glances_(seed ^ UINT32_MAX), parties_(model_, ~seed, bug) {}
+  Story(std::uint64_t seed, std::string_view bug)
+      : rng_(seed), glances_(seed ^ UINT32_MAX), damages_(seed ^ UINT16_MAX), parties_(model_, ~seed, bug) {}
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
     const std::vector<Event> events = draw_mix();
+    const bool has_damage = damages_.below(4) == 0;
     for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) {
       (this->*events[below(events.size())])();
+      if (has_damage && damages_.below(4) == 0) look_during_damage(damages_.below(reader_count));
       if (glances_.below(6) == 0) glance(glances_.below(reader_count));
     }
     if (report_.why.empty()) finish();
@@ -263,6 +266,25 @@ class Story {
       expect(is_right, "a partial chart has the right allergies, medicines and problems, or says so", r);
     }
   }
+  // Half of the time the record is among the newest, which may not be analysed yet.
+  void look_during_damage(Id reader) {
+    const Id count = model_.records.size();
+    if (count == 0) return;
+    const Id damaged = count - 1 - damages_.below(damages_.below(2) == 0 ? count : std::min<Id>(count, 3));
+    if (at(damaged).is_lost || at(damaged).is_erased) return;
+    parties_.damage(damaged);
+    const ReaderChart chart = parties_.refresh(reader);
+    log("damage" + field("record", damaged) + field("reader", reader) + " shows " + listed(chart.shown));
+    check_pages(reader, chart);
+    for (Id r = 0; r < count; ++r) {
+      if (!parties_.is_up(at(r).hospital) || !model_.is_current(r) || model_.is_replaced(r, true) || !model_.may_see(reader, r)) continue;
+      const bool is_counted = !had_.at(reader).contains(r) && chart.hospitals_with_unreadable.contains(at(r).hospital);
+      expect(chart.shown.contains(r) || (r == damaged && chart.damaged.contains(r)) || is_counted,
+             "damage takes no record from a reader, and what it keeps back is named or counted", r);
+    }
+    had_.at(reader) = chart.shown;
+    parties_.repair();
+  }
   void check_pages(Id reader, const ReaderChart& chart) {
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
     note_listable(reader);
@@ -372,7 +394,7 @@ class Story {
   }
 
   SeededRng rng_;
-  SeededRng glances_;  // They fall between the events, and change none of them.
+  SeededRng glances_, damages_;  // They fall between the events, and change none of them.
   Model model_;
   Parties parties_;
   StoryReport report_;

@@ -108,7 +108,7 @@ void RolesChecker::answered(const HospitalNode& hospital, const Identity& caller
         }
       },
       request);
-  if (acknowledged_[hospital.identity()].answered.try_emplace(id, Answered{patient, request}).second) ++accesses_;
+  if (acknowledged_[hospital.identity()].answered.try_emplace(id, Answered{patient, request, now}).second) ++accesses_;
   std::visit([&](const auto& one) { judge(hospital, caller, one, now); }, request);
 }
 
@@ -126,8 +126,9 @@ void RolesChecker::judge(const HospitalNode& hospital, const Identity& caller, c
   if (policy.doctor != caller) fail("a request is answered to another doctor than the grant's");
   if (policy.hospital != hospital.identity()) fail("a request is answered by another hospital than the grant's");
   if (!std::ranges::includes(policy.records.items, request.records.items)) fail("records are given out that the grant does not name");
-  // It takes a moment from the check to the answer.
-  if (now < policy.not_before || now >= policy.expires + 100) fail("a request is answered by a grant that is not in force");
+  // It takes a moment from the check to the answer, and seconds if that waits for the journal.
+  const std::uint64_t delay = cluster_.setup().faults.disks ? 10'000 : 100;
+  if (now < policy.not_before || now >= policy.expires + delay) fail("a request is answered by a grant that is not in force");
   if (grant.is_revoked) fail("a request is answered by a grant that was revoked");
   grant.answered.insert(request_hash(request));
   if (grant.answered.size() > policy.uses) fail("a grant is used more often than it may be");
@@ -187,9 +188,8 @@ void RolesChecker::erased(const HospitalNode& hospital, const TransactionHash& h
   acknowledged_[hospital.identity()].erased.insert(htxm);
 }
 
-void RolesChecker::audit(const HospitalNode& hospital, const WriteSet& tables) {
-  const Acknowledged& known = acknowledged_[hospital.identity()];
-  for (const auto& [place, htxm] : known.records) {
+void RolesChecker::audit_records(const HospitalNode& hospital, const WriteSet& tables) {
+  for (const auto& [place, htxm] : acknowledged_[hospital.identity()].records) {
     const auto there = tables.get(records_by_place, place);
     const auto record = tables.get(held_records, htxm);
     if (!there || *there != htxm || !record) {
@@ -198,6 +198,34 @@ void RolesChecker::audit(const HospitalNode& hospital, const WriteSet& tables) {
       fail("the bytes of a record that was acknowledged are lost");
     }
   }
+  if (!lost_periods_of(tables).items.empty() && (hospital.backup() == nullptr || !hospital.backup()->may_name_gap()))
+    fail("a hospital names a gap although its journal was up");
+}
+
+void RolesChecker::audit_after_outage(const HospitalNode& hospital) {
+  const WriteSet tables = hospital.tables();
+  audit_records(hospital, tables);
+  const Acknowledged& known = acknowledged_[hospital.identity()];
+  for (const auto& key : known.revocations) {
+    if (!is_revoked(tables, key)) fail("a revocation is lost in an outage");
+  }
+  std::map<Bytes32, Answered> lost = known.answered;
+  tables.for_each_under(log_entries, {}, [&](std::uint64_t /*number*/, const LogEntry& entry) {
+    lost.erase(hash_of_request(request_of(entry.request).value()));
+    return true;
+  });
+  for (const auto& [id, one] : lost) {
+    const auto covers = [time = one.time](const LostPeriod& gap) { return gap.from <= time && time <= gap.until; };
+    // SUP has the emergencies.
+    if (std::holds_alternative<GrantRequest>(one.request) && !hospital.lies() &&
+        std::ranges::none_of(lost_periods_of(tables).items, covers))
+      fail("a read is lost from the log, and no gap is named");
+  }
+}
+
+void RolesChecker::audit(const HospitalNode& hospital, const WriteSet& tables) {
+  audit_records(hospital, tables);
+  const Acknowledged& known = acknowledged_[hospital.identity()];
   for (const Identity& patient : known.visits) {
     if (!active_visit_of(tables, patient)) fail("a visit that was acknowledged is lost");
   }

@@ -66,6 +66,8 @@ class RolesChecker {
   [[nodiscard]] static roles::PatientName name_of(const Identity& patient) { return {{"known as " + patient.name.value}, {"1950-03-02"}}; }
   // Checks what is on a hospital's disk, after a crash or in the end.
   void audit(const HospitalNode& hospital, const roles::WriteSet& tables);
+  // Checks a hospital whose disk was lost in an outage of its journal: it has every record, and names the time of each lost read.
+  void audit_after_outage(const HospitalNode& hospital);
 
   // Checks a patient in the end, after she has looked at everything.
   void look_at(const PatientNode& patient);
@@ -83,6 +85,7 @@ class RolesChecker {
   struct Answered {
     Identity patient;
     roles::AccessRequest request;
+    Time time;
   };
   struct Written {
     Bytes32 record;  // hEMR
@@ -108,6 +111,7 @@ class RolesChecker {
   void check_doctor(const Identity& doctor, Time now);
   // Says whether the hospital was told to erase the record, if there is one at this place.
   [[nodiscard]] bool is_erasing(const Identity& hospital, const Identity& patient, const RecordPlace& place) const;
+  void audit_records(const HospitalNode& hospital, const roles::WriteSet& tables);
   void audit_log(const HospitalNode& hospital, const roles::WriteSet& tables, const Acknowledged& known);
   void look_for_deliveries();
   void look_at(const PatientNode& patient, const HospitalNode& hospital, const std::vector<roles::patient::Access>& accesses);

@@ -55,7 +55,9 @@ RolesReport RolesCluster::run() {
   while (checker_.broken().empty() && steps_ < setup_.steps && kernel_.step()) {
   }
   heal();
-  if (!run_until([this] { return unfinished().empty(); })) {
+  if (end_in_outage()) {
+    count_fault("losses_in_an_outage");
+  } else if (!run_until([this] { return unfinished().empty(); })) {
     report_.end = RolesEnd::no_progress;
     report_.why = "what was begun does not come to its end: " + unfinished();
   } else {
@@ -77,7 +79,8 @@ RolesReport RolesCluster::run() {
 }
 
 bool RolesCluster::run_until(const std::function<bool()>& is_over) {
-  const Tick end = kernel_.now() + roles_patience;
+  // A restored hospital publishes nothing for two epochs.
+  const Tick end = kernel_.now() + (roles_patience * (setup_.faults.disks ? 3 : 1));
   Tick look = kernel_.now();
   while (checker_.broken().empty() && kernel_.now() < end) {
     if (kernel_.now() >= look) {
@@ -87,6 +90,16 @@ bool RolesCluster::run_until(const std::function<bool()>& is_over) {
     if (!kernel_.step()) return false;
   }
   return false;
+}
+
+bool RolesCluster::end_in_outage() {
+  const auto found = std::ranges::find_if(hospitals_, [](const auto& one) { return one->backup() && one->backup()->is_exposed(); });
+  if (found == hospitals_.end()) return false;
+  has_ended_ = true;
+  (*found)->backup()->lose_disk();
+  run_until([this, end = kernel_.now() + 60'000] { return kernel_.now() >= end; });
+  checker_.audit_after_outage(**found);
+  return true;
 }
 
 // Has every patient look at everything twice: what is told by letter may still be on its way the first time.
@@ -169,6 +182,9 @@ void RolesCluster::disturb() {
     behind_ = kernel_.rng().below(hospitals_.size());
     kernel_.after(kernel_.between(30'000, 600'000), [this] { behind_.reset(); });
   }
+  for (const auto& one : hospitals_) {
+    if (setup_.faults.disks) one->backup()->disturb();
+  }
   if (!setup_.faults.crash && !setup_.faults.torn) return;
   for (std::size_t i = 0; i < 2; ++i) {
     RolesNode& one = any_node();
@@ -248,7 +264,7 @@ void RolesCluster::send(std::size_t from, std::size_t to, const std::function<vo
 
 void RolesCluster::serve(std::size_t hospital, const Identity& caller, const roles::RecordRequest& request,
                          const RolesNode::Respond& respond) {
-  if (hospitals_[hospital]->is_running()) hospitals_[hospital]->serve(caller, request, respond);
+  if (hospitals_[hospital]->is_running() && !has_ended_) hospitals_[hospital]->serve(caller, request, respond);
 }
 
 void RolesCluster::read_a_letter(const std::optional<Reject>& refused) {

@@ -30,6 +30,7 @@ struct RolesReport {
   std::uint64_t letters = 0;  // letters that were read
   std::map<std::string, std::uint64_t> refused_letters;  // by reason
   std::map<std::string, std::uint64_t> custody;  // what has happened about the master secrets, by name
+  std::map<std::string, std::uint64_t> disks;  // their faults, by name
   std::uint64_t messages = 0;
   std::uint64_t events = 0;
   std::uint64_t milliseconds = 0;
@@ -73,6 +74,7 @@ class RolesCluster {
 
   // Counts records for the report.
   void opened(std::size_t records) { report_.opened += records; }
+  void count_fault(const std::string& name) { ++report_.disks[name]; }
   void cheated() { ++report_.cheats; }
   void read_a_letter(const std::optional<Reject>& refused);
 
@@ -88,6 +90,8 @@ class RolesCluster {
   // Steps until `is_over` returns true. Returns false if it took too long, or a rule was broken.
   bool run_until(const std::function<bool()>& is_over);
   void look_at_everything();
+  // Loses a disk whose journal is behind, if there is one. Nobody is served afterwards, since the checker's other rules allow no loss.
+  [[nodiscard]] bool end_in_outage();
 
   RolesSetup setup_;
   Kernel kernel_;
@@ -99,7 +103,7 @@ class RolesCluster {
   std::vector<std::unique_ptr<DoctorNode>> doctors_;
   std::vector<std::unique_ptr<PatientNode>> patients_;
   std::unique_ptr<CustodyRun> custody_;
-  bool is_healed_ = false;
+  bool is_healed_ = false, has_ended_ = false;
   std::optional<std::size_t> behind_;  // the hospital that hears nothing of SUP
   std::uint64_t steps_ = 0;
   RolesReport report_;

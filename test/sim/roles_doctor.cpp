@@ -156,7 +156,9 @@ void DoctorNode::deliver(PendingDelivery pending, std::size_t uploaded, Next nex
   }
   cluster_.checker().delivers(pending.deliver);
   ask(self_.hospital(), pending.deliver, [this, pending, next](const RecordResponse* response) {
-    const bool is_open = response == nullptr || is_refused(response, Reject::upload_unknown);
+    const bool must_wait =
+        cluster_.setup().faults.disks && (is_refused(response, Reject::hospital_busy) || is_refused(response, Reject::sup_behind));
+    const bool is_open = response == nullptr || must_wait || is_refused(response, Reject::upload_unknown);
     if (is_open) return next();
     if (const auto* refusal = std::get_if<Refusal>(response)) cluster_.checker().delivery_refused(pending.deliver, refusal->reason.value);
     WriteSet over = step();

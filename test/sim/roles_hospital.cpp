@@ -42,13 +42,14 @@ HospitalNode::HospitalNode(RolesCluster& cluster, std::size_t number, const SupW
     if (i != number) others_.push_back(cluster.world().hospital(i).identity());
   }
   if (has(RolesPlant::check_out_of_turn)) store_.read_late(grant_memories.id);
+  if (cluster.setup().faults.disks) backup_ = std::make_unique<HospitalBackup>(*this, keys_of(self).tables);
 }
 
 void HospitalNode::started() {
   runtime_ = std::make_unique<HospitalRuntime>(*this);
-  auto server =
-      RecordServer::open(*runtime_, cluster_.world().genesis(), keys_of(self_), others_, store_, blobs_, chains_,
-                         {.publish_every = publish_every, .checkpoint = {}, .shares = cluster_.setup().custody ? &shares_ : nullptr});
+  RecordServer::Options options{.publish_every = publish_every, .checkpoint = {}, .shares = cluster_.setup().custody ? &shares_ : nullptr};
+  if (backup_) backup_->start(options);
+  auto server = RecordServer::open(*runtime_, cluster_.world().genesis(), keys_of(self_), others_, records(), blobs_, chains_, options);
   if (!server) return cluster_.checker().fail("a hospital does not start: " + server.error().message);
   server_ = *std::move(server);
   server_->start(*this);
@@ -59,6 +60,7 @@ void HospitalNode::started() {
 void HospitalNode::stopped() {
   server_.reset();
   power_.come_back();
+  if (backup_) backup_->stop();
   runtime_->crash();
   runtime_.reset();
   chains_.crash();
@@ -70,7 +72,7 @@ void HospitalNode::stopped() {
 
 bool HospitalNode::keeps(const Bytes32& body) const {
   const auto key = store_.get(RecordStore::Columns::records, body);
-  return key && *key && blobs_.contains(body);
+  return key && *key && (blobs_.contains(body) || (backup_ && backup_->is_damaged(body)));
 }
 
 void HospitalNode::lose_shares() {
@@ -152,6 +154,7 @@ void HospitalNode::answer(const Asked& asked, RecordResponse response) {
     cluster_.custody().count("killed_after_answer");
     after(0, [this] { restart(); });
   }
+  if (backup_) backup_->risk_loss();
   asked.respond(std::move(response));
 }
 
@@ -232,8 +235,8 @@ void HospitalNode::operate() {
 }
 
 void HospitalNode::back_up() {
-  backup_ = std::make_unique<MemoryTables>();
-  WriteSet copy(*backup_);
+  endings_backup_ = std::make_unique<MemoryTables>();
+  WriteSet copy(*endings_backup_);
   const auto add = [&](const auto& table) {
     tables().for_each_under(table, {}, [&](const auto& key, const auto& value) {
       copy.put(table, key, value);
@@ -244,7 +247,7 @@ void HospitalNode::back_up() {
   add(grant_memories);
   add(journal_position);
   add(queued_endings);
-  backup_->apply(copy);
+  endings_backup_->apply(copy);
 }
 
 void HospitalNode::rehearse_restore(const RecordRequest& request, const RecordResponse& response) {
@@ -254,7 +257,7 @@ void HospitalNode::rehearse_restore(const RecordRequest& request, const RecordRe
   const TrieDraft seen(chains_.sup().state());
   const bool has_seat = cluster_.ledger().seated(chains_.heights().sup).seat_of(identity()) != nullptr;
   if (!has_seat || sup::network_level(seen) < sup::endings_level) return;
-  WriteSet restored(*backup_);
+  WriteSet restored(*endings_backup_);
   SeededRng rng(0);
   const EndingsJournal journal(cluster_.world().ppub(), self_.keys.signing, keys_of(self_).tables);
   CHECK(journal.replay(restored, seen, SIZE_MAX, now(), rng).is_all);
@@ -304,6 +307,7 @@ bool HospitalNode::goes_on_before_sync(const store::Batch& step) const {
 
 std::string HospitalNode::unfinished() const {
   if (!is_running()) return "down";
+  if (backup_ && backup_->has_damage()) return "a damaged blob";
   if (!orders_.empty()) return "orders to erase";
   const WriteSet read = tables();
   bool is_told = true;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "host/records/record_server.h"
+#include "test/sim/roles_backup.h"
 #include "test/sim/roles_hospital_disk.h"
 #include "test/sim/roles_hospital_runtime.h"
 #include "test/sim/roles_node.h"
@@ -25,6 +26,8 @@ class HospitalNode final : public RolesNode, private Transport {
   // Says whether the disk has a record's bytes, and the key to them.
   [[nodiscard]] bool keeps(const Bytes32& body) const;
 
+  // Is null without RolesFaults::disks.
+  [[nodiscard]] HospitalBackup* backup() const { return backup_.get(); }
   [[nodiscard]] const ShareDisk& shares() const { return shares_; }
   // Stops the hospital for a while, in which its file of shares is lost or spoilt.
   void lose_shares();
@@ -41,6 +44,7 @@ class HospitalNode final : public RolesNode, private Transport {
   [[nodiscard]] std::string unfinished() const;
 
  private:
+  friend class HospitalBackup;
   friend class HospitalChains;
   friend class HospitalRuntime;
   friend class ShareDisk;
@@ -53,6 +57,7 @@ class HospitalNode final : public RolesNode, private Transport {
 
   void started() override;
   void stopped() override;
+  [[nodiscard]] store::Store& records() { return backup_ ? backup_->records() : store_; }
 
   // Hands a request to the service.
   void take(const Asked& asked);
@@ -100,6 +105,7 @@ class HospitalNode final : public RolesNode, private Transport {
   SealedTables tables_;  // reads what is on disk
   HospitalChains chains_;
   ShareDisk shares_;
+  std::unique_ptr<HospitalBackup> backup_;
   // These are of one life.
   std::unique_ptr<HospitalRuntime> runtime_;
   std::unique_ptr<RecordServer> server_;
@@ -109,7 +115,7 @@ class HospitalNode final : public RolesNode, private Transport {
   std::uint64_t last_request_ = 0;
 
   std::set<TransactionHash> orders_;  // records that are to be erased
-  std::unique_ptr<roles::MemoryTables> backup_ = std::make_unique<roles::MemoryTables>();
+  std::unique_ptr<roles::MemoryTables> endings_backup_ = std::make_unique<roles::MemoryTables>();
   std::size_t rounds_ = 0;  // of operate()
 };
 

@@ -52,9 +52,11 @@ class HospitalBlobs::Writer final : public store::BlobWriter {
     return {};
   }
   [[nodiscard]] Result<void> commit() override {
+    if (blobs_.state == State::down) return failure("the store is down");
     if (!blobs_.power_.takes_write()) return {};
     const bool is_new = blobs_.blobs_.try_emplace(id_, std::make_shared<const Bytes>(std::move(bytes_))).second;
-    return is_new ? Result<void>() : failure("there is a blob of this id");
+    if (blobs_.state == State::losing_replies) return failure("the reply is lost");
+    return is_new ? Result<void>() : store::taken_failure(to_hex(id_));
   }
 
  private:
@@ -84,17 +86,20 @@ class HospitalBlobs::Reader final : public store::BlobReader {
 Result<std::unique_ptr<store::BlobWriter>> HospitalBlobs::create(const store::BlobId& id) { return std::make_unique<Writer>(*this, id); }
 
 Result<std::unique_ptr<store::BlobReader>> HospitalBlobs::open(const store::BlobId& id) const {
+  if (state == State::down) return failure("the store is down");
   const auto found = blobs_.find(id);
   if (found == blobs_.end()) return nullptr;
   return std::make_unique<Reader>(found->second);
 }
 
 Result<void> HospitalBlobs::erase(const store::BlobId& id) {
+  if (state == State::down) return failure("the store is down");
   if (power_.takes_write()) blobs_.erase(id);
   return {};
 }
 
 Result<void> HospitalBlobs::for_each(const std::function<bool(const store::BlobId&)>& visit) const {
+  if (state == State::down) return failure("the store is down");
   for (const auto& [id, bytes] : blobs_) {
     if (!visit(id)) break;
   }

@@ -47,6 +47,7 @@ class HospitalStore final : public store::Store {
                                                 const store::Visit& visit) const override {
     return store_.for_each_back_from(column, last, visit);
   }
+  [[nodiscard]] Result<std::unique_ptr<const Store>> snapshot() const override { return store_.snapshot(); }
 
  private:
   struct Overwritten {
@@ -68,13 +69,18 @@ class HospitalStore final : public store::Store {
 
 class HospitalBlobs final : public store::BlobStore {
  public:
+  enum class State : std::uint8_t { up, down, losing_replies };
+
   explicit HospitalBlobs(Power& power) : power_(power) {}
 
+  void assign(const HospitalBlobs& other) { blobs_ = other.blobs_; }
   [[nodiscard]] bool contains(const store::BlobId& id) const { return blobs_.contains(id); }
   [[nodiscard]] Result<std::unique_ptr<store::BlobWriter>> create(const store::BlobId& id) override;
   [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open(const store::BlobId& id) const override;
   [[nodiscard]] Result<void> erase(const store::BlobId& id) override;
   [[nodiscard]] Result<void> for_each(const std::function<bool(const store::BlobId&)>& visit) const override;
+
+  State state = State::up;
 
  private:
   class Writer;

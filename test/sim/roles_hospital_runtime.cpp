@@ -48,7 +48,7 @@ SecretKey proved_token(const Secret<Scalar>& factor, const EmergencyRequest& req
 }  // namespace
 
 void HospitalRuntime::work(Job job) {
-  hospital_.after(0, [this, job = std::move(job)] {
+  hospital_.after(latency_, [this, job = std::move(job)] {
     Kernel& kernel = hospital_.cluster_.kernel();
     const bool is_killed =
         hospital_.cluster_.setup().faults.crash && !hospital_.cluster_.is_healed() && kernel.happens(killed_at_work_one_in);
@@ -74,7 +74,7 @@ void HospitalRuntime::write(const store::Batch& batch, Then then) {
 void HospitalRuntime::sync() {
   will_sync_ = false;
   const std::vector<Waiting> synced = std::exchange(waiting_, {});
-  for (const Waiting& one : synced) CHECK(hospital_.store_.write(one.batch).has_value());
+  for (const Waiting& one : synced) CHECK(hospital_.records().write(one.batch).has_value());
   for (const Waiting& one : synced) one.then();
 }
 
@@ -91,7 +91,7 @@ void HospitalRuntime::crash() {
     if (one.undo) CHECK(hospital_.store_.write(*one.undo).has_value());
   }
   const std::size_t survivors = hospital_.survivors_of(waiting_.size());
-  for (const Waiting& one : waiting_ | std::views::take(survivors)) CHECK(hospital_.store_.write(one.batch).has_value());
+  for (const Waiting& one : waiting_ | std::views::take(survivors)) CHECK(hospital_.records().write(one.batch).has_value());
 }
 
 void HospitalRuntime::after(std::chrono::milliseconds pause, Then then) {
@@ -144,6 +144,7 @@ void HospitalChains::speak(Bytes word, std::function<void(const sup::Reply&)> th
   const Seat* seat = seated.seat_of(hospital_.identity());
   if (seat == nullptr) return then(Refusal::of(Reject::seat_signer));
   if (hospital_.cluster_.setup().custody && !hospital_.cluster_.custody().lets_out(hospital_, word)) return;
+  if (hospital_.has(RolesPlant::undeclared_outage) && hospital_.backup() != nullptr && hospital_.backup()->is_exposed()) return;
   hospital_.say({seat->hospital, seat->key, {std::move(word)}}, [then = std::move(then)](const roles::RecordResponse* response) {
     if (const auto* const committed = answer_in<sup::Committed>(response)) then(*committed);
     if (const auto* const refusal = answer_in<Refusal>(response)) then(*refusal);

@@ -17,8 +17,8 @@ class HospitalNode;
 // is called any more.
 class HospitalRuntime final : public Runtime {
  public:
-  // REQUIRES: the hospital outlives the runtime.
-  explicit HospitalRuntime(HospitalNode& hospital) : hospital_(hospital) {}
+  // Jobs begin after `latency` ms. REQUIRES: the hospital outlives the runtime.
+  explicit HospitalRuntime(HospitalNode& hospital, std::uint64_t latency = 0) : hospital_(hospital), latency_(latency) {}
 
   [[nodiscard]] std::size_t workers() const override { return 1; }
   void work(Job job) override;
@@ -43,6 +43,7 @@ class HospitalRuntime final : public Runtime {
   void show();
 
   HospitalNode& hospital_;
+  std::uint64_t latency_;
   std::vector<Waiting> waiting_;
   bool will_sync_ = false;
   SeededRng stuck_{0};  // of a planted bug

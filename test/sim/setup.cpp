@@ -69,14 +69,17 @@ constexpr std::array<FaultName<BothFaults>, 9> both_words{{{"loss", &BothFaults:
                                                            {"flood", &BothFaults::flood},
                                                            {"crash", &BothFaults::crash}}};
 
-constexpr std::array<FaultName<RolesFaults>, 8> roles_words{{{"loss", &RolesFaults::loss},
-                                                             {"delay", &RolesFaults::delay},
-                                                             {"partition", &RolesFaults::partition},
-                                                             {"crash", &RolesFaults::crash},
-                                                             {"torn", &RolesFaults::torn},
-                                                             {"reorder", &RolesFaults::reorder},
-                                                             {"cheats", &RolesFaults::cheats},
-                                                             {"behind", &RolesFaults::behind}}};
+constexpr std::array<FaultName<RolesFaults>, 10> roles_words{{{"loss", &RolesFaults::loss},
+                                                              {"delay", &RolesFaults::delay},
+                                                              {"partition", &RolesFaults::partition},
+                                                              {"crash", &RolesFaults::crash},
+                                                              {"torn", &RolesFaults::torn},
+                                                              {"reorder", &RolesFaults::reorder},
+                                                              {"cheats", &RolesFaults::cheats},
+                                                              {"behind", &RolesFaults::behind},
+                                                              {"disks", &RolesFaults::disks},
+                                                              {"outage", &RolesFaults::outage}}};
+constexpr auto drawn_roles_words = std::span(roles_words).first<8>();
 
 }  // namespace
 
@@ -176,7 +179,7 @@ RolesSetup draw_roles_setup(std::uint64_t seed) {
   setup.hospitals = 2 + rng.below(2);
   setup.doctors = 2 + rng.below(2);
   setup.patients = 2 + rng.below(2);
-  for (const auto& [name, fault] : roles_words) setup.faults.*fault = rng.below(2) == 0;
+  for (const auto& [name, fault] : drawn_roles_words) setup.faults.*fault = rng.below(2) == 0;
   if (setup.faults.cheats) setup.hospitals = setup.doctors = 3;
   return setup;
 }
@@ -189,7 +192,7 @@ RolesSetup draw_custody_setup(std::uint64_t seed) {
   setup.doctors = setup.patients = 0;
   setup.steps = 150;
   setup.custody.emplace().openers = 1 + rng.below(2);
-  for (const auto& [name, fault] : roles_words) setup.faults.*fault = rng.below(3) != 0;
+  for (const auto& [name, fault] : drawn_roles_words) setup.faults.*fault = rng.below(3) != 0;
   return setup;
 }
 

@@ -238,6 +238,9 @@ struct RolesFaults {
   // CustodySetup one hospital lies as a holder instead.
   bool cheats = false;
   bool behind = false;  // one hospital is up and answers, but hears nothing of SUP for minutes
+  // No seed draws these two.
+  bool disks = false;  // hospitals keep journals; disks are lost, old snapshots started, and blobs damaged
+  bool outage = false;  // with `disks`: a journal's destination is down, or loses replies
 };
 // Reads "loss,delay", or "none". Returns nothing if a word is unknown.
 std::optional<RolesFaults> roles_faults_named(std::string_view words);
@@ -270,12 +273,20 @@ enum class RolesPlant : std::uint8_t {
   erase_share_early,     // a share is erased as soon as there is a newer one
   repeat_nonce,          // a hospital's workers draw the same numbers for every job
   blind_before_sync,     // a holder blinds before its attempt and its log entry are on disk
+  // These need RolesFaults::disks.
+  answer_before_journal,  // the journal runs, and no answer waits for it
+  replay_without_blobs,  // a restore replays only the tables
+  prune_without_base,  // the journal is pruned for a base that is not kept
+  adopt_newest_entry,  // an old snapshot goes on after entries that it lacks
+  ignore_spares,  // a damaged blob is not repaired
+  undeclared_outage,  // reads go on in an outage of which SUP is not told
 };
-constexpr std::array<std::string_view, 23> roles_plant_names{
-    "answer-before-sync",   "forget-use",        "skip-expiry",       "skip-log",     "accept-other-doctor", "drop-letter-on-crash",
-    "forget-revocation",    "check-out-of-turn", "forget-slot-mark",  "skip-sup",     "forget-reading",      "lose-delivery",
-    "keep-first-keyslot",   "drop-grant",        "take-before-sync",  "hide-access",  "skip-journal",        "believe-old-state",
-    "receipt-before-share", "keep-old-share",    "erase-share-early", "repeat-nonce", "blind-before-sync"};
+constexpr std::array<std::string_view, 29> roles_plant_names{
+    "answer-before-sync",   "forget-use",         "skip-expiry",        "skip-log",      "accept-other-doctor", "drop-letter-on-crash",
+    "forget-revocation",    "check-out-of-turn",  "forget-slot-mark",   "skip-sup",      "forget-reading",      "lose-delivery",
+    "keep-first-keyslot",   "drop-grant",         "take-before-sync",   "hide-access",   "skip-journal",        "believe-old-state",
+    "receipt-before-share", "keep-old-share",     "erase-share-early",  "repeat-nonce",  "blind-before-sync",   "answer-before-journal",
+    "replay-without-blobs", "prune-without-base", "adopt-newest-entry", "ignore-spares", "undeclared-outage"};
 std::optional<RolesPlant> roles_plant_named(std::string_view name);
 
 // CustodySetup says who comes when the hospitals are dealt the master secrets (roles_custody.h).

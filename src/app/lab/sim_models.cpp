@@ -6,6 +6,7 @@
 #include "app/lab/lab_commands.h"
 #include "app/lab/report_seeds.h"
 #include "test/sim/consent_story.h"
+#include "test/sim/mail_story.h"
 #include "test/sim/staff_story.h"
 
 namespace {
@@ -52,10 +53,12 @@ void add_model(CLI::App& sim, int& status, const ModelTest& test) {
 
 void add_sim_models(CLI::App& sim, int& status) {
   namespace consent = caduceus::sim::consent;
+  namespace mail = caduceus::sim::mailboxes;
   namespace staff = caduceus::sim::staff;
   add_model(sim, status,
             {"consent", "a patient's records and grants: each reader has what a model allows, or a named gap", consent::injected_bugs,
              consent::play_story});
   add_model(sim, status,
             {"staff", "a hospital's clerks: no account redirects or destroys a record alone", staff::injected_bugs, staff::play_story});
+  add_model(sim, status, {"mail", "mailbox hosts that are down or restored: every message arrives", mail::injected_bugs, mail::play_story});
 }

@@ -72,6 +72,7 @@ nlohmann::ordered_json to_json(const RolesSetup& setup, const RolesReport& repor
                                 {"simulated_ms", report.milliseconds},
                                 {"trace", caduceus::to_hex(caduceus::big_endian(report.trace))}};
   if (setup.custody) all["custody"] = report.custody;
+  if (setup.faults.disks) all["disks"] = report.disks;
   return all;
 }
 
@@ -144,7 +145,7 @@ void add_sim_roles(CLI::App& sim, int& status) {
       ->type_name("N")
       ->needs(custody)
       ->check(CLI::Range(std::size_t{0}, CustodySetup::most_openers));
-  roles.add_option("--faults", options->faults, "none, or some of loss,delay,partition,crash,torn,reorder,cheats,behind")
+  roles.add_option("--faults", options->faults, "none, or some of loss,delay,partition,crash,torn,reorder,cheats,behind,disks,outage")
       ->type_name("LIST")
       ->check([](const std::string& words) { return roles_faults_named(words) ? std::string() : "no such fault in: " + words; });
   roles.add_option("--plant", options->plant, "put a bug in: " + known_plants())->type_name("BUG")->check([](const std::string& name) {
