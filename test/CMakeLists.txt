@@ -15,6 +15,11 @@ target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -fno-sanitize=all)
 target_link_options(cheap_argon2 PRIVATE -fno-sanitize=all)
 add_dependencies(quick_tier cheap_argon2)
 
+add_library(hanging_volume MODULE hanging_volume.c)
+target_compile_options(hanging_volume PRIVATE -Wall -Wextra -D_DEFAULT_SOURCE -fno-sanitize=all)
+target_link_options(hanging_volume PRIVATE -fno-sanitize=all)
+add_dependencies(cheap_argon2 hanging_volume)
+
 # Tests with a moved clock load this library before libfaketime.
 add_library(real_timers MODULE real_timers.c)
 target_compile_options(real_timers PRIVATE -Wall -Wextra -fno-sanitize=all)

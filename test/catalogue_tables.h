@@ -113,6 +113,7 @@ struct CatalogueTables {
   Checked<void> analyse() {
     const auto read = [&](const FileRecord& record) -> Checked<SecretBytes> {
       ++bodies_read;
+      if (record.damage) return reject(Reject::record_damaged);
       if (!bodies.contains(record.body)) return reject(Reject::hospital_busy);
       return SecretBytes(as_bytes(bodies.at(record.body)));
     };

@@ -108,7 +108,7 @@ caduceus_library(runtime
 
 caduceus_test(runtime
   SOURCES runtime/door_sessions_test.cpp runtime/epoch_files_test.cpp runtime/flow_control_test.cpp runtime/sealed_tables_test.cpp
-          runtime/system_test.cpp
+          runtime/system_test.cpp runtime/timed_blobs_test.cpp
   USES runtime consortium faulty_disk)
 
 caduceus_library(sup_node
@@ -181,7 +181,7 @@ caduceus_test(records CHEAP_ARGON2
           records/record_catalogues_test.cpp
           records/record_callers_test.cpp records/record_history_test.cpp records/record_endings_test.cpp records/record_renewals_test.cpp
           records/mirrored_files_test.cpp
-          records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
+          records/record_publisher_test.cpp records/record_server_test.cpp records/record_repair_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
           records/record_lookups_test.cpp records/record_pages_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp
           records/record_vault_test.cpp records/record_calls_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk doctor_roles threshold_world)

@@ -36,6 +36,14 @@ TEST_P(blob_store, a_blob_is_put_once) {
   EXPECT_EQ(get(*blobs, one), content(10));
 }
 
+TEST_P(blob_store, tells_its_own_blob_from_that_of_another_writer) {
+  EXPECT_TRUE(blobs->creates_atomically().value());
+  EXPECT_TRUE(blobs->create_if_absent(one, as_bytes("first")).value());
+  EXPECT_FALSE(blobs->create_if_absent(one, as_bytes("other")).value());
+  EXPECT_TRUE(blobs->create_if_absent(one, as_bytes("first")).value()) << "as after a lost reply";
+  EXPECT_TRUE(is_taken(put(*blobs, one, content(1)).error()));
+}
+
 TEST_P(blob_store, erases_one_and_no_other) {
   ASSERT_TRUE(put(*blobs, one, content(10)));
   ASSERT_TRUE(put(*blobs, other, content(20)));

@@ -30,6 +30,10 @@ test("a chart shows the patient, its completeness, and then the urgent sections"
   ]);
   assert.doesNotMatch(drawChart({ ...chart, is_complete: true }).text, /may be incomplete/);
   assert.match(drawChart({ ...chart, unread_allergies: ["Allergy: Heparin"] }).text, /(Heparin\s+record unread, may be severe.*){2}/s);
+  const fromIndex = line("Heparin", { name: "Heparin", type: "", certainty: "unconfirmed", tone: "danger", labels: ["from the index"] });
+  const silent = drawChart({ ...chart, allergies: [fromIndex], unread_allergies: ["Allergy: Heparin"] }).text;
+  assert.match(silent, /(Heparin\s+from the index.*){2}/s);
+  assert.doesNotMatch(silent, /record unread/);
 });
 
 const glanceOf = (changes) => /At a glance(.*)This summary may/.exec(drawChart({ ...chart, ...changes }).text)[1];

@@ -25,11 +25,16 @@ TEST(service_notifier, speaks_only_when_the_loop_turns) {
     }
     return all;
   };
-  ServiceNotifier notifier(loop, {path, std::chrono::milliseconds(1)});
+  bool is_stuck = false;
+  ServiceNotifier notifier(loop, {path, std::chrono::milliseconds(1)}, [&] { return is_stuck; });
   EXPECT_EQ(heard(), "");
   loop.run_one();
   EXPECT_EQ(heard(), "READY=1;WATCHDOG=1;");
   EXPECT_EQ(heard(), "");
+  is_stuck = true;
+  loop.run_one();
+  EXPECT_EQ(heard(), "");
+  is_stuck = false;
   loop.run_one();
   notifier.stopping();
   EXPECT_EQ(heard(), "WATCHDOG=1;STOPPING=1;");

@@ -4,6 +4,7 @@
 #include "client/patient/record_readings.h"
 #include "core/clinical/unconfirmed.h"
 #include "core/crypto/hash.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 

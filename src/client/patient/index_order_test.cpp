@@ -1,5 +1,7 @@
 #include "client/patient/index_order.h"
 
+#include "client/patient/index_medicines.h"
+#include "core/roles/patient/patient_history.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -38,6 +40,27 @@ struct IndexOrderTest : PatientTest {
 TEST_F(IndexOrderTest, the_oldest_allergy_comes_before_the_latest_result_and_the_newest_record) {
   WriteSet writes = view();
   EXPECT_EQ(best(writes), (std::vector<std::uint32_t>{1, 2, 17}));
+}
+
+TEST_F(IndexOrderTest, a_medicine_is_marked_while_an_emergency_would_show_it) {
+  const auto update = [](WriteSet& writes) { update_index_medicines(writes, Sharing::now); };
+  const auto newest = [&] { return records_of(view()).back(); };
+  const std::string warfarin = R"("MedicationStatement","medicationCodeableConcept":{"text":"Warfarin"},"status":)";
+  add(warfarin + R"("active")");
+  const HeldRecord order = newest();
+  const auto keyword = [&] {
+    change(update);
+    return keywords_for_index(view(), order).at(0);
+  };
+  EXPECT_EQ(keyword(), "Medicine: Warfarin");
+  add(warfarin + R"("stopped","meta":{"tag":[{"system":"caduceus:ends","code":")" + to_hex(order.htxm()) + R"(/0"}]})");
+  EXPECT_EQ(keyword(), "Warfarin");
+  change([&](WriteSet& writes) { choose_exclusion(writes, hospital_id, newest().htxm(), true, Sharing::now); });
+  EXPECT_EQ(keyword(), "Medicine: Warfarin") << "the index does not reveal the excluded stop";
+  add_allergy("Latex");
+  WriteSet unrelated = view();
+  update(unrelated);
+  EXPECT_EQ(unrelated.writes().size(), 1U) << "no chart is made";
 }
 
 TEST_F(IndexOrderTest, a_new_allergy_comes_first_and_only_many_new_records_are_charted) {

@@ -70,6 +70,19 @@ TEST_F(RocksScanTest, ADamagedFirstBlockIsAnError) {
   EXPECT_EQ(count(false, before, 1), -1) << "nor for the first one";
 }
 
+// A compaction that ended early would drop the rest of the level for good, and leave no damaged block to tell of it.
+TEST_F(RocksScanTest, ACompactionThatMeetsADamagedFirstBlockDropsNoRow) {
+  ASSERT_TRUE(database_->DeleteRange({}, database_->DefaultColumnFamily(), key_at(10), key_at(20)).ok());
+  const std::filesystem::path table = tables_.at(1).db_path + tables_.at(1).name, sound = folder_.path() / "sound";
+  std::filesystem::copy_file(table, sound);
+  damage(false);
+  EXPECT_TRUE(database_->CompactRange({}, nullptr, nullptr).IsCorruption());
+  std::string value;
+  EXPECT_TRUE(database_->Get({}, tables_.at(1).smallestkey, &value).IsCorruption());
+  std::fstream(table) << std::ifstream(sound).rdbuf();
+  EXPECT_EQ(count(false, ""), rows - 10);
+}
+
 TEST_F(RocksScanTest, ADamagedLastBlockIsAnErrorBackwards) {
   damage(true);
   EXPECT_EQ(count(true, std::nullopt), -1);

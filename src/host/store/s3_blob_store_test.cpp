@@ -167,6 +167,27 @@ TEST_F(s3_client, tries_again_what_passes_whatever_its_status) {
   }
 }
 
+TEST_F(s3_client, looks_before_it_writes_where_a_service_ignores_or_refuses_conditions) {
+  Byte n = 0;
+  for (const Reply& reply : {Reply{}, S3Mock::refusal(501, "NotImplemented"), S3Mock::refusal(400, "NotImplemented")}) {
+    mock.answer_by([=](const Request& request) { return request.headers.contains("if-none-match") ? std::optional(reply) : std::nullopt; });
+    const auto blobs = open();
+    EXPECT_FALSE(blobs->creates_atomically().value());
+    EXPECT_TRUE(blobs->create_if_absent({++n}, as_bytes("first")).value());
+    EXPECT_FALSE(blobs->create_if_absent({n}, as_bytes("other")).value());
+  }
+}
+
+TEST_F(s3_client, sends_a_checksum_and_keeps_to_its_prefix) {
+  S3Service service = mock.service();
+  service.prefix = "h1/journal/";
+  const auto blobs = open_s3_blob_store(service, BlobAccess::shared).value();
+  ASSERT_TRUE(put(*open(), {7}, content(1)) && put(*blobs, one_object, as_bytes("abc")));
+  EXPECT_EQ(mock.requests().back().headers.at("content-md5"), "kAFQmDzST7DWlj99KOF/cg==");
+  EXPECT_EQ(ids_of(*blobs), BlobIds{one_object});
+  EXPECT_EQ(ids_of(*open()).size(), 1U);
+}
+
 TEST_F(s3_client, tries_once_what_does_not_pass) {
   for (const Reply& reply : {S3Mock::refusal(501, "NotImplemented"), S3Mock::refusal(400, "InvalidRequest")}) {
     answer_always(reply);

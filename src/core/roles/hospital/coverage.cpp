@@ -168,6 +168,7 @@ class GrantJudge {
     if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
     const Reason own = why_withheld(one);
     one.withheld = own ? own : why_repeat(one, one.facts->mentions);
+    if (!one.withheld && may_be_labelled(one)) one.withheld = HeldBackReason::unreadable;
     if (!one.withheld) return false;
     if (const auto& damage = one.record->damage; damage && damage->blind_from)
       blind_from_ = std::min(blind_from_, fact_number(*damage->blind_from));
@@ -182,6 +183,10 @@ class GrantJudge {
     return true;
   }
 
+  // It was damaged before its analysis.
+  [[nodiscard]] static bool may_be_labelled(const Case& one) {
+    return one.record->damage && one.record->medium == Medium::fhir && one.facts->is_unreadable;
+  }
   [[nodiscard]] static bool is_covered(const Case* one) { return one->cover.is_in; }
   [[nodiscard]] static bool is_version_of_covered(const Case& one) {
     return !one.version_of.empty() && std::ranges::all_of(one.version_of, is_covered);
@@ -216,6 +221,7 @@ class GrantJudge {
     const auto is_labelled = [](const Case* version) { return version->facts->is_labelled; };
     if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
     if (one.is_named) return HeldBackReason::withheld;
+    if (may_be_labelled(one)) return HeldBackReason::unreadable;
     if (has_hidden(one.facts->new_mentions)) return HeldBackReason::hidden_problem;
     if (const Reason repeat = why_repeat(one, one.facts->new_mentions)) return repeat;
     const auto is_newly_excluded = [&](const Case* version) { return version->record->excluded_since > made(); };

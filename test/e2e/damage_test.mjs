@@ -1,0 +1,169 @@
+// What doctors, the patient and the operator see when a bit of a record flips, a hospital is off, or its volume hangs.
+//   node damage_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fetch as fetchGrant, share } from '../../tools/demo/consent.mjs';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+import { untilPublished } from './notes.mjs';
+
+const net = new Devnet(forTest('damage'));
+const english = ['--lang', 'en'];
+const patient = ['--patient', net.path('pat-a', 'card')];
+const hospital = (...args) => net.of('h2', 'hospital', ...args, ...english);
+const wallet = (...args) => net.of('pat-a', 'patient', ...args, ...english);
+const author = (...args) => net.of('dr-chen', 'doctor', ...args, ...patient);
+const warnings = async () => (await hospital('status')).warnings.join('\n');
+const get = async (path) => (await (await fetch(`http://127.0.0.1:${net.port + 48}${path}`)).text()).trim();
+const untilReadiness = (state) => until(`h2 says ${state}`, async () => (await get('/readyz')) === state, 90_000);
+const lines = (section) => section.map((one) => [one.name, one.certainty === 'unconfirmed']);
+const reasons = (reading) => reading.missing.map((one) => one.reason);
+const notes = {};
+let grant;
+
+async function restart(...options) {
+  await net.daemon('h2').stop();
+  net.serveOptions.h2 = ['--metrics', String(net.port + 48), ...options];
+  const LD_PRELOAD = [process.env.LD_PRELOAD, join(net.build, 'test', 'libhanging_volume.so')].filter(Boolean).join(':');
+  await net.start('h2', { env: { LD_PRELOAD, CADUCEUS_HANGING: net.path('hanging') } });
+  await untilReadiness('ok');
+}
+
+// A note's blob is recognised by its size.
+async function writeNote(name, size) {
+  writeFileSync(net.path(`${name}.txt`), name.padEnd(size, ' note'));
+  const { records } = await author('write', net.path(`${name}.txt`));
+  const blob = readdirSync(net.path('h2', 'blobs'), { recursive: true })
+    .map((one) => net.path('h2', 'blobs', one))
+    .find((one) => statSync(one, { throwIfNoEntry: false })?.size === size + 7 + 16 * Math.ceil(size / 65_536));
+  notes[name] = { ...records[0], blob, sound: readFileSync(blob) };
+}
+function flipLastBit({ blob, sound }) {
+  const bytes = Buffer.from(sound);
+  bytes[bytes.length - 1] ^= 1;
+  writeFileSync(blob, bytes);
+}
+const isSound = ({ blob, sound }) => readFileSync(blob).equals(sound);
+
+async function emergency(doctor) {
+  const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+  const all = ['--case', opened.case, '--all', '--out', net.path(opened.case), ...net.withPin, ...english];
+  const { json, err } = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', ...all);
+  assert.ok(json?.summary, err);
+  return { ...json, case: opened.case };
+}
+
+async function untilIndexed() {
+  await untilPublished(net, 'h2');
+  await until('the index has every record', async () => {
+    await wallet('sync');
+    const status = await wallet('status');
+    return status.not_in_index === 0 && !status.locks_pending;
+  });
+}
+
+async function prepare() {
+  await net.up();
+  await wallet('visit', '--hospital', 'h2');
+  await writeNote('short', 3001);
+  await writeNote('long', 9_000_001);
+  await author('allergy', '--substance', 'Penicillin', '--criticality', 'high');
+  for (const medicine of ['Digoxin', 'Warfarin']) await author('prescribe', '--medicine', medicine, '--dosage', 'daily');
+  await wallet('emergency', 'card', '--new', '--out', net.path('card'));
+  await untilIndexed();
+  await author('stop', '--entry', 'Warfarin', '--reason', 'bleeding');
+  await untilIndexed();
+  const records = (await wallet('records')).records.map((one) => one.place).filter((place) => place !== notes.long.place);
+  grant = await share(net, { patient: 'pat-a', hospital: 'h2', records, uses: 9 });
+}
+
+async function hospitalIsOff() {
+  await net.daemon('h2').stop();
+  const seen = await emergency('dr-garcia');
+  assert.deepEqual([lines(seen.summary.allergies), lines(seen.summary.medicines)], [[['Penicillin', true]], [['Digoxin', true]]]);
+  const { out } = await run(net.program, [
+    'doctor',
+    'chart',
+    '--case',
+    seen.case,
+    '--dir',
+    net.path('dr-garcia'),
+    ...net.words,
+    ...english,
+  ]);
+  assert.match(out, /^Allergies\n.*Penicillin.*unconfirmed.*\nMedicines\n.*Digoxin.*unconfirmed/m);
+}
+
+async function damageWithoutBackup() {
+  await restart();
+  [notes.short, notes.long].forEach(flipLastBit);
+  const fetched = (await fetchGrant(net, grant)).json;
+  assert.deepEqual([fetched.records.length, reasons(fetched)], [4, ['record_damaged']]);
+  const seen = await emergency('dr-lee');
+  assert.deepEqual([lines(seen.summary.allergies), lines(seen.summary.medicines)], [[['Penicillin', false]], [['Digoxin', false]]]);
+  assert.deepEqual(reasons(seen), ['record_damaged', 'record_damaged']);
+  assert.match(seen.summary.patient.warnings.join('\n'), /damaged at their hospital \(2\).*short/);
+  assert.match(await warnings(), new RegExp(`damaged.*${notes.short.htxm}`));
+  assert.match(net.daemon('h2').errors, new RegExp(`ALARM: record ${notes.long.htxm}`));
+  await wallet('sync');
+  assert.match((await wallet('summary')).gaps.join('\n'), /records are damaged.*short/);
+  await until('the metric counts both', async () => /^caduceus_records_damaged 2$/m.test(await get('/metrics')), 20_000);
+}
+
+async function blobsPutBack() {
+  for (const { blob, sound } of Object.values(notes)) writeFileSync(blob, sound);
+  await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
+  await wallet('sync');
+  assert.doesNotMatch((await wallet('summary')).gaps.join('\n'), /damaged/);
+  await net.of('dr-okafor', 'doctor', 'sync');
+  assert.equal((await fetchGrant(net, grant)).json.records.length, 5);
+}
+
+// Nobody reads the long note, which only the base has, or the new one, which only the journal has.
+async function repairFromBackup() {
+  await restart('--journal', net.path('journal'));
+  await hospital('backup', '--out', net.path('base'));
+  await writeNote('new', 900_001);
+  await net.daemon('h2').stop();
+  [notes.short, notes.new].forEach(flipLastBit);
+  rmSync(notes.long.blob);
+  await restart();
+  assert.equal((await fetchGrant(net, grant)).json.records.length, 5);
+  await until('the scrub has repaired them', async () => /repaired.*\(3\)/.test(await warnings()), 90_000);
+  assert.ok(Object.values(notes).every(isSound));
+}
+
+async function whileHanging(volume, work) {
+  symlinkSync(volume, net.path('hanging'));
+  await work().finally(() => rmSync(net.path('hanging')));
+  await untilReadiness('ok');
+}
+
+async function blobsHang() {
+  await whileHanging('/h2/blobs', async () => {
+    const writing = net.attemptOf('dr-chen', 'doctor', 'allergy', '--substance', 'Latex', ...patient);
+    await untilReadiness('blobs_unavailable');
+    assert.match(await warnings(), /storage is unavailable/);
+    assert.match(net.daemon('h2').errors, /ALARM: the blobs are unavailable/);
+    assert.equal(await get('/healthz'), 'ok');
+    assert.equal((await fetchGrant(net, grant)).json.records.length, 5);
+    await writing;
+  });
+  await net.of('dr-chen', 'doctor', 'sync');
+  assert.equal((await hospital('records')).records.filter((one) => one.title.includes('Latex')).length, 1);
+}
+
+async function databaseHangs() {
+  await whileHanging('/h2/records', () => until('h2 asks for a restart', async () => /_stalled/.test(await get('/healthz')), 90_000));
+  assert.match(net.daemon('h2').errors, /ALARM: the database is unavailable/);
+}
+
+await runAndReset(net, async () => {
+  await prepare();
+  const failures = [];
+  for (const part of [hospitalIsOff, damageWithoutBackup, blobsPutBack, repairFromBackup, blobsHang, databaseHangs])
+    await part().catch((error) => failures.push(`${part.name}: ${error.stack}`));
+  assert.ok(failures.length === 0, failures.join('\n'));
+});
