@@ -51,11 +51,38 @@ void fill_site(Site& site, std::size_t patients, std::ostream& out) {
   site.settle();
 }
 
+// Takes turns between a site without a journal and one with it, and compares the medians.
+ordered_json compare_journal(std::array<Site, 2>& sites, std::size_t times, const std::string& unit,
+                             const std::function<double(Site&)>& measure) {
+  std::array<std::vector<double>, 2> seen;
+  for (std::size_t turn = 0; turn < times; ++turn) {
+    for (const std::size_t i : {turn % 2, 1 - (turn % 2)}) seen.at(i).push_back(measure(sites.at(i)));
+  }
+  const double without = median(seen[0]);
+  const double with = median(seen[1]);
+  return {{"without_" + unit, rounded(without)}, {"with_" + unit, rounded(with)}, {"ratio", rounded(with / without)}};
+}
+
 }  // namespace
+
+void run_journal(const FeedOptions& options, std::ostream& out) {
+  std::array<Site, 2> sites{Site(options.copies, {.can_fetch = true}), Site(options.copies, {.can_fetch = true, .has_journal = true})};
+  const auto post = [](Site& site) { return us_of([&] { site.post(); }) / 1e3; };
+  print_feed_row(out, "journal.fetch", compare_journal(sites, 10 * options.rounds, "p50_ms", &Site::fetch));
+  print_feed_row(out, "journal.write", compare_journal(sites, 10 * options.rounds, "p50_ms", post));
+  for (const auto& row : {std::pair("journal.import_small", &export_invented), std::pair("journal.import", &export_copies)}) {
+    const auto rate = [&](Site& site) {
+      std::filesystem::remove_all(site.export_folder());
+      row.second(site.export_folder(), options.copies);
+      return site.import()["records_per_s"].get<double>();
+    };
+    print_feed_row(out, row.first, compare_journal(sites, 1, "records_per_s", rate));
+  }
+}
 
 void run_feed(const FeedOptions& options, std::ostream& out) {
   std::cerr << "Enrolling the patients\n";
-  std::array<Site, 2> sites{Site(options.few_patients), Site(options.patients)};
+  std::array<Site, 2> sites{Site(options.few_patients, {}), Site(options.patients, {})};
   fill_site(sites[0], options.few_patients, out);
   fill_site(sites[1], options.patients, out);
   print_feed_row(out, "feed.search", compare_sites(sites, options.rounds, &Site::search, &Site::agent_seconds));

@@ -8,6 +8,7 @@
 
 #include "bench/feed/exports.h"
 #include "bench/measure.h"
+#include "bench/share/share.h"
 #include "client/doctor/known_patient.h"
 #include "client/doctor/readable_records.h"
 #include "client/hospital/patient_numbers.h"
@@ -49,11 +50,14 @@ void give_signer_key(Devnet& net) {
 
 }  // namespace
 
-Site::Site(std::size_t patients)
-    : net_(must(Devnet::make(0, [](const std::string& /*progress*/) {}))), cards_(patients), curl_(curl_easy_init(), curl_easy_cleanup) {
+Site::Site(std::size_t patients, Extras extras)
+    : net_(must(Devnet::make(extras.can_fetch ? 1 : 0, [](const std::string& /*progress*/) {}))),
+      cards_(patients),
+      curl_(curl_easy_init(), curl_easy_cleanup) {
   const std::string address = free_addresses(1).front();
   give_signer_key(*net_);
-  must(net_->hospitals().start(Devnet::keeper, {false, {}, "--fhir " + address}));
+  const std::string journal = extras.has_journal ? " --journal " + net_->out().replace_filename("journal").string() : "";
+  must(net_->hospitals().start(Devnet::keeper, {false, {}, "--fhir " + address + journal}));
   hospital_fhir_ = {"http://" + address + "/fhir/R4", call(net_->hospital(), "hospital token make --name ehr")["token"]};
   static_cast<void>(call(net_->hospital(), std::string("hospital identifiers --system ") + mrn_system));
   std::array<std::jthread, enrolment_lanes> lanes;
@@ -159,6 +163,8 @@ void Site::post() {
   constexpr std::size_t stride = 7919;  // a prime, which spreads the requests over all patients
   request(hospital_fhir_, "/Observation", 201, invented_result(number * stride % cards_.size(), "live-" + std::to_string(number)).dump());
 }
+
+double Site::fetch() { return must(share_ms(*net_, 0)); }
 
 void Site::search() {
   const json found = request(agent_fhir_, "/Observation?code=718-7&patient=" + searched_patient_, 200);

@@ -10,8 +10,13 @@ namespace caduceus::bench {
 
 class Site {
  public:
+  struct Extras {
+    bool can_fetch = false;  // one more patient has final records
+    bool has_journal = false;
+  };
+
   // Enrols the patients, links them to the hospital, and binds their numbers.
-  explicit Site(std::size_t patients);
+  Site(std::size_t patients, Extras extras);
 
   [[nodiscard]] std::filesystem::path export_folder() const { return net_->out(); }
   // Runs `hospital import` on export_folder(), which it then removes. Returns the fields of a row.
@@ -21,6 +26,8 @@ class Site {
 
   void post();
   void search();
+  // Returns the ms from a doctor's request to a verified record.
+  [[nodiscard]] double fetch();
   [[nodiscard]] double hospital_seconds() const { return net_->hospitals().cpu_seconds(Devnet::keeper); }
   [[nodiscard]] double agent_seconds() const { return cpu_seconds_of(agent_->id()); }
 

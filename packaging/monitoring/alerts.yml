@@ -23,6 +23,13 @@ groups:
         annotations:
           summary: Reading or storing records fails, even in an emergency.
           description: Check the disk with DIR/blobs, or the S3 service. caduceus hospital status gives the reason.
+      - alert: CaduceusJournalDown
+        expr: caduceus_journal_down == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The journal's destination is unavailable, so new records wait at their senders.
+          description: Check its disk or S3 service. caduceus hospital status gives the reason.
       - alert: CaduceusRecordsDamaged
         expr: caduceus_records_damaged > 0
         for: 1m

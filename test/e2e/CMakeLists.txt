@@ -25,7 +25,7 @@ function(stories_of slice)
   endforeach()
 endfunction()
 stories_of(commands interop sickest)
-stories_of(faults journal)
+stories_of(faults journal journal_faults)
 caduceus_check(ceph.journal SLICE ceph ALONE
   COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- ${NODE} ${here}/journal_test.mjs ${CMAKE_BINARY_DIR})
 stories_of(commands desk_code new_keys orders representative)

@@ -20,6 +20,7 @@ caduceus_check(lab.refuses_what_it_does_not_know SLICE benchmarks COMMAND ${lab}
 caduceus_check(lab.bench_prints_json_lines SLICE benchmarks COMMAND ${lab} ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.cmake)
 caduceus_check(lab.bench_share SLICE benchmarks ALONE COMMAND ${lab} ${CMAKE_CURRENT_SOURCE_DIR}/bench_share_test.cmake)
 caduceus_check(lab.bench_feed SLICE benchmarks ALONE COMMAND caduceus-lab bench feed --few-patients 1 --patients 10 --copies 2 --rounds 2)
+caduceus_check(lab.bench_journal SLICE benchmarks ALONE COMMAND caduceus-lab bench journal --patients 10 --rounds 10)
 caduceus_check(lab.bench_region SLICE benchmarks ALONE COMMAND caduceus-lab bench region --records 1000 --patients 100 --emergencies 10 --rounds 1)
 caduceus_check(lab.bench_history SLICE benchmarks ALONE COMMAND caduceus-lab bench history --records 30,300 --grants 20 --days 3)
 caduceus_check(lab.bench_selfish SLICE benchmarks COMMAND caduceus-lab bench selfish --quick --blocks 4000 --trial 1000 --json)

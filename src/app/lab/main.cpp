@@ -112,6 +112,19 @@ void add_bench_feed(CLI::App& parent) {
   feed.callback([options] { run_feed(*options, std::cout); });
 }
 
+void add_bench_journal(CLI::App& parent) {
+  CLI::App& journal = *parent.add_subcommand("journal", "a write, a fetch and an import, with and without a continuous backup");
+  journal.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench journal --json");
+  const auto options = std::make_shared<bench::FeedOptions>();
+  const auto add = [&](const std::string& name, std::size_t& value, const std::string& about) {
+    journal.add_option(name, value, about)->type_name("N")->check(CLI::Range(1, 1'000'000))->capture_default_str();
+  };
+  add("--patients", options->copies, "whose histories are imported");
+  add("--rounds", options->rounds, "of ten requests to each hospital");
+  journal.add_flag("--json")->description("one JSON object a line, which is the only form");
+  journal.callback([options] { run_journal(*options, std::cout); });
+}
+
 void add_bench_region(CLI::App& parent, int& status) {
   CLI::App& region = *parent.add_subcommand("region", "what one person's work costs in a large network, and in a tenth of it");
   region.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench region --json");
@@ -253,6 +266,7 @@ int run_lab(int argc, char** argv) {
   add_bench_suites(benchmarks, status);
   add_bench_store(benchmarks, status);
   add_bench_feed(benchmarks);
+  add_bench_journal(benchmarks);
   add_bench_region(benchmarks, status);
   add_bench_history(benchmarks, status);
   add_bench_biometrics(benchmarks);

@@ -9,8 +9,8 @@
 
 #include "client/hospital/desk.h"
 #include "client/hospital/feed_counts.h"
-#include "client/hospital/lost_periods.h"
 #include "client/hospital/journal_note.h"
+#include "client/hospital/lost_periods.h"
 #include "client/hospital/peer_progress.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/pilot_limits.h"

@@ -1,0 +1,341 @@
+#include "host/records/journal.h"
+
+#include <gtest/gtest.h>
+
+#include <map>
+
+#include "host/records/journal_replay.h"
+#include "host/records/record_store.h"
+#include "host/store/memory_store.h"
+#include "test/temporary_folder.h"
+
+namespace caduceus::journal_test {
+namespace {
+
+using Columns = RecordStore::Columns;
+using Status = Journal::Status;
+using Rows = std::map<Bytes, Bytes>;
+constexpr store::Column tables{2};
+
+Rows rows_of(const store::Store& store, store::Column column) {
+  Rows rows;
+  CHECK(store.for_each_from(column, {}, [&](ByteView key, ByteView value) {
+    return rows.emplace(Bytes(key.begin(), key.end()), Bytes(value.begin(), value.end())).second;
+  }));
+  return rows;
+}
+
+// A directory that counts its calls, and fails from a given one on. A reply is a call of its own, so it can be lost.
+struct Destination final : store::BlobStore {
+  [[nodiscard]] Result<void> call() const { return ++calls > last_call ? failure("down") : Result<void>(); }
+  Result<std::unique_ptr<store::BlobWriter>> create(const store::BlobId& id) override {
+    TRY_VOID(call());
+    return files->create(id);
+  }
+  [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open(const store::BlobId& id) const override {
+    TRY_VOID(call());
+    return files->open(id);
+  }
+  Result<void> erase(const store::BlobId& id) override { return files->erase(id); }
+  [[nodiscard]] Result<void> for_each(const std::function<bool(const store::BlobId&)>& visit) const override {
+    return files->for_each([&](const store::BlobId& id) { return ++calls > 0 && visit(id); });
+  }
+  Result<bool> create_if_absent(const store::BlobId& id, ByteView bytes) override {
+    TRY(const bool is_created, BlobStore::create_if_absent(id, bytes));
+    TRY_VOID(call());
+    return is_created;
+  }
+  Result<bool> creates_atomically() override { return is_atomic; }
+
+  TemporaryFolder folder;
+  std::unique_ptr<BlobStore> files = store::open_file_blob_store(folder.path()).value();
+  JournalEntries entries{*files, SecretKey(Bytes32{1})};
+  mutable std::uint64_t calls = 0;
+  std::uint64_t last_call = UINT64_MAX;
+  bool is_atomic = true;
+};
+
+// A disk and a process, whose time passes only in run().
+struct Machine final : Runtime {
+  explicit Machine(const Machine* original = nullptr) {
+    if (original != nullptr) copy(*original);
+    records = JournalledStore::open(disk, rng).value();
+  }
+
+  void copy(const Machine& original) {
+    store::Batch all;
+    for (const store::Column column : {Columns::meta, Columns::records, tables}) {
+      for (const auto& [key, value] : rows_of(original.disk, column)) all.put(column, key, value);
+    }
+    CHECK(disk.write(all));
+    for (const auto& row : rows_of(disk, Columns::records)) CHECK(copy_blob(*original.blobs, *blobs, decode<Bytes32>(row.first).value()));
+    time = original.time;
+  }
+  // Forgets what is not on the disk.
+  void start(const std::shared_ptr<Destination>& destination, const std::string& name = "first") {
+    stop();
+    records = JournalledStore::open(disk, rng).value();
+    CHECK(records->turn(true, time));
+    const JournalTarget target{name, [destination] { return std::shared_ptr<store::BlobStore>(destination); }};
+    journal.emplace(*this, *records, shipper.emplace(*records, *blobs, target, SecretKey(Bytes32{1}), rng));
+  }
+  Status run(std::uint64_t ms = 0) {
+    const Time end = time + ms;
+    for (;;) {
+      while (!hangs && !jobs.empty()) {
+        for (const Job& job : std::exchange(jobs, {})) job(0)();
+      }
+      if (timers.empty() || timers.begin()->first > end) break;
+      const auto timer = timers.extract(timers.begin());
+      time = std::max(time, timer.key());
+      timer.mapped()();
+    }
+    time = end;
+    return journal->status();
+  }
+  // Stores record n, and acknowledges it when the journal allows.
+  void add(Byte n) {
+    CHECK(blobs->create_if_absent({n}, Bytes{n}));
+    store::Batch batch;
+    batch.put(Columns::records, Bytes32{n}, as_bytes("record key " + std::to_string(n)));
+    batch.put(tables, Bytes{n}, Bytes{n});
+    CHECK(records->write(batch));
+    journal->when_durable([this, n](Durability reached) { acknowledged[n] = reached; });
+  }
+  JournalReplay replay(const Destination& from, ReplayOptions options = {}) const {
+    options.blobs = blobs.get();
+    return replay_journal(from.entries, *records, options).value();
+  }
+  [[nodiscard]] bool has(Byte n) const {
+    return disk.get(tables, Bytes{n}).value() && disk.get(Columns::records, Bytes32{n}).value() &&
+           blob_equals(*blobs, {n}, Bytes{n}).value();
+  }
+
+  [[nodiscard]] std::size_t workers() const override { return 1; }
+  void work(Job job) override { jobs.push_back(std::move(job)); }
+  void write(const store::Batch& /*batch*/, Then /*then*/) override { CHECK(false); }
+  void after(std::chrono::milliseconds pause, Then then) override {
+    timers.emplace(time + static_cast<std::uint64_t>(pause.count()), std::move(then));
+  }
+  void stop() override {
+    jobs.clear();
+    timers.clear();
+  }
+  [[nodiscard]] Time now() const override { return time; }
+  [[nodiscard]] Rng& random() override { return rng; }
+
+  SystemRandom rng;
+  TemporaryFolder folder;
+  store::MemoryStore disk{RecordStore::columns.size()};
+  std::unique_ptr<store::BlobStore> blobs = store::open_file_blob_store(folder.path()).value();
+  std::unique_ptr<JournalledStore> records;
+  std::optional<JournalShipper> shipper;
+  std::optional<Journal> journal;
+  std::map<Byte, Durability> acknowledged;
+  Time time{1'800'000'000'000};
+  std::multimap<Time, Then> timers;
+  std::vector<Job> jobs;
+  bool hangs = false;
+};
+
+struct JournalTest : testing::Test {
+  JournalTest() {
+    node.start(destination);
+    CHECK(node.run() == Status::up);
+  }
+  void add_all(std::initializer_list<Byte> records) {
+    for (const Byte n : records) {
+      node.add(n);
+      node.run(10);
+    }
+  }
+  // Looks through the outbox and all entries.
+  [[nodiscard]] bool mentions(std::string_view text) const {
+    std::string all;
+    for (const auto& [key, value] : rows_of(node.disk, Columns::meta)) all += as_text(key).starts_with("outbox") ? as_text(value) : "";
+    const auto numbers = destination->entries.numbers().value();
+    for (const std::uint64_t number : numbers) all += as_text(encode(destination->entries.read(number).value()->entry));
+    return all.find(text) != std::string::npos;
+  }
+
+  std::shared_ptr<Destination> destination = std::make_shared<Destination>();
+  Machine node;
+};
+
+TEST_F(JournalTest, AcknowledgesManyWritesAfterOneEntry) {
+  const Machine base(&node);
+  for (Byte n = 1; n <= 9; ++n) node.add(n);
+  EXPECT_TRUE(node.acknowledged.empty());
+  node.run();
+  EXPECT_EQ(node.acknowledged.size(), 9U);
+  const JournalReplay replay = base.replay(*destination);
+  EXPECT_TRUE(replay.is_whole && replay.lost_blobs.empty() && base.has(9));
+  EXPECT_EQ(replay.entries, 1U);
+  for (const store::Column column : {tables, Columns::records}) EXPECT_EQ(rows_of(base.disk, column), rows_of(node.disk, column));
+}
+
+TEST_F(JournalTest, SurvivesAFailureAtEveryCallWithOrWithoutACrash) {
+  const Machine base(&node);
+  for (Byte n = 1; n <= 13; ++n) {
+    SCOPED_TRACE(int{n});
+    destination->last_call = destination->calls + (n / 2U);
+    add_all({n});
+    const Machine restored(&base);
+    EXPECT_TRUE(restored.replay(*destination).is_whole);
+    EXPECT_TRUE(restored.has(n) || !node.acknowledged.contains(n));
+    EXPECT_EQ(node.acknowledged.contains(n), n >= 10) << "a record takes five calls";
+    destination->last_call = UINT64_MAX;
+    if (n % 2 == 0) node.start(destination);
+    ASSERT_EQ(node.run(4000), Status::up);
+  }
+  EXPECT_TRUE(base.replay(*destination).is_whole);
+  EXPECT_EQ(rows_of(base.disk, Columns::records), rows_of(node.disk, Columns::records));
+}
+
+TEST_F(JournalTest, AnIdleNodeOnlyReadsAndStillFencesItsCopy) {
+  node.run(30'000);
+  EXPECT_EQ(node.journal->head().number, 1U);
+  Machine second(&node);
+  second.start(destination);
+  second.add(1);
+  for (int i = 0; i < 16; ++i) {
+    second.run(250);
+    EXPECT_EQ(node.run(250), Status::up);
+  }
+  EXPECT_EQ(second.run(60'000), Status::fenced);
+  EXPECT_TRUE(second.acknowledged.empty());
+}
+
+TEST_F(JournalTest, APausedNodeSaysNothingAfterItsSuccessorHasPruned) {
+  Machine successor(&node);
+  successor.start(destination);
+  EXPECT_EQ(successor.run(journal_lease - 1), Status::starting);
+  EXPECT_EQ(successor.run(200'000), Status::up);
+  EXPECT_GE(prune_journal(destination->entries, successor.disk).value(), 2U);
+  node.time = successor.time;
+  node.journal->when_leased([] { ADD_FAILURE() << "it votes"; });
+  node.journal->when_durable([](Durability /*reached*/) { ADD_FAILURE() << "it answers"; });
+  EXPECT_EQ(node.run(10'000), Status::fenced);
+  node.start(destination);
+  EXPECT_EQ(node.run(10'000), Status::fenced) << "its own stray entry must not let it in";
+  successor.start(destination);
+  EXPECT_EQ(successor.run(4000), Status::up);
+}
+
+TEST_F(JournalTest, RefusesOldSnapshotsEvenFromBeforeTheJournal) {
+  Machine snapshot(&node);
+  Machine earliest;
+  add_all({1, 2, 3});
+  for (int pruned = 0; pruned < 2; ++pruned) {
+    for (Machine* const old : {&snapshot, &earliest}) {
+      old->start(destination);
+      EXPECT_EQ(old->run(), Status::fenced);
+    }
+    ASSERT_TRUE(prune_journal(destination->entries, node.disk));
+  }
+}
+
+TEST_F(JournalTest, GoesOnInAnOutageOnceItIsDeclared) {
+  const Machine base(&node);
+  node.hangs = true;
+  node.add(1);
+  EXPECT_EQ(node.run(3000), Status::down);
+  EXPECT_TRUE(node.acknowledged.empty());
+  bool has_voted = false;
+  node.journal->when_leased([&] { has_voted = true; });
+  EXPECT_TRUE(has_voted);
+  node.journal->outage_declared();
+  EXPECT_EQ(node.acknowledged.at(1), Durability::declared);
+  node.hangs = false;
+  EXPECT_EQ(node.run(), Status::up);
+  EXPECT_TRUE(base.replay(*destination).is_whole && base.has(1));
+
+  destination->last_call = 0;
+  node.add(2);
+  EXPECT_EQ(node.run(5000), Status::down);
+  EXPECT_EQ(node.acknowledged.at(2), Durability::local) << "an emergency waits no longer, and an old declaration does not count";
+}
+
+TEST_F(JournalTest, AnEmptyDestinationIsAnOutageUnlessItHasANewName) {
+  const auto empty = std::make_shared<Destination>();
+  empty->is_atomic = false;
+  node.start(empty);
+  EXPECT_EQ(node.run(10'000), Status::down);
+  EXPECT_TRUE(empty->entries.numbers()->empty());
+  node.start(empty, "second");
+  EXPECT_EQ(node.run(), Status::up);
+  EXPECT_EQ(node.records->state().since, node.time);
+  EXPECT_TRUE(node.shipper->ignores_conditions());
+}
+
+TEST_F(JournalTest, KeepsNoMinuteKeyAndNoErasedKeyBeyondTheNextBase) {
+  store::Batch minute;
+  minute.put(Columns::meta, as_bytes("answers"), as_bytes("minute key"));
+  minute.put(tables, as_bytes("with"), as_bytes("a row"));
+  ASSERT_TRUE(node.records->write(minute));
+  add_all({1});
+  const Machine base(&node);
+  node.add(2);
+  for (Byte n = 1; n <= 2; ++n) ASSERT_TRUE(node.records->destroy(Columns::records, Bytes32{n}));
+  EXPECT_FALSE(mentions("record key 2"));
+  add_all({3, 4, 5});
+  EXPECT_TRUE(mentions("record key 1") && !mentions("record key 2") && !mentions("minute key"));
+  EXPECT_TRUE(base.replay(*destination).is_whole);
+  EXPECT_EQ(rows_of(base.disk, Columns::records), rows_of(node.disk, Columns::records));
+  ASSERT_TRUE(prune_journal(destination->entries, node.disk));
+  EXPECT_FALSE(mentions("record key 1") || destination->open({1}).value() || base.blobs->open({1}).value());
+  EXPECT_TRUE(destination->open({3}).value()) << "the scrub repairs from it";
+}
+
+TEST_F(JournalTest, AReplayStopsAtACutOrADamagedEntryAndSaysSo) {
+  const Machine cut(&node);
+  const Machine damaged(&node);
+  const Time first = node.time;
+  add_all({1, 2, 3});
+  EXPECT_FALSE(cut.replay(*destination, {.until_time = first}).is_whole);
+  EXPECT_TRUE(cut.has(1) && !cut.has(2));
+  const store::BlobId last = destination->entries.id_of(node.journal->head().number);
+  ASSERT_TRUE(destination->erase(last) && destination->create_if_absent(last, Bytes(99)) && destination->erase({1}));
+  const JournalReplay replay = damaged.replay(*destination);
+  EXPECT_TRUE(!replay.is_whole && damaged.has(2) && !damaged.has(3));
+  EXPECT_EQ(replay.lost_blobs, std::vector<store::BlobId>(1, {1}));
+}
+
+TEST_F(JournalTest, AReplayDoesNotPassATimeWithoutJournal) {
+  const Machine base(&node);
+  add_all({1});
+  ASSERT_TRUE(node.records->turn(false, node.time));
+  node.start(destination);
+  add_all({2});
+  EXPECT_EQ(node.acknowledged.at(2), Durability::journalled);
+  EXPECT_TRUE(!base.replay(*destination).is_whole && base.has(1) && !base.has(2));
+}
+
+TEST_F(JournalTest, AReplayRefusesAnotherHistory) {
+  Machine successor(&node);
+  node.add(1);
+  successor.start(destination);
+  successor.add(2);
+  successor.run(4000);
+  EXPECT_TRUE(!node.replay(*destination).is_whole && !node.has(2));
+}
+
+TEST_F(JournalTest, AStartAndAWriteCostTheSameWithTenTimesTheRecords) {
+  const auto cost_with = [](Byte records) {
+    const auto place = std::make_shared<Destination>();
+    Machine machine;
+    machine.start(place);
+    for (Byte n = 1; n <= records; ++n) machine.add(n);
+    machine.run();
+    place->calls = 0;
+    machine.start(place);
+    machine.add(255);
+    machine.run(3000);
+    EXPECT_TRUE(machine.acknowledged.contains(255));
+    return std::pair(place->calls, rows_of(machine.disk, Columns::meta).size());
+  };
+  EXPECT_EQ(cost_with(5), cost_with(50));
+}
+
+}  // namespace
+}  // namespace caduceus::journal_test
