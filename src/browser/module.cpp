@@ -152,7 +152,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   auto done = run(*wallet);
   remove_secret_uploads(command);
   wallet->med().leave();
-  if (name == "sync") note_whether_signed_out(done);
+  if (name == "sync" && !(done && wallet->post().is_diverted())) note_whether_signed_out(done);
   if (name == "sync" && !roles::patient::is_loading(wallet->step())) refresh_gateways(*wallet);
   return done;
 }

@@ -1,5 +1,5 @@
 // Consent between release 3e897c2 and today's program, with h1 upgraded and h2 not. A grant follows only where wallet, doctor and
-// hospital are all new. Every other pair shares the chosen records, and learns of a withdrawal.
+// hospital are all new. Every other pair shares the chosen records, and learns of a withdrawal. An outage loses nobody's mail.
 //   node consent_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
@@ -19,6 +19,28 @@ async function expectAllergies(net, who, expected) {
   const { summary } = await net.of(who, 'doctor', 'chart', ...card);
   assert.deepEqual(namesOf(summary.allergies), expected, who);
   return summary;
+}
+
+// The patient's fallbacks are released hospitals, and so is the first of the old reader's.
+async function outages() {
+  const ask = async (net, who) => (await net.of(who, 'doctor', 'ask', ...card, '--purpose', 'treatment')).question;
+  const requests = async () => (await today.of('ida', 'patient', 'requests')).requests.map((one) => one.question);
+  await today.daemon('h1').stop();
+  const [ofNew, ofOld] = [await ask(today, newReader), await ask(released, oldReader)];
+  assert.deepEqual(await requests(), [ofNew]);
+  await today.start('h1');
+  await waitUntilCaughtUp(today, 'h1');
+  await released.of(oldReader, 'doctor', 'sync');
+  await today.of(newReader, 'doctor', 'sync');
+  assert.deepEqual((await requests()).sort(), [ofNew, ofOld].sort());
+
+  await released.daemon('h3').stop();
+  assert.equal((await today.of('ida', 'patient', 'deny', ofOld)).sent, false, 'a released agent polls no fallback');
+  await released.start('h3');
+  await until('the old reader has the answer', async () => {
+    await today.of('ida', 'patient', 'sync');
+    return (await released.of(oldReader, 'doctor', 'grants')).requests.find((one) => one.question === ofOld).state === 'denied';
+  });
 }
 
 await runAndReset(released, async () => {
@@ -54,4 +76,5 @@ await runAndReset(released, async () => {
   await expectAllergies(released, oldReader, []);
   const { accesses } = await today.of('ida', 'patient', 'accesses');
   assert(accesses.length >= 5 && accesses.every((one) => !one.concern), JSON.stringify(accesses));
+  await outages();
 });

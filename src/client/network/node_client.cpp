@@ -204,6 +204,10 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
       if (call.hospital == hospital && !std::exchange(call.is_done, true)) call.response = tl::unexpected(why);
     }
   };
+  const auto fail_to_connect = [&](const Identity& hospital, const Failure& why) {
+    // A hospital that misses a brief wait may only be slow.
+    fail(hospital, unanswered(hospital, wait < connecting ? wall_clock() : began, Failure("no node answered:\n  {0}", {why})).value());
+  };
   for (const Call& call : calls) {
     if (call.is_done || std::ranges::count(hospitals, call.hospital) > 0) continue;
     const auto node = client_of(call.hospital);
@@ -216,7 +220,7 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
   for (std::size_t i = 0; i < clients.size(); ++i) {
     clients[i] = hospitals_.at(hospitals[i]).or_relocated(std::move(clients[i]));
     if (!clients[i]) {
-      fail(hospitals[i], unanswered(hospitals[i], began, Failure("no node answered:\n  {0}", {clients[i].error()})).value());
+      fail_to_connect(hospitals[i], clients[i].error());
       continue;
     }
     if (clients[i]->protocol() >= 3) upgraded_[hospitals[i]] = clients[i]->protocol();
@@ -226,7 +230,7 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
   for (const Call& call : calls) {
     if (call.is_done || hospitals_.at(call.hospital).client_) continue;
     if (const auto connected = hospitals_.at(call.hospital).connect_to_first(); !connected)
-      fail(call.hospital, unanswered(call.hospital, began, Failure("no node answered:\n  {0}", {connected.error()})).value());
+      fail_to_connect(call.hospital, connected.error());
   }
 }
 

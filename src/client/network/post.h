@@ -47,6 +47,8 @@ class Post {
   // Reads so many pages at `home`, and one at each fallback. A poll also looks after the messages that hosts have taken.
   // Errors: `home` refuses, no host answers, or `take` fails.
   [[nodiscard]] Result<CollectedMail> collect(const Identity& home, const Take& take, Polling polling, std::uint64_t pages = UINT64_MAX);
+  // Says whether the last mail came from a fallback, which may not know that the owner is shut out.
+  [[nodiscard]] bool is_diverted() const { return answering_ && answering_ != owner_.chains.home(); }
 
  private:
   [[nodiscard]] Result<roles::RecordResponse> deposit(std::uint64_t number, const roles::OutgoingLetter& letter);

@@ -97,6 +97,13 @@ void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   }
 }
 
+// Says whether a check or a refusal caused the failure, as when a gateway changes frames. Mere silence has no such reason.
+bool has_named_reason(const Failure& why) {
+  return !why.reason.empty() || std::ranges::any_of(why.values, [](const Failure::Value& one) {
+    return std::holds_alternative<Failure>(one) && has_named_reason(std::get<Failure>(one));
+  });
+}
+
 Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synced) {
   TRY(const Card card, wallet.card());
   const std::uint64_t pages = options.pages.value_or(UINT64_MAX);
@@ -117,6 +124,7 @@ Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synce
   }
   if (mail.host != card.relay) {
     if (synced.letters > 0) fetch_names_from_fallback(wallet, mail.host);
+    if (has_named_reason(*mail.outage)) synced.troubles.push_back(wallet.say(*mail.outage));
     synced.troubles.insert(synced.troubles.begin(),
                            wallet.say(Phrase::mail_by_fallback, {wallet.display_name(card.relay), wallet.display_name(mail.host)}));
     return {};

@@ -84,7 +84,7 @@ export async function meddling(net, { tab: she }) {
     await net.whileMeddling(meddle, async () => {
       await she.page.evaluate(() => { calls.length = 0; });
       await she.press('Check for new records');
-      await she.page.waitForFunction((named) => calls.some(({ error }) => error?.includes(named)), reason);
+      await she.page.waitForFunction((named) => calls.some(({ error, troubles }) => `${error} ${troubles}`.includes(named)), reason);
       await she.sees(reason === 'sealed_invalid' ? 'it was changed' : reason); // a patient's screen never says "sealed"
     });
   }
