@@ -38,8 +38,6 @@ class Journal {
   // Says why the destination is down.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
   [[nodiscard]] JournalHead head() const { return records_ != nullptr ? records_->state().head : JournalHead(); }
-  // Returns where the copies of blobs are, for any thread; null unless the journal is up.
-  [[nodiscard]] store::BlobStore* destination() const { return status_ == Status::up ? shipper_->destination() : nullptr; }
 
   // Calls `then` when the destination has all that is on the local disk now, which may be at once. In an outage it waits
   // only for outage_declared(), for a few seconds at most. Calls keep their order.

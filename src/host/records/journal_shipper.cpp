@@ -35,9 +35,11 @@ Result<JournalShipper::Outcome> JournalShipper::ship(const Clock& clock) {
 }
 
 Result<void> JournalShipper::copy(const store::BlobId& id) const {
-  CHECK(destination() != nullptr);
-  TRY(const auto there, destination()->open(id));
-  if (!there) TRY_VOID(store::copy_blob(blobs_, *destination(), id));
+  TRY(const auto there, destination_->open(id));
+  if (there) return {};
+  const auto copied = store::copy_blob(blobs_, *destination_, id);
+  // One bad sector here must not stop the journal for good. The scrub names its record.
+  if (!copied && !store::is_damage(copied.error())) return tl::unexpected(copied.error());
   return {};
 }
 
@@ -47,7 +49,6 @@ Result<void> JournalShipper::connect() {
   TRY(const bool is_atomic, destination_->creates_atomically());
   ignores_conditions_ = !is_atomic;
   entries_.emplace(*destination_, table_key_);
-  reached_ = destination_.get();
   ++progress_;
   return {};
 }

@@ -36,10 +36,8 @@ class JournalShipper {
   [[nodiscard]] Time leased() const { return leased_; }
 
   // Any thread may call these.
-  // Copies a blob, unless it is there already, or is not here.
+  // Copies a blob, unless it is there already, or is not here. REQUIRES: an entry has been shipped.
   [[nodiscard]] Result<void> copy(const store::BlobId& id) const;
-  // Is null until the destination has been opened.
-  [[nodiscard]] store::BlobStore* destination() const { return reached_; }
   [[nodiscard]] bool ignores_conditions() const { return ignores_conditions_; }
   // Grows while a call of ship() gets on.
   [[nodiscard]] std::uint64_t progress() const { return progress_; }
@@ -66,7 +64,6 @@ class JournalShipper {
   bool has_head_ = false;  // the destination has the store's head
   bool has_own_batch_ = false, has_claimed_ = false;
   std::optional<std::pair<std::uint64_t, Time>> challenged_;  // which entry, and when
-  std::atomic<store::BlobStore*> reached_ = nullptr;
   std::atomic<bool> ignores_conditions_ = false;
   std::atomic<std::uint64_t> progress_ = 0;
 };
