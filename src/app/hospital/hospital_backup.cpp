@@ -11,6 +11,7 @@
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/journal_note.h"
 #include "client/hospital/lost_periods.h"
 #include "client/hospital/staff_log_queue.h"
 #include "client/network/node_client.h"
@@ -168,7 +169,8 @@ class Backup {
       sources.stores.push_back(kept.get());
     };
     if (wants_blobs) add(open_blobs(config.blobs, folder_.blobs(), store::BlobAccess::read_only), node_blobs_);
-    if (config.journal) {
+    // A destination that the node finds down may hang.
+    if (const auto state = read_journal_note(directory_); config.journal && state && !state->outage) {
       if (config.journal->service && !options_.journal_credentials.empty())
         config.journal->service->credentials = options_.journal_credentials;
       add(config.journal->open(store::BlobAccess::shared), journal_);
@@ -307,7 +309,8 @@ class Backup {
   // From here on the new one counts; what only the one before had goes, so that what was erased is not in it for longer
   // than it must be.
   Result<void> finish() {
-    note(copy_chains());
+    const Result<void> chains = copy_chains();
+    note(chains);
     copy_doctors();
     SystemRandom random;
     if (blobs_) {
@@ -325,7 +328,7 @@ class Backup {
     TRY_VOID(sync_file_system(out_));
     std::error_code ignored;
     fs::remove(out_ / cleaning_file, ignored);
-    if (journal_) note(prune());
+    if (journal_ && chains) note(prune());  // The journal continues the chains, too.
     return {};
   }
 

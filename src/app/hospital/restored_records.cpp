@@ -7,27 +7,38 @@
 namespace caduceus {
 namespace {
 
-Result<std::set<store::BlobId>> absent_blobs(const store::Store& records, const store::BlobStore& blobs) {
-  std::vector<store::BlobId> present;
+struct BlobDifference {
+  std::vector<store::BlobId> absent, keyless;
+};
+
+Result<BlobDifference> compare_with_keys(const store::Store& records, const store::BlobStore& blobs) {
+  std::vector<store::BlobId> present, wanted;
   TRY_VOID(blobs.for_each([&](const store::BlobId& id) {
     present.push_back(id);
     return true;
   }));
-  std::set<store::BlobId> absent;
   TRY_VOID(records.for_each_from(RecordStore::Columns::records, {}, [&](ByteView key, ByteView /*value*/) {
-    if (const auto id = decode<store::BlobId>(key).value(); !std::ranges::binary_search(present, id)) absent.insert(id);
+    wanted.push_back(decode<store::BlobId>(key).value());
     return true;
   }));
-  return absent;
+  BlobDifference difference;
+  std::ranges::set_difference(wanted, present, std::back_inserter(difference.absent));
+  std::ranges::set_difference(present, wanted, std::back_inserter(difference.keyless));
+  return difference;
 }
 
-// Copies the absent blobs of which a source has a good copy. Returns the others.
-Result<std::set<store::BlobId>> fill_blobs(const store::Store& records, store::BlobStore& blobs, const BlobSources& sources) {
+// Copies the absent blobs of which a source has a good copy. Returns the others. Nothing is deleted from a bucket, which a
+// running node may use.
+Result<std::set<store::BlobId>> fill_blobs(const store::Store& records, store::BlobStore& blobs, bool is_bucket,
+                                           const BlobSources& sources) {
   TRY(const auto mark, read_blob_mark(records, sources.record_key));
   if (mark) TRY_VOID(blobs.create_if_absent(*mark, {}));
-  TRY(const std::set<store::BlobId> absent, absent_blobs(records, blobs));
+  TRY(const BlobDifference difference, compare_with_keys(records, blobs));
+  for (const store::BlobId& id : difference.keyless) {
+    if (!is_bucket && id != mark) TRY_VOID(blobs.erase(id));
+  }
   std::set<store::BlobId> lost;
-  for (const store::BlobId& id : absent) {
+  for (const store::BlobId& id : difference.absent) {
     const auto good = std::ranges::find_if(
         sources.stores, [&](const store::BlobStore* one) { return sources.is_authentic(records, id, one->open(id).value_or(nullptr)); });
     if (good == sources.stores.end()) {
@@ -37,6 +48,17 @@ Result<std::set<store::BlobId>> fill_blobs(const store::Store& records, store::B
     }
   }
   return lost;
+}
+
+// What the backup has named as missing is no damage to it.
+std::string damage_to(const OpenedBackup& backup, const std::optional<DamagedBlobs>& damaged, const RestoredRecords& restored) {
+  const auto is_damaged = [&](const std::string& what) { return in_words(backup.language, Failure("{0} is damaged", {what})); };
+  if (!damaged) return is_damaged(backup.folder / backup.manifest.blobs.name());
+  for (const store::BlobId& id : restored.lost) {
+    if (damaged->contains(id)) return damaged->at(id);
+    if (restored.replay.entries > 0 && !backup.manifest.blobs.missing.contains(id)) return is_damaged(blob_path(id));
+  }
+  return {};
 }
 
 Result<std::unique_ptr<store::BlobStore>> open_journal_to_replay(const HospitalConfig& config) {
@@ -50,7 +72,7 @@ Result<std::unique_ptr<store::BlobStore>> open_journal_to_replay(const HospitalC
 }  // namespace
 
 Result<RestoredRecords> restore_records(const OpenedBackup& backup, const HospitalFolder& folder, const HospitalConfig& config,
-                                        JournalledStore& records, ReplayOptions options) {
+                                        JournalledStore& records, const ReplayOptions& options) {
   RestoredRecords restored;
   TRY(const auto journal, open_journal_to_replay(config));
   if (config.blobs && !journal && backup.manifest.blobs.count == 0) return restored;  // Only the bucket has blobs.
@@ -61,15 +83,10 @@ Result<RestoredRecords> restore_records(const OpenedBackup& backup, const Hospit
   if (copies) sources.stores.push_back(copies->get());
   if (journal) {
     sources.stores.push_back(journal.get());
-    options.blobs = blobs.get();
     TRY(restored.replay, replay_journal(JournalEntries(*journal, backup.member.table_key()), records, options));
   }
-  TRY(restored.lost, fill_blobs(records, *blobs, sources));
-  if (!damaged)
-    restored.damage = in_words(backup.language, Failure("{0} is damaged", {(backup.folder / backup.manifest.blobs.name()).string()}));
-  for (const auto& [id, why] : damaged.value_or(DamagedBlobs())) {
-    if (restored.damage.empty() && restored.lost.contains(id)) restored.damage = why;
-  }
+  TRY(restored.lost, fill_blobs(records, *blobs, config.blobs.has_value(), sources));
+  restored.damage = damage_to(backup, damaged, restored);
   return restored;
 }
 

@@ -16,6 +16,6 @@ struct RestoredRecords {
 // Reads the journal of `config`, and writes nothing to it. A bucket gets back the objects that it lacks.
 // REQUIRES: `records` is the folder's store, as it was unpacked.
 [[nodiscard]] Result<RestoredRecords> restore_records(const OpenedBackup& backup, const HospitalFolder& folder,
-                                                      const HospitalConfig& config, JournalledStore& records, ReplayOptions options);
+                                                      const HospitalConfig& config, JournalledStore& records, const ReplayOptions& options);
 
 }  // namespace caduceus
