@@ -35,20 +35,16 @@ class Replayer {
     return changes_.bytes().size() < replayed_at_once ? Result<void>() : flush();
   }
 
-  // Returns the blobs that are lost.
-  [[nodiscard]] Result<std::vector<store::BlobId>> finish(const store::BlobStore& destination) {
-    std::vector<store::BlobId> lost;
+  [[nodiscard]] Result<void> finish() {
     std::vector<store::BlobId> destroyed;
     for (const auto& [id, key] : keys_) {
-      TRY(const bool is_right, settle_blob(destination, id, key.has_value()));
-      if (!is_right) lost.push_back(id);
       TRY(const auto old, records_.get(RecordStore::Columns::records, id));
       if (!key && old && !old->empty()) destroyed.push_back(id);
       key ? changes_.put(RecordStore::Columns::records, id, key->value) : changes_.erase(RecordStore::Columns::records, id);
     }
     TRY_VOID(flush());
     for (const store::BlobId& id : destroyed) TRY_VOID(records_.destroy(RecordStore::Columns::records, id));
-    return lost;
+    return {};
   }
 
  private:
@@ -63,14 +59,6 @@ class Replayer {
   }
 
   [[nodiscard]] Result<void> flush() { return records_.apply(std::exchange(changes_, {}), state_.head, state_.shipped); }
-
-  [[nodiscard]] Result<bool> settle_blob(const store::BlobStore& destination, const store::BlobId& id, bool is_kept) const {
-    if (options_.blobs == nullptr) return true;
-    TRY(const auto here, options_.blobs->open(id));
-    if (is_kept && !here) return store::copy_blob(destination, *options_.blobs, id);
-    if (!is_kept && here) TRY_VOID(options_.blobs->erase(id));
-    return true;
-  }
 
   JournalledStore& records_;
   const ReplayOptions& options_;
@@ -113,7 +101,7 @@ Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledSt
     replay.time = next->entry.time;
     ++replay.entries;
   }
-  TRY(replay.lost_blobs, replayer.finish(entries.destination()));
+  TRY_VOID(replayer.finish());
   replay.is_whole = (has_first || replay.entries > 0) && replay.head.number >= newest;
   return replay;
 }

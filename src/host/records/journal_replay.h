@@ -6,8 +6,6 @@
 namespace caduceus {
 
 struct ReplayOptions {
-  // Gets the blobs that it lacks, and loses those that were erased. Null: only the tables are replayed.
-  store::BlobStore* blobs = nullptr;
   std::uint64_t until_entry = UINT64_MAX;  // the last one to replay
   Time until_time{UINT64_MAX};             // no later entry is replayed
   // Gets, in order, the attachments of the entries after the base's head.
@@ -21,10 +19,9 @@ struct JournalReplay {
   // The destination has this head, and nothing later. Otherwise the node can only start with a new destination. SUP may
   // still know of an outage, or of later progress.
   bool is_whole = false;
-  std::vector<store::BlobId> lost_blobs;  // have a key, and are neither at the destination nor in ReplayOptions::blobs
 };
 
-// Replays up to the first entry that is missing, damaged, or of another history. Writes nothing to the destination.
+// Replays up to the first entry that is missing, damaged, or of another history. Copies no blob, and only reads the destination.
 // REQUIRES: nothing was written to the store since the base was made. Failure: a disk or the destination fails;
 // begin again with a new copy.
 [[nodiscard]] Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledStore& records, const ReplayOptions& options);

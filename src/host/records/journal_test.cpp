@@ -62,13 +62,16 @@ struct Machine final : Runtime {
     records = JournalledStore::open(disk, rng).value();
   }
 
+  void copy_blobs(const store::BlobStore& from) const {
+    for (const auto& row : rows_of(disk, Columns::records)) CHECK(copy_blob(from, *blobs, decode<Bytes32>(row.first).value()));
+  }
   void copy(const Machine& original) {
     store::Batch all;
     for (const store::Column column : {Columns::meta, Columns::records, tables}) {
       for (const auto& [key, value] : rows_of(original.disk, column)) all.put(column, key, value);
     }
     CHECK(disk.write(all));
-    for (const auto& row : rows_of(disk, Columns::records)) CHECK(copy_blob(*original.blobs, *blobs, decode<Bytes32>(row.first).value()));
+    copy_blobs(*original.blobs);
     time = original.time;
   }
   // Forgets what is not on the disk.
@@ -102,9 +105,10 @@ struct Machine final : Runtime {
     CHECK(records->write(batch));
     journal->when_durable([this, n](Durability reached) { acknowledged[n] = reached; });
   }
-  JournalReplay replay(const Destination& from, ReplayOptions options = {}) const {
-    options.blobs = blobs.get();
-    return replay_journal(from.entries, *records, options).value();
+  [[nodiscard]] JournalReplay replay(const Destination& from, const ReplayOptions& options = {}) const {
+    const JournalReplay replayed = replay_journal(from.entries, *records, options).value();
+    copy_blobs(*from.files);
+    return replayed;
   }
   [[nodiscard]] bool has(Byte n) const {
     return disk.get(tables, Bytes{n}).value() && disk.get(Columns::records, Bytes32{n}).value() &&
@@ -169,7 +173,7 @@ TEST_F(JournalTest, AcknowledgesManyWritesAfterOneEntry) {
   node.run();
   EXPECT_EQ(node.acknowledged.size(), 9U);
   const JournalReplay replay = base.replay(*destination);
-  EXPECT_TRUE(replay.is_whole && replay.lost_blobs.empty() && base.has(9));
+  EXPECT_TRUE(replay.is_whole && base.has(9));
   EXPECT_EQ(replay.entries, 1U);
   for (const store::Column column : {tables, Columns::records}) EXPECT_EQ(rows_of(base.disk, column), rows_of(node.disk, column));
 }
@@ -283,7 +287,7 @@ TEST_F(JournalTest, KeepsNoMinuteKeyAndNoErasedKeyBeyondTheNextBase) {
   EXPECT_TRUE(base.replay(*destination).is_whole);
   EXPECT_EQ(rows_of(base.disk, Columns::records), rows_of(node.disk, Columns::records));
   ASSERT_TRUE(prune_journal(destination->entries, node.disk));
-  EXPECT_FALSE(mentions("record key 1") || destination->open({1}).value() || base.blobs->open({1}).value());
+  EXPECT_FALSE(mentions("record key 1") || destination->open({1}).value());
   EXPECT_TRUE(destination->open({3}).value()) << "the scrub repairs from it";
 }
 
@@ -295,10 +299,9 @@ TEST_F(JournalTest, AReplayStopsAtACutOrADamagedEntryAndSaysSo) {
   EXPECT_FALSE(cut.replay(*destination, {.until_time = first}).is_whole);
   EXPECT_TRUE(cut.has(1) && !cut.has(2));
   const store::BlobId last = destination->entries.id_of(node.journal->head().number);
-  ASSERT_TRUE(destination->erase(last) && destination->create_if_absent(last, Bytes(99)) && destination->erase({1}));
+  ASSERT_TRUE(destination->erase(last) && destination->create_if_absent(last, Bytes(99)));
   const JournalReplay replay = damaged.replay(*destination);
   EXPECT_TRUE(!replay.is_whole && damaged.has(2) && !damaged.has(3));
-  EXPECT_EQ(replay.lost_blobs, std::vector<store::BlobId>(1, {1}));
 }
 
 TEST_F(JournalTest, AReplayDoesNotPassATimeWithoutJournal) {
