@@ -78,6 +78,7 @@ export function copyNetwork(from, to, port) {
   const shift = port - Number(JSON.parse(readFileSync(join(from, 'network.json'), 'utf8')).pkg.split(':')[1]);
   const members = readdirSync(from, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   for (const directory of ['.', ...members.map(({ name }) => name)]) {
+    rmSync(join(to, directory, 'endpoints'), { force: true }); // Its ports may be another test's by now.
     for (const name of readdirSync(join(from, directory)).filter((one) => one.endsWith('.json'))) {
       const text = readFileSync(join(from, directory, name), 'utf8');
       const moved = text.replace(/(?<=127\.0\.0\.1:)\d+/g, (old) => String(Number(old) + shift));

@@ -1,6 +1,8 @@
 #include "app/hospital/address_announcer.h"
 
+#include <algorithm>
 #include <condition_variable>
+#include <iostream>
 
 #include "client/network/address_book.h"
 #include "host/runtime/epoch_files.h"
@@ -14,6 +16,7 @@ struct AddressAnnouncer {
   Identity self;
   TlsCredentials credentials;
   std::set<Identity> told{};  // the members that have the node's newest statement, or cannot read one
+  bool has_met_twin = false;
 
   void run(const std::stop_token& stop) {
     constexpr std::chrono::seconds first_pause{1}, longest_pause{15};
@@ -29,6 +32,20 @@ struct AddressAnnouncer {
       }
       pause = tell_the_rest(stop) ? first_pause : std::min(2 * pause, longest_pause);
     }
+  }
+
+  // A copy that was started beside the real node must not draw the members away from it.
+  bool has_twin(const roles::Endpoints& own, const std::stop_token& stop) {
+    const auto twin = std::ranges::find_if(own.former.items, [&](const SeatAddresses& left) {
+      RecordsClient there([&](const Identity& /*self*/) { return Result<std::string>(left.records.value); }, credentials.copy());
+      if (const auto node = there.client_of(self)) (*node)->abandon_when([stop] { return stop.stop_requested(); });
+      const roles::EndpointList theirs = ask_endpoints(there, {&self, 1}, {})[self];
+      return theirs.of(self) != nullptr && theirs.of(self)->endpoints.present != own.present;
+    });
+    if (twin == own.former.items.end()) return false;
+    if (!std::exchange(has_met_twin, true))
+      std::clog << "ALARM: this hospital also runs at " + twin->records.value + ": stop one node. Members keep that address until then\n";
+    return true;
   }
 
   // Returns true if the node has signed anew, so that everybody has to be told again.
@@ -48,7 +65,7 @@ struct AddressAnnouncer {
     const auto give_own_node = [&](const roles::EndpointList& offered) { return ask_endpoints(client, {&self, 1}, {{}, offered})[self]; };
     const roles::EndpointList held = give_own_node({});
     const roles::SignedEndpoints* const own = held.of(self);
-    if (own == nullptr) return false;
+    if (own == nullptr || (told.empty() && has_twin(own->endpoints, stop))) return false;
     const auto has_own = [&](const roles::EndpointList& list) {
       return list.of(self) != nullptr && list.of(self)->endpoints == own->endpoints;
     };

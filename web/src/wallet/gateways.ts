@@ -12,6 +12,8 @@ const trustedFor = 3000; // ms after an answer, during which a gateway gets fram
 const mostOthers = 3;
 const ownRelay = "relay";
 
+const isAlive = (pinged: unknown) => pinged === 204 || pinged === 429;
+
 // Plain HTTP is only for a test network on this computer.
 function originOf(url: string): string {
   try {
@@ -78,7 +80,7 @@ export class Gateways {
   // Returns whether a gateway answers in time. If none does, the line may only be slow, so frames go to the app's own.
   #choose(): boolean {
     const relays = new Set([this.#relay, ownRelay, ...this.#others.keys()]);
-    const found = [...relays].find((relay) => send(relay, "ping", null, pingPatience) === 204);
+    const found = [...relays].find((relay) => isAlive(send(relay, "ping", null, pingPatience)));
     this.#relay = found ?? ownRelay;
     return found !== undefined;
   }
@@ -87,7 +89,7 @@ export class Gateways {
   async #lookBack(): Promise<void> {
     this.#isLookingBack = true;
     const response = await fetch(`${ownRelay}?to=ping`, { method: "POST", signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
-    if (response?.status === 204) this.#relay = ownRelay;
+    if (isAlive(response?.status)) this.#relay = ownRelay;
     this.#isLookingBack = false;
   }
 }
