@@ -5,10 +5,10 @@
 
 #include "client/hospital/desk.h"
 #include "client/hospital/patient_numbers.h"
+#include "client/hospital/record_transfer.h"
 #include "client/hospital/seat_changes.h"
-#include "core/crypto/answer.h"
+#include "client/network/successions.h"
 #include "core/roles/hospital/hospital_deliveries.h"
-#include "core/roles/hospital/hospital_readmission.h"
 #include "core/sup/seating.h"
 
 namespace caduceus {
@@ -29,16 +29,13 @@ struct CloseInput {
   }
 };
 
-// Handover brings records from the hospital's own node to its successor's. What is there already is not sent again.
+// Handover brings records from the hospital's own node to its successor's.
 class Handover {
  public:
   Handover(Desk& desk, Identity successor) : desk_(desk), successor_(std::move(successor)) {}
 
   // Errors: the successor has not agreed.
-  Result<void> ask() {
-    TRY_VOID(offer({}, notice_for({Role::patient, {"nobody"}, 1}, "", {}).record));
-    return {};
-  }
+  Result<void> ask() { return transfer_.check_wanted(); }
 
   // Hands over the records that MED has a bundle of; with `is_last` all.
   Result<void> send_records(bool is_last) {
@@ -54,20 +51,21 @@ class Handover {
       const roles::HandedRecord& record = std::get<roles::HandedPart>(next).record;
       after = hash_of(record.terms);
       if (record.proof.value.empty() && !is_last) continue;
-      const auto sent = send(record, [&](std::uint64_t offset) { return own_part(*after, offset); });
-      patients_.insert(record.patient);
-      if (lost_.contains(*after)) continue;
+      if (patients_.insert(record.patient).second) TRY_VOID(send_patient(record.patient));
+      const auto sent = transfer_.send(record, [&](std::uint64_t offset) { return own_part(*after, offset); });
       if (!sent) return failure("record {0} could not be transferred: {1}", {to_hex(*after), sent.error()});
+      if (!*sent) {
+        lost_.insert(*after);
+        continue;
+      }
       if (++records_ % 100 == 0) desk_.tell(desk_.say(Phrase::closing_so_far, {std::to_string(records_)}));
     }
   }
 
   Result<void> tell_patients(Time closed) {
-    const std::string text = roles::closing_notice(desk_.self(), successor_);
-    for (const Identity& patient : patients_) {
-      const roles::HandedPart notice = notice_for(patient, text, closed);
-      TRY_VOID(send(notice.record, [&](std::uint64_t /*offset*/) { return Result<roles::HandedPart>(notice); }));
-    }
+    const std::string& own = desk_.self().name.value;
+    const RecordTransfer::Notice notice{own + " has closed / " + own + " 已停止运营", roles::closing_notice(desk_.self(), successor_), closed};
+    for (const Identity& patient : patients_) TRY_VOID(transfer_.notify(patient, notice));
     return {};
   }
 
@@ -77,48 +75,26 @@ class Handover {
   [[nodiscard]] const std::set<TransactionHash>& lost() const { return lost_; }
 
  private:
-  Result<roles::HandedPart> own_part(const TransactionHash& htxm, std::uint64_t offset) {
+  Result<std::optional<roles::HandedPart>> own_part(const TransactionHash& htxm, std::uint64_t offset) {
     TRY(auto answer, desk_.records().try_ask<roles::HandedPart>(desk_.self(), roles::AskToHandOver{htxm, offset}));
     const auto* const refusal = std::get_if<Refusal>(&answer);
     if (refusal == nullptr) return std::get<roles::HandedPart>(std::move(answer));
-    if (refusal->reason.value == name(Reject::record_erased)) lost_.insert(htxm);
+    if (refusal->reason.value == name(Reject::record_erased)) return std::nullopt;
     return RecordsClient::unexpected(desk_.self(), *refusal);
   }
 
-  // Makes the same record whenever it is called, so that nobody is told twice.
-  [[nodiscard]] roles::HandedPart notice_for(const Identity& patient, const std::string& text, Time closed) const {
-    const Bytes32 salt = hash({as_bytes("closing notice"), encode(patient)});
-    const RecordTerms terms{roles::desk(), desk_.self(), record_hash(salt, as_bytes(text)), closed};
-    const std::string title = desk_.self().name.value + " has closed / " + desk_.self().name.value + " 已停止运营";
-    return {{patient, terms, {title}, {"text/plain"}, {}, {}}, salt, text.size(), {{text.begin(), text.end()}}};
-  }
-
-  // Returns false if the successor still needs the record's bytes.
-  Result<bool> offer(const ByteArray<16>& upload, const roles::HandedRecord& record) {
-    TRY(const auto answer, desk_.records().try_ask<roles::Done>(successor_, roles::HandOver{upload, record}));
-    const auto* const refusal = std::get_if<Refusal>(&answer);
-    if (refusal == nullptr || refusal->reason.value == name(Reject::upload_unknown)) return refusal == nullptr;
-    return RecordsClient::unexpected(successor_, *refusal);
-  }
-
-  Result<void> send(const roles::HandedRecord& record, const std::function<Result<roles::HandedPart>(std::uint64_t)>& part_from) {
-    const ByteArray<16> upload = random_.bytes<16>();
-    TRY(const bool was_there, offer(upload, record));
-    for (std::uint64_t offset = 0; !was_there;) {
-      TRY(roles::HandedPart part, part_from(offset));
-      const std::uint64_t end = offset + part.bytes.value.size();
-      TRY_VOID(
-          desk_.records().ask<roles::Uploaded>(successor_, roles::Upload{upload, part.salt, part.size, offset, std::move(part.bytes)}));
-      if (end == part.size) return desk_.records().ask<roles::Done>(successor_, roles::HandOver{upload, record}).map([](roles::Done) {});
-      if (end == offset) return desk_.fail(Phrase::desk_odd_list);
-      offset = end;
-    }
+  Result<void> send_patient(const Identity& patient) {
+    TRY(const bool is_known, desk_.records().has_protocol_4(desk_.self()));
+    if (!is_known) return {};
+    TRY(const auto found, ask_transfer<roles::AskHandedPatient::Answer>(desk_, desk_.self(), desk_.self(), roles::AskHandedPatient{patient}));
+    TRY_VOID(transfer_.tell(found.first));
+    for (const roles::HandedRecord& erased : found.second.items) TRY_VOID(transfer_.tell(roles::AbsentRecord{erased, true}));
     return {};
   }
 
   Desk& desk_;
   Identity successor_;
-  SystemRandom random_;
+  RecordTransfer transfer_{desk_, desk_.self(), successor_};
   std::set<Identity> patients_;
   std::set<TransactionHash> lost_;
   std::size_t records_ = 0;
@@ -151,12 +127,6 @@ Result<CommitteeChain> leave(Desk& desk, const CommitteeChain& committees, const
   return *std::move(after);
 }
 
-Time time_of_departure(const CommitteeChain& committees, const Identity& hospital) {
-  EpochNumber epoch = committees.epoch();
-  while (!committees.at(epoch - 1).place_of(hospital)) --epoch;
-  return committees.at(epoch).began->closing.time;
-}
-
 // Medical record numbers mean nothing at the successor.
 Result<void> forget_all_numbers(Desk& desk) {
   TRY(const bool has_numbers, desk.records().has_protocol_3(desk.self()));
@@ -187,7 +157,7 @@ Result<Reported<HospitalClosure>> close_hospital(Desk& desk, const CloseInput& i
   }
   TRY_VOID(wait_for_med(desk));
   TRY_VOID(handover.send_records(true));
-  TRY_VOID(handover.tell_patients(time_of_departure(committees, desk.self())));
+  TRY_VOID(handover.tell_patients(Successions(committees).find(desk.self())->time));
   TRY_VOID(forget_all_numbers(desk));
   Reported report(HospitalClosure{successor.name.value, handover.records(), handover.patients()});
   report.say(

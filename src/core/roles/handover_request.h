@@ -50,4 +50,11 @@ struct HandOver {
   static auto fields(auto& self, auto visit) { return visit(self.upload, self.record); }
 };
 
+// A TransferQuestion (hospital/handed_patients.h) about the records of this hospital. Answered by EncodedAnswer.
+struct AskTransfer {
+  Identity from;
+  Blob<1, 512U << 10U> question;
+  static auto fields(auto& self, auto visit) { return visit(self.from, self.question); }
+};
+
 }  // namespace caduceus::roles

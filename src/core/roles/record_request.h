@@ -356,7 +356,7 @@ struct RecordRequestKinds {
                                AskRegister, BindKey, AskEnded, OfferLicence, AskRenewals, SignAgain, ReserveBackup, CancelCode,
                                UpdateDirectory, AskDirectories, AskConsole, ExchangeRows, ManageChannels, AskNotified, AskFrontDesk,
                                AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument, AskNumbers, AskIntake,
-                               AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints, AskLostPeriods>;
+                               AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints, AskLostPeriods, AskTransfer>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

@@ -3,10 +3,13 @@
 #include <set>
 
 #include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/handed_patients.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_professions.h"
+#include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/sup/succession.h"
 #include "host/formats/current_reading.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -35,28 +38,67 @@ Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
   if (caller == context_.self()) return {};
   if (caller.role != Role::hospital) return context_.check_own_doctor(caller);
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
+  if (context_.chains().sup().state().get(sup::StateKey::succession(caller))) return reject(Reject::hospital_gone);
   const auto gone = context_.chains().sup().departure(caller);
   return !gone || gone->successor == context_.self() ? Checked<void>() : reject(Reject::hospital_gone);
 }
 
+Checked<void> RecordDeliveries::check_transfer(const Identity& caller, const Identity& origin) const {
+  const sup::SupState& state = context_.chains().sup();
+  if (caller == context_.self())
+    return sup::may_recover(TrieDraft(state.state()), caller, origin) ? Checked<void>() : reject(Reject::caller_other);
+  TRY_VOID(check_uploader(caller));
+  return origin == caller || state.departure(origin) ? Checked<void>() : reject(Reject::delivery_records);
+}
+
+void RecordDeliveries::on(const RecordCall& call, const roles::AskTransfer& ask) {
+  roles::WriteSet step = context_.step();
+  const auto answer = answer_transfer(step, call.caller, ask);
+  if (!answer) return context_.refuse(call, answer.error());
+  context_.write(step, [this, call, answer = *answer] { context_.answer(call, roles::EncodedAnswer{{answer}}); });
+}
+
+Checked<Bytes> RecordDeliveries::answer_transfer(roles::WriteSet& step, const Identity& caller, const roles::AskTransfer& ask) {
+  TRY(const auto question, decode<roles::TransferQuestion>(ask.question.value));
+  const Time now = context_.now();
+  if (const auto* const wanted = std::get_if<roles::AskHandedPatient>(&question)) {
+    if (caller != context_.self()) return reject(Reject::caller_other);
+    return encode(roles::answer_handed_patient(step, wanted->patient, now));
+  }
+  const auto* const absent = std::get_if<roles::AbsentRecord>(&question);
+  TRY_VOID(check_transfer(caller, absent != nullptr ? absent->record.terms.hospital : ask.from));
+  if (const auto* const patient = std::get_if<roles::HandedPatient>(&question)) {
+    TRY(const bool has_numbers, roles::take_handed_patient(step, context_.self(), *patient, now, context_.random()));
+    return encode(has_numbers);
+  }
+  if (absent != nullptr) TRY_VOID(roles::take_absent_record(step, context_.ppub(), context_.keys().keys.signing, *absent, now, context_.random()));
+  if (const auto* const lost = std::get_if<roles::LostPeriod>(&question))
+    roles::add_lost_period(step, {lost->from, lost->until, lost->of.value_or(ask.from)});
+  return encode(true);
+}
+
 void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
-  if (const auto may = check_uploader(call.caller); !may) return context_.refuse(call, may.error());
-  const Identity& origin = handed.record.terms.hospital;
-  if (origin != call.caller && !context_.chains().sup().departure(origin)) return context_.refuse(call, Reject::delivery_records);
+  if (const auto may = check_transfer(call.caller, handed.record.terms.hospital); !may) return context_.refuse(call, may.error());
   handed.record.patient = roles::present_name(context_.step(), handed.record.patient);
   const Bytes about = about_patient(handed.record.patient);
   context_.run_exclusive(std::move(call), about, [this, handed = std::move(handed)](RecordCall mine) {
     roles::WriteSet step = context_.step();
-    if (!roles::has_inherited(step, handed.record)) {
+    const bool lacks_body = roles::awaits_body(step, hash_of(handed.record.terms));
+    if (lacks_body || !roles::has_inherited(step, handed.record)) {
       const auto found = arriving_.find({mine.caller, handed.upload});
       if (found == arriving_.end() || !found->second->whole) return context_.refuse(mine, Reject::upload_unknown);
-      const auto kept = roles::inherit(step, context_.self(), handed.record, *found->second->whole);
+      const roles::UploadedRecord& body = *found->second->whole;
+      const auto kept =
+          lacks_body ? roles::supply_body(step, handed.record, body) : roles::inherit(step, context_.self(), handed.record, body);
       if (!kept) return context_.refuse(mine, kept.error());
       arriving_.erase(found);
     }
     roles::readdress(step, handed.record);
     // A wallet visits once when it learns that its hospital has gone. What comes after that is hers at once.
-    if (context_.chains().sup().departure(mine.caller)) roles::bring_waiting_records(step, handed.record.patient, context_.now());
+    // From a backup, a patient's records come together, and the notice is the last.
+    const bool is_last = mine.caller == context_.self() && handed.record.terms.doctor == roles::desk();
+    if (is_last || context_.chains().sup().departure(mine.caller))
+      roles::bring_waiting_records(step, handed.record.patient, context_.now());
     context_.write(step, [this, mine] {
       letters_.send_soon();
       context_.answer(mine, roles::Done{});
@@ -286,7 +328,7 @@ void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
     if (!held && ask.offset && ask.htxm) held = step.get(roles::inherited_records, *ask.htxm);
     if (!ask.offset) held = roles::next_to_hand_over(step, ask.htxm);
     if (!held || held->is_erased) return context_.refuse(mine, held ? Reject::record_erased : Reject::record_unknown);
-    roles::HandedPart empty{{held->patient, held->terms, held->title, held->media_type, held->proof, held->note.value}, {}, held->size, {}};
+    roles::HandedPart empty{roles::handed_record(*held), {}, held->size, {}};
     if (!ask.offset) return context_.answer(mine, std::move(empty));
     // The order does not go to the successor, so it has to be decided here.
     if (roles::is_hidden(step, *ask.htxm)) return context_.refuse(mine, Reject::record_hidden);

@@ -16,6 +16,7 @@ class RecordDeliveries {
   void on(RecordCall call, roles::Upload upload);
   void on(RecordCall call, roles::Deliver delivery);
   void on(RecordCall call, roles::HandOver handed);
+  void on(const RecordCall& call, const roles::AskTransfer& ask);
 
   using UploadId = std::pair<Identity, ByteArray<16>>;  // the doctor's
   struct Arriving {
@@ -42,6 +43,9 @@ class RecordDeliveries {
   static constexpr std::size_t most_open = 64;  // of these: what is not whole holds a descriptor
   static constexpr std::size_t most_of_patient = 4;
 
+  // Checks that the caller may bring the records that were written at `origin`. Errors: as check_uploader(); Reject::delivery_records.
+  [[nodiscard]] Checked<void> check_transfer(const Identity& caller, const Identity& origin) const;
+  [[nodiscard]] Checked<Bytes> answer_transfer(roles::WriteSet& step, const Identity& caller, const roles::AskTransfer& ask);
   // Errors: Reject::hospital_busy; for a patient also document_size, document_type.
   [[nodiscard]] Checked<void> begin(const UploadId& id, const roles::Upload& first);
   [[nodiscard]] bool may_begin(const Identity& doctor) const;

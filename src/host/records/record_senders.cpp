@@ -24,11 +24,9 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == doctor;
   } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey, AskConsent, AskLostPeriods>) {
     return sender == patient || sender == doctor;
-  } else if constexpr (is_among<T, HandOver>) {
-    return sender == hospital;
   } else if constexpr (is_among<T, Upload, AskDirectories, AskEndpoints, AskNewKeys>) {
     return sender != other;
-  } else if constexpr (is_among<T, AskIssuer>) {
+  } else if constexpr (is_among<T, HandOver, AskTransfer, AskIssuer>) {
     return sender == administrator || sender == hospital;
   } else if constexpr (is_among<T, AskRegister>) {
     return sender == administrator || sender == doctor;

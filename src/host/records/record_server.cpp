@@ -336,6 +336,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](const roles::TakeOver& one) { handovers_.on(std::move(call), one); },
                  [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
+                 [&](const roles::AskTransfer& one) { deliveries_.on(call, one); },
                  [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
                  [&](const roles::AskNewKeys& one) { new_keys_.on(call, one); },

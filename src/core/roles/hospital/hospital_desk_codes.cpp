@@ -172,6 +172,11 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
   }
   // The entry of a linked patient moves with the records.
   if (user == code.patient || active_visit_of(step, code.patient)) return;
+  // So does that of a patient whose records came from another hospital, and who has lost the keys before linking here.
+  if (code.is_returning() && step.has_under(inherited_by_patient, encode(code.patient))) {
+    put_readmission(step, code.patient, {user, {code.reason.value}, now + readmission_life, {}});
+    return bring_waiting_records(step, user, now);
+  }
   pass_entry_on(step, code.patient, user, true, now);
   forget_invited_person(step, code.patient);
 }

@@ -100,6 +100,11 @@ std::optional<sup::AppendEndings> EndingsJournal::next_entries(const WriteSet& s
   return word.entries.items.empty() ? std::nullopt : std::optional(word);
 }
 
+std::optional<Ending> EndingsJournal::read(const sup::EncryptedEnding& entry) const {
+  const auto numbered = decrypt_ending(key_, entry);
+  return numbered ? std::optional(numbered->second) : std::nullopt;
+}
+
 void EndingsJournal::take(WriteSet& step, const sup::EncryptedEnding& entry, Time now) const {
   JournalPosition position = position_in_journal(step);
   const std::uint64_t taken = position.read++;

@@ -105,6 +105,8 @@ class EndingsJournal {
     bool is_all = false;
     std::vector<Bytes32> bodies;  // of erased records: they are in bodies_in_doubt until the caller has destroyed them
   };
+  // Returns nothing if the entry does not decrypt.
+  [[nodiscard]] std::optional<Ending> read(const sup::EncryptedEnding& entry) const;
   // Takes the next entry. One that does not decrypt was made by somebody with a stolen consensus key, and is passed over.
   void take(WriteSet& step, const sup::EncryptedEnding& entry, Time now) const;
   // Takes up to `most` entries that the tables have not read. A later entry may reject an erasure, so up to `most` of these are

@@ -1,0 +1,50 @@
+// Transfers the records in the backup of a hospital that was broken into to its successor's node, and checks each against MED
+// (docs/protocol.md §14, "After a break-in").
+#pragma once
+
+#include "client/hospital/desk.h"
+#include "client/network/successions.h"
+#include "core/roles/hospital/later_endings.h"
+
+namespace caduceus {
+
+struct RecoverySource {
+  DepartedHospital gone;  // with its decision
+  const roles::WriteSet& tables;
+  const RecordStore& bodies;
+  const roles::LaterEndings& endings;
+  std::optional<Time> proven_at;  // the time of this state, if SUP knew it by the trusted block
+  bool with_numbers = false;
+};
+
+enum class RecoveryGap : Byte { damaged, not_on_med, after_trusted, undecided };
+struct UnrecoveredRecord {
+  std::string htxm, patient, author;
+  Time written;
+  OneOf<"damaged", "not_on_med", "after_trusted", "undecided"> reason;
+  CADUCEUS_KEYS(UnrecoveredRecord, htxm, patient, author, written, reason);
+};
+struct UndecidedChange {
+  std::string id;
+  OneOf<"erasure", "new_keys", "representation_ended", "exclusion"> change;
+  std::optional<Time> time;
+  std::string patient, known_as;
+  CADUCEUS_KEYS(UndecidedChange, id, change, time, patient, known_as);
+};
+struct RecoveredRecords {
+  std::string hospital;
+  std::uint64_t records = 0, patients = 0;
+  Time gap_from, gap_until;
+  std::vector<UnrecoveredRecord> missing;
+  std::vector<UndecidedChange> undecided;
+  std::vector<std::string> without_numbers;
+  CADUCEUS_KEYS(RecoveredRecords, hospital, records, patients, gap_from, gap_until, missing, undecided, without_numbers);
+};
+
+// Returns the id by which the operator accepts or rejects a change.
+[[nodiscard]] std::string change_id(const roles::LaterEndings::Subject& subject);
+
+// Wherever it stops, the same call goes on.
+[[nodiscard]] Result<Reported<RecoveredRecords>> recover_records(Desk& desk, const RecoverySource& source);
+
+}  // namespace caduceus

@@ -1,0 +1,48 @@
+#include "core/roles/hospital/later_endings.h"
+
+#include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/repeated_erasures.h"
+
+namespace caduceus::roles {
+
+void LaterEndings::take(const sup::EncryptedEnding& entry, std::optional<Time> committed, Time now) {
+  const auto ending = journal_.read(entry);
+  const bool applies = ending && ((committed && *committed <= trusted_) || is_accepted(*ending, committed.value_or(Time(0))));
+  // The journal passes over an entry that does not decrypt.
+  journal_.take(tables_, applies ? entry : sup::EncryptedEnding{}, now);
+}
+
+void LaterEndings::finish() {
+  tables_.for_each_under(journalled_erasures, {}, [&](std::uint64_t /*position*/, const JournalledErasure& one) {
+    if (!one.is_rejected) erased_.insert(one.erasure.htxm);
+    return true;
+  });
+  tables_.for_each_under(hidden_records, {}, [&](const TransactionHash& htxm, Byte /*unused*/) {
+    if (!is_erased(htxm) && !withholds(htxm) && is_accepted(htxm, DoubtedChange::erasure, Time(0))) erased_.insert(htxm);
+    return true;
+  });
+}
+
+bool LaterEndings::withholds(const Identity& holder) const { return open_.contains(holder) || open_.contains(present_name(tables_, holder)); }
+
+bool LaterEndings::is_accepted(const Subject& subject, DoubtedChange change, Time time) {
+  const EndingVerdict verdict = decide_(subject);
+  if (verdict == EndingVerdict::open) open_.emplace(subject, Open{change, time});
+  return verdict == EndingVerdict::accepted;
+}
+
+// The other endings are of grants, agreements, codes and staff, which stay behind. The successor hears of other members' retirements itself.
+bool LaterEndings::is_accepted(const Ending& ending, Time time) {
+  if (const auto* const one = std::get_if<RecordErased>(&ending))
+    return body_to_erase(tables_, one->htxm).value_or(std::nullopt) && is_accepted(one->htxm, DoubtedChange::erasure, time);
+  if (const auto* const one = std::get_if<NameReplaced>(&ending))
+    return one->successor.role == Role::patient && one->before != one->successor && is_accepted(one->before, DoubtedChange::new_keys, time);
+  if (const auto* const one = std::get_if<RepresentationEnded>(&ending))
+    return is_accepted(one->patient, DoubtedChange::representation_ended, time);
+  // The wallet repeats a choice that lifts an exclusion.
+  const auto* const made = std::get_if<ChoiceMade>(&ending);
+  return made != nullptr && made->choice.is_excluded && is_accepted(made->patient, DoubtedChange::exclusion, time);
+}
+
+}  // namespace caduceus::roles

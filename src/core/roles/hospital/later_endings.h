@@ -1,0 +1,50 @@
+// Judges what a hospital that was broken into has ended since its backup (docs/protocol.md §14, "After a break-in"). An ending up
+// to the trusted block applies. A later one may be the thief's or a patient's, so it withholds its record or patient until the
+// successor's operator accepts or rejects it.
+#pragma once
+
+#include <set>
+
+#include "core/roles/hospital/hospital_endings.h"
+
+namespace caduceus::roles {
+
+enum class EndingVerdict : Byte { open, accepted, rejected };
+enum class DoubtedChange : Byte { erasure, new_keys, representation_ended, exclusion };
+
+class LaterEndings {
+ public:
+  using Subject = std::variant<TransactionHash, Identity>;
+  using Decide = std::function<EndingVerdict(const Subject&)>;
+  struct Open {
+    DoubtedChange change{};
+    Time time{};
+  };
+
+  // `tables` is a step over the backup. REQUIRES: it and the old hospital's journal outlive this.
+  LaterEndings(WriteSet& tables, const EndingsJournal& journal, Time trusted, Decide decide)
+      : tables_(tables), journal_(journal), trusted_(trusted), decide_(std::move(decide)) {}
+
+  // Takes the journal's next entry. Before level 4 SUP noted no time, and such an entry is not trusted.
+  void take(const sup::EncryptedEnding& entry, std::optional<Time> committed, Time now);
+  // Follows the last entry. An erasure that was pending in the backup needs a decision, too.
+  void finish();
+
+  [[nodiscard]] bool is_erased(const TransactionHash& htxm) const { return erased_.contains(htxm); }
+  [[nodiscard]] bool withholds(const TransactionHash& htxm) const { return open_.contains(htxm); }
+  [[nodiscard]] bool withholds(const Identity& holder) const;
+  [[nodiscard]] const std::multimap<Subject, Open>& open() const { return open_; }
+
+ private:
+  [[nodiscard]] bool is_accepted(const Subject& subject, DoubtedChange change, Time time);
+  [[nodiscard]] bool is_accepted(const Ending& ending, Time time);
+
+  WriteSet& tables_;
+  const EndingsJournal& journal_;
+  Time trusted_;
+  Decide decide_;
+  std::multimap<Subject, Open> open_;
+  std::set<TransactionHash> erased_;
+};
+
+}  // namespace caduceus::roles
