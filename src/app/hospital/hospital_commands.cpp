@@ -107,6 +107,7 @@ void add_hospital(const Command& app) {
   add_hospital_backup(hospital);
   add_hospital_restore(hospital);
   add_hospital_reject_erasures(hospital);
+  add_hospital_recover(hospital);
   add_hospital_resume(hospital);
   add_hospital_accept_clock(hospital);
   add_hospital_share_backup(hospital);

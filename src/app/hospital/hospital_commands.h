@@ -11,6 +11,7 @@ void add_hospital_hand_over(const Command& hospital);
 void add_hospital_join(const Command& hospital);
 void add_hospital_serve(const Command& hospital);
 void add_hospital_follow(const Command& hospital);
+void add_hospital_recover(const Command& hospital);
 void add_hospital_import(const Command& hospital);
 void add_hospital_backup(const Command& hospital);
 void add_hospital_restore(const Command& hospital);

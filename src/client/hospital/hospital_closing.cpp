@@ -79,7 +79,7 @@ class Handover {
     TRY(auto answer, desk_.records().try_ask<roles::HandedPart>(desk_.self(), roles::AskToHandOver{htxm, offset}));
     const auto* const refusal = std::get_if<Refusal>(&answer);
     if (refusal == nullptr) return std::get<roles::HandedPart>(std::move(answer));
-    if (refusal->reason.value == name(Reject::record_erased)) return std::nullopt;
+    if (refusal->reason.value == name(Reject::record_erased) || refusal->reason.value == name(Reject::record_damaged)) return std::nullopt;
     return RecordsClient::unexpected(desk_.self(), *refusal);
   }
 

@@ -3,6 +3,7 @@
 #include "client/hospital/record_transfer.h"
 #include "core/base/shown_text.h"
 #include "core/med/message.h"
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "host/runtime/system.h"
 
@@ -75,7 +76,9 @@ class RecordRecovery {
     TRY_VOID(transfer_.check_wanted());
     TRY_VOID(check_med_is_current());
     TRY_VOID(transfer_.tell(roles::LostPeriod{output_.gap_from, output_.gap_until}));
-    for (const roles::LostPeriod& earlier : roles::lost_periods_of(source_.tables).items) TRY_VOID(transfer_.tell(earlier));
+    // An unproven backup's gap covers all time.
+    const roles::LostPeriods earlier = source_.proven_at ? roles::lost_periods_of(source_.tables) : roles::LostPeriods{};
+    for (const roles::LostPeriod& one : earlier.items) TRY_VOID(transfer_.tell(one));
     for (auto holder = roles::next_record_holder(source_.tables, {}); holder; holder = roles::next_record_holder(source_.tables, holder))
       TRY_VOID(recover_patient(*holder));
     return {};
@@ -162,7 +165,7 @@ std::vector<UndecidedChange> undecided_changes(const RecoverySource& source) {
   std::vector<UndecidedChange> all;
   for (const auto& [subject, open] : source.endings.open()) {
     const auto* const htxm = std::get_if<TransactionHash>(&subject);
-    const Identity patient = htxm != nullptr ? roles::record_here(source.tables, *htxm).value().patient : std::get<Identity>(subject);
+    const Identity patient = htxm != nullptr ? roles::unerased_record(source.tables, *htxm).value().patient : std::get<Identity>(subject);
     const auto known = source.tables.get(roles::names_of_patients, patient);
     all.push_back({change_id(subject), open.change, open.time == Time(0) ? std::nullopt : std::optional(open.time), to_string(patient),
                    known ? known->known_as.value : ""});
@@ -205,7 +208,7 @@ Result<Reported<RecoveredRecords>> recover_records(Desk& desk, const RecoverySou
   Reported<RecoveredRecords> report;
   RecoveredRecords& output = report.output;
   output.hospital = source.gone.hospital.name.value;
-  output.gap_from = source.proven_at.value_or(desk.genesis().first_mblock().time);
+  output.gap_from = source.proven_at.value_or(Time(0));
   output.gap_until = source.gone.time;
   output.undecided = undecided_changes(source);
   TRY_VOID(RecordRecovery(desk, source, output).run());

@@ -353,7 +353,7 @@ void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
 
 Checked<void> RecordHandovers::read(const Bytes32& body, const roles::AskToHandOver& ask, roles::HandedPart& part) {
   if (ask.offset == 0) {
-    TRY(auto reader, or_busy(context_.records().read(body)));
+    TRY(auto reader, or_busy(context_.records().read(body, *ask.htxm)));
     if (!reader) return reject(Reject::record_erased);
     reading_ = {*ask.htxm, 0, std::move(reader)};
   }

@@ -1,6 +1,6 @@
 #include "core/roles/hospital/handed_patients.h"
 
-#include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -29,11 +29,6 @@ bool take_handed_numbers(WriteSet& step, const Identity& patient, const HandedPa
 }
 
 }  // namespace
-
-std::optional<HeldRecord> record_here(const WriteSet& step, const TransactionHash& htxm) {
-  if (auto held = step.get(held_records, htxm)) return held;
-  return step.get(inherited_records, htxm);
-}
 
 HandedRecord handed_record(const HeldRecord& record) {
   return {record.patient, record.terms, record.title, record.media_type, record.proof, record.note.value};
@@ -94,7 +89,8 @@ std::vector<HeldRecord> records_to_transfer(const WriteSet& step, const Identity
   std::ranges::reverse(hashes);
   std::vector<HeldRecord> records;
   for (const TransactionHash& htxm : hashes) {
-    auto record = record_here(step, htxm);
+    auto record = step.get(held_records, htxm);
+    if (!record) record = step.get(inherited_records, htxm);
     if (!record || record->terms.doctor == desk()) continue;
     if (!record->is_erased || (record->note.value && record->note.value->replaces)) records.push_back(*std::move(record));
   }
@@ -123,7 +119,7 @@ Checked<void> take_absent_record(WriteSet& step, const G1& ppub, const SigningKe
   record.patient = present_name(step, record.patient);
   if (!has_inherited(step, record)) {
     TRY_VOID(inherit(step, self.identity, record, {Bytes32{}, record.terms.record, 0, {}}));
-    set_damaged(step, htxm, true);
+    if (!absent.is_erased) mark_damaged(step, htxm);
   }
   readdress(step, record);
   if (absent.is_erased && awaits_body(step, htxm)) record_erasure(step, sign_erasure(ppub, self, htxm, now, reason, rng));
@@ -131,8 +127,8 @@ Checked<void> take_absent_record(WriteSet& step, const G1& ppub, const SigningKe
 }
 
 bool awaits_body(const WriteSet& step, const TransactionHash& htxm) {
-  const auto record = record_here(step, htxm);
-  return record && !record->is_erased && record->body == Bytes32{};
+  const auto record = unerased_record(step, htxm);
+  return record && record->body == Bytes32{};
 }
 
 Checked<void> supply_body(WriteSet& step, const HandedRecord& record, const UploadedRecord& body) {
@@ -140,7 +136,7 @@ Checked<void> supply_body(WriteSet& step, const HandedRecord& record, const Uplo
   if (!record.proof.value.empty() && !decode<InBundle>(record.proof.value)) return reject(Reject::delivery_records);
   const TransactionHash htxm = hash_of(record.terms);
   const bool is_linked = !step.get(inherited_records, htxm);
-  HeldRecord held = record_here(step, htxm).value();
+  HeldRecord held = unerased_record(step, htxm).value();
   if (is_linked) release_record(step, held);
   held.body = body.body;
   held.size = body.size;
@@ -155,7 +151,7 @@ Checked<void> supply_body(WriteSet& step, const HandedRecord& record, const Uplo
   if (body.digest) step.put(record_digests, htxm, *body.digest);
   step.erase(bodies_in_doubt, body.body);
   count(step, [&](HospitalCounts& counts) { counts.bytes += body.size; });
-  set_damaged(step, htxm, false);
+  mark_repaired(step, htxm);
   return {};
 }
 

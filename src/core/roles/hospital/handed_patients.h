@@ -43,8 +43,6 @@ struct AskHandedPatient {
 // Travels in an AskTransfer.
 using TransferQuestion = std::variant<AskHandedPatient, HandedPatient, AbsentRecord, LostPeriod>;
 
-// Finds a record, also one that waits for its patient to link.
-[[nodiscard]] std::optional<HeldRecord> record_here(const WriteSet& step, const TransactionHash& htxm);
 [[nodiscard]] HandedRecord handed_record(const HeldRecord& record);
 // Describes the person whose records are under this name, by their present name.
 [[nodiscard]] HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool with_numbers, Time now);

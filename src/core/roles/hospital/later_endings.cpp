@@ -1,5 +1,6 @@
 #include "core/roles/hospital/later_endings.h"
 
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/repeated_erasures.h"
@@ -18,10 +19,14 @@ void LaterEndings::finish() {
     if (!one.is_rejected) erased_.insert(one.erasure.htxm);
     return true;
   });
+  std::vector<TransactionHash> pending;
   tables_.for_each_under(hidden_records, {}, [&](const TransactionHash& htxm, Byte /*unused*/) {
-    if (!is_erased(htxm) && !withholds(htxm) && is_accepted(htxm, DoubtedChange::erasure, Time(0))) erased_.insert(htxm);
+    if (!is_erased(htxm) && !withholds(htxm)) pending.push_back(htxm);
     return true;
   });
+  for (const TransactionHash& htxm : pending) {
+    if (is_accepted(RecordErased{htxm, {}}, Time(0))) erased_.insert(htxm);
+  }
 }
 
 bool LaterEndings::withholds(const Identity& holder) const { return open_.contains(holder) || open_.contains(present_name(tables_, holder)); }
@@ -35,7 +40,7 @@ bool LaterEndings::is_accepted(const Subject& subject, DoubtedChange change, Tim
 // The other endings are of grants, agreements, codes and staff, which stay behind. The successor hears of other members' retirements itself.
 bool LaterEndings::is_accepted(const Ending& ending, Time time) {
   if (const auto* const one = std::get_if<RecordErased>(&ending))
-    return body_to_erase(tables_, one->htxm).value_or(std::nullopt) && is_accepted(one->htxm, DoubtedChange::erasure, time);
+    return unerased_record(tables_, one->htxm) && is_accepted(one->htxm, DoubtedChange::erasure, time);
   if (const auto* const one = std::get_if<NameReplaced>(&ending))
     return one->successor.role == Role::patient && one->before != one->successor && is_accepted(one->before, DoubtedChange::new_keys, time);
   if (const auto* const one = std::get_if<RepresentationEnded>(&ending))
