@@ -20,6 +20,7 @@ struct RecoverRecordsOptions : SessionOptions<Desk> {
   std::filesystem::path from, log;
   PassphraseOptions old_passphrase;
   JournalOptions journal;
+  BlobOptions blobs;  // if the backup has none
   std::vector<std::string> accepted, rejected;
   bool is_unproven = false, with_numbers = false;
 
@@ -27,6 +28,7 @@ struct RecoverRecordsOptions : SessionOptions<Desk> {
     command.add_option("--from", from, "The backup directory").required();
     command.add_option("--old-passphrase-file", old_passphrase.file, "Read the expelled hospital's passphrase from this file");
     journal.declare(command);
+    blobs.declare(command);
     command.add_option("--accept", accepted, "Apply these listed changes: ids, or records or patients for all of one kind");
     command.add_option("--reject", rejected, "Ignore these listed changes: ids, or records or patients for all of one kind");
     const Option unproven = command.add_flag("--unproven-backup", is_unproven, "Use a backup that the thief could have changed");
@@ -127,7 +129,8 @@ Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& d
     if (replayed == Time(0)) desk.tell(desk.say(Failure("The journal has no trusted entries that continue this backup.")));
   }
   SystemRandom random;
-  TRY(const auto blobs, store::open_file_blob_store(backup.folder / "blobs", store::BlobAccess::read_only));
+  TRY(const BlobService service, options.blobs.service(desk.language()));
+  TRY(const auto blobs, open_blobs(service, backup.folder / "blobs", store::BlobAccess::read_only));
   TRY(RecordStore bodies, RecordStore::open(*records, *blobs, record_key_of(backup.member), random, {}, RecordStore::Orphans::ignore));
   if (destination) bodies.set_spares({[&](const store::BlobId& id) { return destination->open(id); }});
 

@@ -64,7 +64,8 @@ class Handover {
 
   Result<void> tell_patients(Time closed) {
     const std::string& own = desk_.self().name.value;
-    const RecordTransfer::Notice notice{own + " has closed / " + own + " 已停止运营", roles::closing_notice(desk_.self(), successor_), closed};
+    const RecordTransfer::Notice notice{own + " has closed / " + own + " 已停止运营", roles::closing_notice(desk_.self(), successor_),
+                                        closed};
     for (const Identity& patient : patients_) TRY_VOID(transfer_.notify(patient, notice));
     return {};
   }
@@ -86,7 +87,8 @@ class Handover {
   Result<void> send_patient(const Identity& patient) {
     TRY(const bool is_known, desk_.records().has_protocol_4(desk_.self()));
     if (!is_known) return {};
-    TRY(const auto found, ask_transfer<roles::AskHandedPatient::Answer>(desk_, desk_.self(), desk_.self(), roles::AskHandedPatient{patient}));
+    TRY(const auto found,
+        ask_transfer<roles::AskHandedPatient::Answer>(desk_, desk_.self(), desk_.self(), roles::AskHandedPatient{patient}));
     TRY_VOID(transfer_.tell(found.first));
     for (const roles::HandedRecord& erased : found.second.items) TRY_VOID(transfer_.tell(roles::AbsentRecord{erased, true}));
     return {};

@@ -93,7 +93,9 @@ class RecordRecovery {
     if (wanted == nullptr) return med_is_behind();
     return std::move(*wanted);
   }
-  static tl::unexpected<Failure> med_is_behind() { return failure("this node is busy, or still catching up with MED: run this again later"); }
+  static tl::unexpected<Failure> med_is_behind() {
+    return failure("this node is busy, or still catching up with MED: run this again later");
+  }
 
   Result<void> check_med_is_current() {
     TRY(const auto status, ask_med<med::Status>(med::AskStatus{}));
@@ -176,17 +178,18 @@ std::vector<UndecidedChange> undecided_changes(const RecoverySource& source) {
 
 void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
   const RecoveredRecords& done = report.output;
-  report.say(desk.say(Failure("{0} records of {1} patients are here. Charts warn that what {2} stored from {3} to {4} may be missing.",
-                              {std::to_string(done.records), std::to_string(done.patients), done.hospital, to_text(done.gap_from),
-                               to_text(done.gap_until)})));
+  report.say(desk.say(Failure(
+      "{0} records of {1} patients are here. Charts warn that what {2} stored from {3} to {4} may be missing.",
+      {std::to_string(done.records), std::to_string(done.patients), done.hospital, to_text(done.gap_from), to_text(done.gap_until)})));
   const auto list = [&](const Failure& heading, const auto& items, const auto& columns) {
     std::vector<std::vector<std::string>> rows;
     std::ranges::transform(items, std::back_inserter(rows), columns);
     if (!rows.empty()) report.say(desk.say(heading)).say_in_columns(rows);
   };
   using Row = std::vector<std::string>;
-  list(Failure("Records that were not recovered:"), done.missing,
-       [](const UnrecoveredRecord& one) { return Row{one.htxm, to_text(one.written), one.author, one.patient, std::string(one.reason.text())}; });
+  list(Failure("Records that were not recovered:"), done.missing, [](const UnrecoveredRecord& one) {
+    return Row{one.htxm, to_text(one.written), one.author, one.patient, std::string(one.reason.text())};
+  });
   list(Failure("Changes that may be the thief's. Decide on each with --accept ID or --reject ID:"), done.undecided,
        [](const UndecidedChange& one) {
          return Row{one.id, one.time ? to_text(*one.time) : "", std::string(one.change.text()), one_line(one.known_as)};
@@ -194,7 +197,8 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
   list(Failure("Patients whose record numbers clash, or are of a system that is not declared here:"), done.without_numbers,
        [](const std::string& patient) { return Row{patient}; });
   if (!done.missing.empty())
-    report.missing = desk.say(Failure("some records were not recovered: decide what is open, try another backup, or have them written again"));
+    report.missing =
+        desk.say(Failure("some records were not recovered: decide what is open, try another backup, or have them written again"));
 }
 
 }  // namespace

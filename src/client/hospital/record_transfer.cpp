@@ -18,7 +18,8 @@ Result<bool> RecordTransfer::send(const roles::HandedRecord& record, const Parts
     TRY(auto part, parts(offset));
     if (!part) break;
     const std::uint64_t end = offset + part->bytes.value.size();
-    TRY_VOID(desk_.records().ask<roles::Uploaded>(successor_, roles::Upload{upload, part->salt, part->size, offset, std::move(part->bytes)}));
+    TRY_VOID(
+        desk_.records().ask<roles::Uploaded>(successor_, roles::Upload{upload, part->salt, part->size, offset, std::move(part->bytes)}));
     if (end == part->size) {
       TRY_VOID(desk_.records().ask<roles::Done>(successor_, roles::HandOver{upload, record}));
       return true;

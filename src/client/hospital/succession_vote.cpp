@@ -36,9 +36,9 @@ Result<void> vote_for_succession(Desk& desk, const sup::Succession& wanted, Repo
     TRY(const auto cast, desk.sup().read<sup::SuccessionVote>(sup::StateKey::succession_vote(wanted.hospital, seat.hospital)));
     if (cast.value && cast.value->supports(wanted, seat, cast.time)) tally.approvers.push_back(seat.hospital.name.value);
   }
-  const Failure pending("Votes for {0} as the successor, with trust until {1}: {2}. It takes {3} with the same successor and height.",
-                        {tally.successor, to_text(wanted.time), ShownValue(tally.approvers).text(),
-                         std::to_string(committees.newest().committee->quorum())});
+  const Failure pending(
+      "Votes for {0} as the successor, with trust until {1}: {2}. It takes {3} with the same successor and height.",
+      {tally.successor, to_text(wanted.time), ShownValue(tally.approvers).text(), std::to_string(committees.newest().committee->quorum())});
   report.say(tally.done ? succession_in_words(desk, wanted) : desk.say(pending));
   report.output.succession = std::move(tally);
   return {};
@@ -52,9 +52,9 @@ Result<void> withdraw_succession_vote(Desk& desk, const CommitteeChain& committe
 }
 
 std::string succession_in_words(const Desk& desk, const sup::Succession& decision) {
-  return desk.say(Failure("{0} is trusted up to block {1} ({2}). {3} takes over its records, with caduceus hospital recover-records.",
-                          {decision.hospital.name.value, std::to_string(decision.height.value()), to_text(decision.time),
-                           decision.successor.name.value}));
+  return desk.say(Failure(
+      "{0} is trusted up to block {1} ({2}). {3} takes over its records, with caduceus hospital recover-records.",
+      {decision.hospital.name.value, std::to_string(decision.height.value()), to_text(decision.time), decision.successor.name.value}));
 }
 
 }  // namespace caduceus

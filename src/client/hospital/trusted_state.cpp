@@ -9,8 +9,8 @@ namespace {
 
 // Reads entries of one of a hospital's lists on SUP, several in each round trip.
 template <class T>
-Result<std::vector<std::optional<T>>> read_numbered(SupReader& sup, Bytes (*key_of)(const Identity&, std::uint64_t), const Identity& hospital,
-                                                    std::uint64_t first, std::uint64_t end) {
+Result<std::vector<std::optional<T>>> read_numbered(SupReader& sup, Bytes (*key_of)(const Identity&, std::uint64_t),
+                                                    const Identity& hospital, std::uint64_t first, std::uint64_t end) {
   std::vector<Bytes> keys;
   for (std::uint64_t number = first; number < end; ++number) keys.push_back(key_of(hospital, number));
   std::vector<std::optional<T>> values;

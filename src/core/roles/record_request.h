@@ -348,15 +348,16 @@ struct AskLostPeriods {
 };
 
 struct RecordRequestKinds {
-  using Variant = std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
-                               CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog,
-                               AskDisputes, AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit,
-                               ResetPinKey, AskRecordList, NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver,
-                               AskIssuer, AskVaultHolder, AskStatuses, AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems,
-                               AskRegister, BindKey, AskEnded, OfferLicence, AskRenewals, SignAgain, ReserveBackup, CancelCode,
-                               UpdateDirectory, AskDirectories, AskConsole, ExchangeRows, ManageChannels, AskNotified, AskFrontDesk,
-                               AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument, AskNumbers, AskIntake,
-                               AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints, AskLostPeriods, AskTransfer>;
+  using Variant =
+      std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
+                   CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
+                   AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
+                   NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
+                   AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
+                   AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
+                   ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
+                   AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints,
+                   AskLostPeriods, AskTransfer>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

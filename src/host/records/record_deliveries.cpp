@@ -71,7 +71,8 @@ Checked<Bytes> RecordDeliveries::answer_transfer(roles::WriteSet& step, const Id
     TRY(const bool has_numbers, roles::take_handed_patient(step, context_.self(), *patient, now, context_.random()));
     return encode(has_numbers);
   }
-  if (absent != nullptr) TRY_VOID(roles::take_absent_record(step, context_.ppub(), context_.keys().keys.signing, *absent, now, context_.random()));
+  if (absent != nullptr)
+    TRY_VOID(roles::take_absent_record(step, context_.ppub(), context_.keys().keys.signing, *absent, now, context_.random()));
   if (const auto* const lost = std::get_if<roles::LostPeriod>(&question))
     roles::add_lost_period(step, {lost->from, lost->until, lost->of.value_or(ask.from)});
   return encode(true);

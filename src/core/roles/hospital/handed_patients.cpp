@@ -55,7 +55,8 @@ AskHandedPatient::Answer answer_handed_patient(const WriteSet& step, const Ident
   AskHandedPatient::Answer answer{handed_patient(step, patient, false, now), {}};
   for (HeldRecord& record : records_to_transfer(step, patient)) {
     record.proof = {};
-    if (record.is_erased && answer.second.items.size() < AskHandedPatient::most_erased) answer.second.items.push_back(handed_record(record));
+    if (record.is_erased && answer.second.items.size() < AskHandedPatient::most_erased)
+      answer.second.items.push_back(handed_record(record));
   }
   return answer;
 }

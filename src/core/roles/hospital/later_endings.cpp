@@ -29,7 +29,9 @@ void LaterEndings::finish() {
   }
 }
 
-bool LaterEndings::withholds(const Identity& holder) const { return open_.contains(holder) || open_.contains(present_name(tables_, holder)); }
+bool LaterEndings::withholds(const Identity& holder) const {
+  return open_.contains(holder) || open_.contains(present_name(tables_, holder));
+}
 
 bool LaterEndings::is_accepted(const Subject& subject, DoubtedChange change, Time time) {
   const EndingVerdict verdict = decide_(subject);
