@@ -191,4 +191,4 @@ caduceus_library(hospital
   SOURCES hospital/hospital_node.cpp hospital/chain_mirror.cpp hospital/chain_note.cpp hospital/chain_revival.cpp hospital/journal_barrier.cpp
   USES med_node records sup_node)
 
-caduceus_test(hospital SOURCES hospital/hospital_node_test.cpp USES hospital consortium faulty_disk sim)
+caduceus_test(hospital SOURCES hospital/chain_mirror_test.cpp hospital/hospital_node_test.cpp USES hospital consortium faulty_disk sim)

@@ -1,33 +1,26 @@
-// What docs/operations.md tells to do, done: the blocks in it that say where, in their order, on machines that are namespaces, one address each, with
+// What the manual tells to do, done: the blocks in it that say where, in their order, on machines that are namespaces, one address each, with
 // the package installed on each.
 //   node operations_test.mjs BUILD
 import { copyFileSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { blocksOf } from './machines/guide.mjs';
 import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
 const docs = join(dirname(fileURLToPath(import.meta.url)), '../../docs');
 // Blocks with the same `after` run in this order.
-const pages = ['operations', 'backup', 'storage', 'upgrading', 'members', 'monitoring'];
+const pages = ['operations', '../test/e2e/machines/joint_founding', 'backup', 'storage', 'upgrading', 'members', 'monitoring'];
 const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient', 'h5'];
 const hospitals = names.slice(1, 5);
-
-// ```sh on=h1,h2 after=lost status=1
-function blocksOf(text) {
-  return [...text.matchAll(/^```sh ([^\n]*)\n([\s\S]*?)^```$/gm)].map(([, words, script]) => {
-    const word = Object.fromEntries(words.split(' ').map((one) => one.split('=')));
-    return { on: word.on.split(','), after: word.after ?? '', status: Number(word.status ?? 0), script };
-  });
-}
 
 const { file, version } = currentPackage(build);
 const folder = isolate();
 
 const net = new Machines(folder, names);
 copyFileSync(file, net.exchange(basename(file)));
-const blocks = pages.flatMap((page) => blocksOf(readFileSync(join(docs, `${page}.md`), 'utf8')));
+const blocks = pages.flatMap((page) => blocksOf(readFileSync(join(docs, `${page}.md`), 'utf8'))).filter((block) => !block.pilot);
 
 function expect(condition, what) {
   if (!condition) throw new Error(what);
