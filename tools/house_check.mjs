@@ -36,7 +36,7 @@ const arrows = {
   'client/intake': [...person, 'client/hospital'],
   reader: ['base'],
   mllp: [...person, 'client/hospital', 'client/intake', 'http'],
-  app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/node', 'app/doctor', 'client/import'],
+  app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/consortium', 'app/node', 'app/doctor', 'client/import'],
   'app/try': [...product, 'app'], 'app/doctor': [...product, 'app'], 'app/patient': [...product, 'app'],
   lab: [...product, ...commands, 'bench', 'test'], bench: [...product, ...commands, 'test'], test: [...product, ...commands, 'lab', 'bench'],
 };
