@@ -55,7 +55,7 @@ struct FedHospital : HospitalTables {
       return answer_numbers(view, must(decode<NumberQuestion>(ask->question.value)), now, rng);
     const auto inner = must(decode<IntakeRequest>(must(decode<IntakePart>(std::get<AskIntake>(request).part.value)).bytes.value));
     if (const auto* const ask = std::get_if<FindIntakeRows>(&inner)) return encode(find_intake_rows(view, *ask));
-    if (const auto* const ask = std::get_if<ReadIntakeRecord>(&inner)) return bodies.at(must(intake_body(view, *ask)));
+    if (const auto* const ask = std::get_if<ReadIntakeRecord>(&inner)) return bodies.at(must(intake_body(view, *ask)).first);
     if (const auto* const ask = std::get_if<ReadSystemRecord>(&inner)) return bodies.at(system_record(view, ask->record).value().body);
     if (const auto* const ask = std::get_if<FeedQuestion>(&inner)) return answer_feeds(view, *ask, now);
     if (const auto* const ask = std::get_if<WriteIntake>(&inner)) return store({*ask});

@@ -69,7 +69,9 @@ Outcomes transact(const OwnNode& node, const IntakeSource& source, const clinica
   const std::string& reason = done.error().reason;
   const bool is_too_large = reason == "too_large";  // no refusal of the node's, so it has words of its own
   const Failure why = is_too_large ? Failure(done.error().pattern) : done.error();
-  const bool is_final = is_too_large || reason == name(Reject::too_long) || reason == name(Reject::hospital_gone);
+  // A sender that retried the update of a damaged record would hold up its whole queue.
+  const bool is_final =
+      is_too_large || reason == name(Reject::record_damaged) || reason == name(Reject::too_long) || reason == name(Reject::hospital_gone);
   Outcomes failed(items.size(), explained(is_final ? Status::refused : Status::try_again, reason, why, source.language));
   if (is_final) count_only(node, source, failed, items);
   return failed;

@@ -259,6 +259,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     input.coverage.push_back({in_words(language, gap), true});
   }
   summary.chart = chart_of(std::move(input));
+  for (std::string& notice : damage_notices(step, language, names)) summary.chart.patient_warnings.push_back(std::move(notice));
   return summary;
 }
 

@@ -39,7 +39,7 @@ class Replayer {
     std::vector<store::BlobId> destroyed;
     for (const auto& [id, key] : keys_) {
       TRY(const auto old, records_.get(RecordStore::Columns::records, id));
-      if (!key && old && !old->empty()) destroyed.push_back(id);
+      if (!key && old && old->size() > sizeof(Bytes32)) destroyed.push_back(id);
       key ? changes_.put(RecordStore::Columns::records, id, key->value) : changes_.erase(RecordStore::Columns::records, id);
     }
     TRY_VOID(flush());

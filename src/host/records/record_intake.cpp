@@ -76,11 +76,11 @@ void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool 
   if (auto* const part = std::get_if<roles::ReadIntakeRecord>(&*request)) {
     hide(part->key);
     const auto body = roles::intake_body(context_.step(), *part);
-    return body ? read(call, *body, part->offset) : context_.refuse(call, body.error());
+    return body ? read(call, body->first, body->second, part->offset) : context_.refuse(call, body.error());
   }
   if (const auto* const part = std::get_if<roles::ReadSystemRecord>(&*request)) {
     const auto held = roles::system_record(context_.step(), part->record);
-    return held ? read(call, held->body, part->offset) : context_.refuse(call, Reject::intake_conflict);
+    return held ? read(call, held->body, part->record, part->offset) : context_.refuse(call, Reject::intake_conflict);
   }
   if (const auto* const question = std::get_if<roles::FeedQuestion>(&*request)) {
     roles::WriteSet step = context_.step();
@@ -97,10 +97,10 @@ void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool 
   if (context_.require(job->call, Durability::journalled)) claim(job);
 }
 
-void RecordIntake::read(const RecordCall& call, const Bytes32& body, std::uint64_t offset) {
+void RecordIntake::read(const RecordCall& call, const Bytes32& body, const TransactionHash& htxm, std::uint64_t offset) {
   context_.work(
-      [this, body, offset](RecordContext::Worker& /*own*/) -> Checked<Bytes> {
-        TRY(auto reader, or_busy(context_.records().read(body)));
+      [this, body, htxm, offset](RecordContext::Worker& /*own*/) -> Checked<Bytes> {
+        TRY(auto reader, or_busy(context_.records().read(body, htxm)));
         if (!reader) return reject(Reject::record_erased);
         Bytes part;
         for (std::uint64_t at = 0; at < reader->size() && part.size() < roles::most_intake_answer;) {

@@ -29,7 +29,7 @@ class RecordIntake {
   // Returns the whole message with its last part, and else no bytes. Errors: Reject::intake_conflict, hospital_busy.
   [[nodiscard]] Checked<Bytes> collect(const roles::AskIntake& ask);
   void answer(const RecordCall& call, Bytes message);
-  void read(const RecordCall& call, const Bytes32& body, std::uint64_t offset);
+  void read(const RecordCall& call, const Bytes32& body, const TransactionHash& htxm, std::uint64_t offset);
 
   void claim(const Writing& job);
   void expect_bodies(const Writing& job);

@@ -52,7 +52,12 @@ void add_indexed(WriteSet& step, const EmergencyCase& opened, std::span<const In
     if (!rights.contains(entry.hospital)) rights.emplace(entry.hospital, emergency_right_at(step, opened, entry.hospital));
     const RightKey& key = rights.at(entry.hospital).key;
     Row row = row_at(step, key, entry.place, opened.terms.ts3);
-    if (row.find(key.id) != nullptr) continue;
+    if (row.find(key.id) != nullptr) {
+      // Only the index marks the medicines in force.
+      if (row.htxm == entry.htxm && !row.has_ended() && std::exchange(row.keywords.items, entry.keywords.items) != entry.keywords.items)
+        put_row(step, std::move(row));
+      continue;
+    }
     // A re-admission gives a record a higher number.
     if (const auto known = case_record(step, key, entry.htxm); !known || known->entry.place < entry.place)
       put_case_record(step, key, {{entry.keywords, entry.htxm, entry.hospital, entry.place, entry.token.copy()}});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/clinical/unconfirmed.h"
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_emergency.h"
@@ -23,7 +24,7 @@ std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record) {
   constexpr std::size_t keyword_room = 512;  // bytes: the longest list fits into one answer
   std::vector<std::string> words;
   if (record.note.value) {
-    for (const auto& word : record.note.value->keywords.items) words.push_back(word.value);
+    for (const auto& word : record.note.value->keywords.items) words.push_back(clinical::without_medicine_mark(word.value));
   }
   return index_keywords(record.title.value, record.terms.written, words, keyword_room);
 }

@@ -38,11 +38,11 @@ FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask
   return found;
 }
 
-Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask) {
+Checked<std::pair<Bytes32, TransactionHash>> intake_body(const WriteSet& step, const ReadIntakeRecord& ask) {
   const IntakeRow row = step.get(intake_rows, ask.key).value_or(IntakeRow{});
   const auto held = record_of_row(step, row);
   if (!held || row.revision != ask.revision) return reject(Reject::intake_conflict);
-  return held->body;
+  return std::pair(held->body, hash_of(held->terms));
 }
 
 std::optional<HeldRecord> system_record(const WriteSet& step, const TransactionHash& id) {

@@ -20,8 +20,8 @@ inline constexpr Table<Bytes32, IntakeRow> intake_rows{hospital_table::intake_ro
 inline constexpr Table<TransactionHash, Byte> imported_records{hospital_table::imported_records};
 
 [[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);
-// Returns where the record's bytes are. Errors: Reject::intake_conflict if the row has changed, or has no record.
-[[nodiscard]] Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask);
+// Returns the record's blob and htxM. Errors: Reject::intake_conflict if the row has changed, or has no record.
+[[nodiscard]] Checked<std::pair<Bytes32, TransactionHash>> intake_body(const WriteSet& step, const ReadIntakeRecord& ask);
 // Returns a record if ListSystemRecords lists it.
 [[nodiscard]] std::optional<HeldRecord> system_record(const WriteSet& step, const TransactionHash& id);
 
