@@ -24,6 +24,7 @@ const readsIn = (log) => log.filter((one) => one.kind === 'consented').length;
 // The acknowledged records. A record's `fate` is 'open' from when it is to be corrected or excluded until that is acknowledged.
 const records = [];
 let notes = 0;
+let unanswered = 0; // 1 if a read was logged and not answered: the agent repeats it, which adds no entry
 
 function journalOptions() {
   const ceph = process.env.CADUCEUS_CEPH;
@@ -117,7 +118,8 @@ async function checkLog(before, reads) {
   const log = (await hospital('log')).entries.map(({ number, time, kind, doctor }) => ({ number, time, kind, doctor }));
   assert.deepEqual(log.slice(0, before.length), before);
   const added = readsIn(log) - readsIn(before);
-  assert.ok(added >= reads.acknowledged && added <= reads.tried, `${added} log entries for ${JSON.stringify(reads)}`);
+  assert.ok(added + unanswered >= reads.acknowledged && added <= reads.tried, `${added} log entries for ${JSON.stringify(reads)}`);
+  unanswered = Math.min(1, added + unanswered - reads.acknowledged);
   return log;
 }
 

@@ -139,8 +139,8 @@ void HospitalBackup::lose_disk() {
   sound_.clear();
   reopen();
 
-  const ReplayOptions options{.blobs = hospital_.has(RolesPlant::replay_without_blobs) ? nullptr : &hospital_.blobs_};
-  const JournalReplay replay = replay_journal(JournalEntries(*destination_, table_key_), *records_, options).value();
+  const JournalReplay replay = replay_journal(JournalEntries(*destination_, table_key_), *records_, {}).value();
+  if (!hospital_.has(RolesPlant::replay_without_blobs)) restore_blobs();
   expect(replay.is_whole, "the journal does not continue its base");
   SealedTables tables(*records_, RecordContext::tables_column, table_key_.copy(), kernel().rng());
   roles::WriteSet step(tables);
@@ -149,6 +149,16 @@ void HospitalBackup::lose_disk() {
   roles::after_restore(step, {.net = genesis.network(), .epoch_length = genesis.med.epoch_length}, hospital_.now(), is_complete);
   CHECK(tables.write(step).has_value());
   if (!is_exposed_) hospital_.cluster_.checker().audit(hospital_, hospital_.tables());
+}
+
+void HospitalBackup::restore_blobs() {
+  const auto erase = [this](ByteView key, ByteView /*value*/) {
+    return records_->get(RecordStore::Columns::records, key).value() || hospital_.blobs_.erase(decode<store::BlobId>(key).value());
+  };
+  const auto copy = [this](ByteView key, ByteView /*value*/) {
+    return store::copy_blob(*destination_, hospital_.blobs_, decode<store::BlobId>(key).value()).has_value();
+  };
+  CHECK(base_->for_each_from(RecordStore::Columns::records, {}, erase) && records_->for_each_from(RecordStore::Columns::records, {}, copy));
 }
 
 // Starts the journal of an earlier copy of the disk beside the running node, and then takes the next copy.

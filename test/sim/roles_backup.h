@@ -36,6 +36,7 @@ class HospitalBackup {
   void reopen();
   void on_status();
   void make_base();
+  void restore_blobs();
   void begin_outage();
   void try_snapshot();
   void damage_blob();
