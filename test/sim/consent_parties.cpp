@@ -255,6 +255,7 @@ void Parties::repair() {
   Hospital& one = hospitals_.at(model_.records[record].hospital);
   Step step(*one.disk, &one.stamps);
   roles::mark_repaired(step, records_[record].htxm);
+  analyse(step, people().hospital(model_.records[record].hospital));
 }
 
 // An erasure that a restore repeats has only the facts in the backup, and the model does not know which those are.
