@@ -283,7 +283,7 @@ bool is_no_news(const Right& right, const CatalogueResult& result) {
   const auto* const page = std::get_if<CataloguePage>(&result);
   if (page == nullptr || listing.contact != Contact::complete || !listing.is_shown || listing.expects_records) return false;
   return !page->has_more && page->cursor == listing.cursor && page->stamp == listing.stamp && page->unreadable == listing.unreadable &&
-         page->lost.items.size() == listing.missing.items.size() &&
+         page->lost.items.size() == listing.missing.items.size() && page->settled_names == listing.settled_names &&
          updated_marks(listing, listing.outdated_tags.items, page->outdated_tags.items) == listing.outdated_tags.items;
 }
 
