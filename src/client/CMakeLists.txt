@@ -10,7 +10,7 @@ caduceus_library(words
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
-  HEADERS operation/chart_output.h operation/chart_report.h operation/lost_period_text.h operation/command.h operation/operation.h operation/origin_output.h operation/output.h operation/report.h operation/start_output.h
+  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/origin_output.h operation/output.h operation/report.h operation/start_output.h
           operation/results_report.h
   SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
@@ -31,7 +31,7 @@ caduceus_library(network_client
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
 caduceus_library(directory_client
-  HEADERS directory/directory_cache.h directory/directory_operation.h directory/front_desk_client.h
+  HEADERS directory/directory_cache.h directory/lost_period_text.h directory/directory_operation.h directory/front_desk_client.h
   SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp
   USES operation network_client)
 

@@ -2,8 +2,8 @@
 
 #include <set>
 
+#include "client/directory/lost_period_text.h"
 #include "client/operation/chart_report.h"
-#include "client/operation/lost_period_text.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/names.h"
 #include "core/clinical/topics.h"

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "client/operation/lost_period_text.h"
+#include "client/directory/lost_period_text.h"
 #include "client/operation/results_report.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
