@@ -181,7 +181,7 @@ async function main() {
   const off = '--old-machine-is-off';
   await refused(restore(backup, net.path('h2')), off);
   const state = listed.find((path) => path.startsWith('state-')).split('/')[0];
-  const table = listed.find((path) => path.endsWith('.sst'));
+  const table = listed.find((path) => path.startsWith('tables/'));
   for (const path of [listed.find((one) => one.startsWith('blobs/') && statSync(join(backup, one)).size > 0), table, `${state}/member`]) {
     await refused(restore(spoil(path), net.path('h2'), off), `${path} is damaged`);
   }
