@@ -76,6 +76,21 @@ TEST_F(FeedWritesTest, ASenderThatRetriesLosesNothing) {
   EXPECT_THAT(counts_of("ehr"), ElementsAre(2, 0, 0, 3, 0));
 }
 
+TEST_F(FeedWritesTest, AnUpdateOfADamagedRecordIsRefusedAndNotLeftToBlockTheQueue) {
+  const std::string severe = "{'criticality':'high'," + latex(to_nora).substr(1);
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/a", latex(to_nora)), "201 written");
+  node.exchange = [this](const roles::RecordRequest& request) -> roles::RecordResponse {
+    const auto* const ask = std::get_if<roles::AskIntake>(&request);
+    if (ask == nullptr) return exchange(request);
+    const auto inner = decode<roles::IntakeRequest>(decode<roles::IntakePart>(ask->part.value)->bytes.value);
+    if (std::holds_alternative<roles::ReadIntakeRecord>(inner.value())) return Refusal::of(Reject::record_damaged);
+    return exchange(request);
+  };
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/a", severe), "422 refused");
+  EXPECT_THAT(journal_of("ehr"), ElementsAre("record_damaged AllergyIntolerance/a"));
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/b", severe), "201 written");
+}
+
 TEST_F(FeedWritesTest, AMergeIsFollowedFromEitherSide) {
   EXPECT_EQ(send("PUT", "Patient/a", person("7")), "201 written");
   EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaces", to_id("a")))), "201 written");
