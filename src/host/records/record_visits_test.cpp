@@ -127,6 +127,7 @@ TEST_F(record_handover, is_taken_once_and_only_of_a_hospital_that_the_desk_has_n
   EXPECT_EQ(refusal(closing, handed), name_of(Reject::upload_unknown));
   get<roles::Uploaded>(closing, upload);
   EXPECT_EQ(refusal(doctor().identity(), handed), name_of(Reject::caller_other));
+  EXPECT_EQ(refusal(hospital().identity(), handed), name_of(Reject::caller_other)) << "no quorum has named it";
   roles::HandOver other = handed;
   other.record.terms.record = {3};
   EXPECT_EQ(refusal(closing, other), name_of(Reject::record_hash));
