@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { consent, fetchAll, namesOf } from './consents.mjs';
+import { consent, namesOf } from './consents.mjs';
 import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
@@ -14,7 +14,7 @@ const doctor = (who, command, ...args) => net.of(who, 'doctor', command, '--pati
 const written = async (...args) => (await doctor('dr-lee', ...args)).records[0].htxm;
 const prescribe = (medicine) => written('prescribe', '--medicine', medicine, '--dosage', '5 mg daily');
 const chart = async () => (await doctor('dr-okafor', 'chart')).summary;
-const share = async () => fetchAll(net, 'dr-okafor', await consent(net, 'dr-okafor', 'pat-a', { options: ['--follow'] }));
+const share = () => consent(net, 'dr-okafor', 'pat-a', { options: ['--follow'] });
 const lines = (seen) => [seen.allergies, seen.medicines].map(namesOf);
 const oldPassphrase = ['--old-passphrase-file', net.path('passphrase')];
 const recover = (at, from, ...args) =>

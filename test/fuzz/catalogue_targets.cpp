@@ -2,6 +2,7 @@
 #include "core/roles/catalogue_request.h"
 #include "core/roles/endpoints.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/hospital/handed_patients.h"
 #include "core/roles/new_keys_request.h"
 #include "test/fuzz/mutator.h"
 #include "test/fuzz/sharing_world.h"
@@ -40,6 +41,7 @@ FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
 
 FUZZ_DECODER(endpoints_question, roles::EndpointsQuestion) {}
 FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
+FUZZ_DECODER(transfer_question, roles::TransferQuestion) {}
 FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 
 }  // namespace

@@ -29,8 +29,8 @@ struct RecoverRecordsOptions : SessionOptions<Desk> {
     command.add_option("--old-passphrase-file", old_passphrase.file, "Read the expelled hospital's passphrase from this file");
     journal.declare(command);
     blobs.declare(command);
-    command.add_option("--accept", accepted, "Apply these listed changes: ids, or records or patients for all of one kind");
-    command.add_option("--reject", rejected, "Ignore these listed changes: ids, or records or patients for all of one kind");
+    command.add_option("--accept", accepted, "Apply these listed changes: ids, or a kind such as erasure");
+    command.add_option("--reject", rejected, "Ignore these listed changes: ids, or a kind such as erasure");
     const Option unproven = command.add_flag("--unproven-backup", is_unproven, "Use a backup that the thief could have changed");
     command.add_flag("--with-numbers", with_numbers, "Also take the medical record numbers, if this hospital uses the same ones")
         .excludes(unproven);
@@ -52,9 +52,9 @@ class ChangeVerdicts {
     }
   }
 
-  roles::EndingVerdict operator()(const roles::LaterEndings::Subject& subject) {
-    const std::string id = change_id(subject);
-    for (const std::string& name : {id, std::string(std::holds_alternative<Identity>(subject) ? "patients" : "records")}) {
+  roles::EndingVerdict operator()(const roles::LaterEndings::Change& change) {
+    const std::string id = to_hex(change.id);
+    for (const std::string& name : {id, std::string(DoubtedChangeName(change.kind).text())}) {
       if (given_.contains(name)) decided_.emplace(id, given_.at(name));
     }
     if (!decided_.contains(id)) return roles::EndingVerdict::open;
@@ -64,7 +64,9 @@ class ChangeVerdicts {
   [[nodiscard]] Result<void> save(const std::filesystem::path& file) const {
     std::string wrong = contradicted_;
     for (const auto& [id, is_accepted] : given_) {
-      if (id != "records" && id != "patients" && (!decided_.contains(id) || decided_.at(id) != is_accepted)) wrong = id;
+      if (id == "new_keys" && is_accepted)
+        return failure("new keys may be the thief's: confirm each with its patient, and accept it by its id");
+      if (std::ranges::count(DoubtedChangeName::choices, id) == 0 && (!decided_.contains(id) || decided_.at(id) != is_accepted)) wrong = id;
     }
     if (!wrong.empty()) return failure("{0} is not an open change: run this without --accept and --reject to list them", {wrong});
     Stored stored;

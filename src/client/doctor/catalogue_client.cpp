@@ -218,7 +218,9 @@ Result<void> note_successors(DoctorSession& session, std::span<roles::agent::Rig
   for (roles::agent::Right& right : rights) {
     const std::vector<Identity> successors = successions.successors_of(right.key.hospital);
     if (successors.empty()) continue;
-    const auto last = successions.find(right.key.hospital)->decision ? std::nullopt : std::optional(successors.back());
+    const auto was_broken_into = [&](const Identity& one) { return one != successors.back() && successions.find(one)->decision; };
+    const bool is_distrusted = was_broken_into(right.key.hospital) || std::ranges::any_of(successors, was_broken_into);
+    const auto last = is_distrusted ? std::nullopt : std::optional(successors.back());
     if (std::exchange(right.successor, last) != last) roles::agent::put_right(step, right);
     if (last || right.kind != roles::agent::RightKind::grant) continue;
     roles::agent::end_right(step, right.key);

@@ -169,8 +169,8 @@ std::vector<UndecidedChange> undecided_changes(const RecoverySource& source) {
     const auto* const htxm = std::get_if<TransactionHash>(&subject);
     const Identity patient = htxm != nullptr ? roles::unerased_record(source.tables, *htxm).value().patient : std::get<Identity>(subject);
     const auto known = source.tables.get(roles::names_of_patients, patient);
-    all.push_back({change_id(subject), open.change, open.time == Time(0) ? std::nullopt : std::optional(open.time), to_string(patient),
-                   known ? known->known_as.value : ""});
+    all.push_back({to_hex(open.id), open.kind, open.time == Time(0) ? std::nullopt : std::optional(open.time), to_string(patient),
+                   known ? known->known_as.value : "", open.new_name ? to_string(*open.new_name) : ""});
   }
   std::ranges::stable_sort(all, {}, &UndecidedChange::time);
   return all;
@@ -192,7 +192,8 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
   });
   list(Failure("Changes that may be the thief's. Decide on each with --accept ID or --reject ID:"), done.undecided,
        [](const UndecidedChange& one) {
-         return Row{one.id, one.time ? to_text(*one.time) : "", std::string(one.change.text()), one_line(one.known_as)};
+         return Row{one.id,      one.time ? to_text(*one.time) : "", std::string(one.change.text()), one.patient, one_line(one.known_as),
+                    one.new_name};
        });
   list(Failure("Patients whose record numbers clash, or are of a system that is not declared here:"), done.without_numbers,
        [](const std::string& patient) { return Row{patient}; });
@@ -202,11 +203,6 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
 }
 
 }  // namespace
-
-std::string change_id(const roles::LaterEndings::Subject& subject) {
-  const auto* const htxm = std::get_if<TransactionHash>(&subject);
-  return htxm != nullptr ? to_hex(*htxm) : std::get<Identity>(subject).name.value;
-}
 
 Result<Reported<RecoveredRecords>> recover_records(Desk& desk, const RecoverySource& source) {
   Reported<RecoveredRecords> report;

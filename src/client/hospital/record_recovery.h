@@ -24,12 +24,13 @@ struct UnrecoveredRecord {
   OneOf<"damaged", "not_on_med", "after_trusted", "undecided"> reason;
   CADUCEUS_KEYS(UnrecoveredRecord, htxm, patient, author, written, reason);
 };
+using DoubtedChangeName = OneOf<"erasure", "new_keys", "representation_ended", "exclusion">;
 struct UndecidedChange {
   std::string id;
-  OneOf<"erasure", "new_keys", "representation_ended", "exclusion"> change;
+  DoubtedChangeName change;
   std::optional<Time> time;
-  std::string patient, known_as;
-  CADUCEUS_KEYS(UndecidedChange, id, change, time, patient, known_as);
+  std::string patient, known_as, new_name;
+  CADUCEUS_KEYS(UndecidedChange, id, change, time, patient, known_as, new_name);
 };
 struct RecoveredRecords {
   std::string hospital;
@@ -40,9 +41,6 @@ struct RecoveredRecords {
   std::vector<std::string> without_numbers;
   CADUCEUS_KEYS(RecoveredRecords, hospital, records, patients, gap_from, gap_until, missing, undecided, without_numbers);
 };
-
-// Returns the id by which the operator accepts or rejects a change.
-[[nodiscard]] std::string change_id(const roles::LaterEndings::Subject& subject);
 
 // Wherever it stops, the same call goes on.
 [[nodiscard]] Result<Reported<RecoveredRecords>> recover_records(Desk& desk, const RecoverySource& source);

@@ -103,7 +103,7 @@ struct BreakIn : testing::Test {
   LaterEndings judged(const Ending& ending, std::optional<Time> committed, EndingVerdict verdict = EndingVerdict::open) {
     WriteSet live(empty);
     queue_ending(live, ending);
-    LaterEndings endings(backup, journal, trusted, [verdict](const auto& /*subject*/) { return verdict; });
+    LaterEndings endings(backup, journal, trusted, [verdict](const auto& /*change*/) { return verdict; });
     endings.take(journal.next_entries(live, rng)->entries.items.front(), committed, now);
     endings.finish();
     return endings;
@@ -146,6 +146,13 @@ TEST_F(BreakIn, ALaterChangeToAPatientWithholdsAndAppliesOnlyIfAccepted) {
   static_cast<void>(judged(ChoiceMade{ann, {{5}, false, now + 1}}, now, EndingVerdict::accepted));
   take(handed_patient(backup, ann, false, now));
   EXPECT_TRUE(has_choice(here, other, {5})) << "nothing after the break-in lifts an exclusion";
+}
+
+TEST_F(BreakIn, EachChangeToOnePatientNeedsItsOwnDecision) {
+  const auto id_of = [&](const Ending& ending) { return judged(ending, now).open().begin()->second.id; };
+  const Identity thief{Role::patient, {"thief"}, 1};
+  const std::set ids{id_of(ChoiceMade{ann, {{5}, true, now}}), id_of(NameReplaced{ann, other}), id_of(NameReplaced{ann, thief})};
+  EXPECT_EQ(ids.size(), 3U);
 }
 
 TEST_F(BreakIn, AnEndedRepresentationAndTheRegisterEntryArrive) {

@@ -1,5 +1,6 @@
 #include "core/roles/hospital/later_endings.h"
 
+#include "core/crypto/hash.h"
 #include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -33,23 +34,25 @@ bool LaterEndings::withholds(const Identity& holder) const {
   return open_.contains(holder) || open_.contains(present_name(tables_, holder));
 }
 
-bool LaterEndings::is_accepted(const Subject& subject, DoubtedChange change, Time time) {
-  const EndingVerdict verdict = decide_(subject);
-  if (verdict == EndingVerdict::open) open_.emplace(subject, Open{change, time});
+bool LaterEndings::is_accepted(const Subject& subject, const Change& change) {
+  const EndingVerdict verdict = decide_(change);
+  if (verdict == EndingVerdict::open) open_.emplace(subject, change);
   return verdict == EndingVerdict::accepted;
 }
 
 // The other endings are of grants, agreements, codes and staff, which stay behind. The successor hears of other members' retirements itself.
 bool LaterEndings::is_accepted(const Ending& ending, Time time) {
   if (const auto* const one = std::get_if<RecordErased>(&ending))
-    return unerased_record(tables_, one->htxm) && is_accepted(one->htxm, DoubtedChange::erasure, time);
+    return unerased_record(tables_, one->htxm) && is_accepted(one->htxm, {one->htxm, DoubtedChange::erasure, time});
+  const Bytes32 id = hash({encode(ending)});
   if (const auto* const one = std::get_if<NameReplaced>(&ending))
-    return one->successor.role == Role::patient && one->before != one->successor && is_accepted(one->before, DoubtedChange::new_keys, time);
+    return one->successor.role == Role::patient && one->before != one->successor &&
+           is_accepted(one->before, {id, DoubtedChange::new_keys, time, one->successor});
   if (const auto* const one = std::get_if<RepresentationEnded>(&ending))
-    return is_accepted(one->patient, DoubtedChange::representation_ended, time);
+    return is_accepted(one->patient, {id, DoubtedChange::representation_ended, time});
   // The wallet repeats a choice that lifts an exclusion.
   const auto* const made = std::get_if<ChoiceMade>(&ending);
-  return made != nullptr && made->choice.is_excluded && is_accepted(made->patient, DoubtedChange::exclusion, time);
+  return made != nullptr && made->choice.is_excluded && is_accepted(made->patient, {id, DoubtedChange::exclusion, time});
 }
 
 }  // namespace caduceus::roles

@@ -15,11 +15,13 @@ enum class DoubtedChange : Byte { erasure, new_keys, representation_ended, exclu
 class LaterEndings {
  public:
   using Subject = std::variant<TransactionHash, Identity>;
-  using Decide = std::function<EndingVerdict(const Subject&)>;
-  struct Open {
-    DoubtedChange change{};
-    Time time{};
+  struct Change {
+    Bytes32 id{};  // of an erasure, the record's htxM
+    DoubtedChange kind{};
+    Time time{};  // 0 if SUP has none
+    std::optional<Identity> new_name{};
   };
+  using Decide = std::function<EndingVerdict(const Change&)>;
 
   // `tables` is a step over the backup. REQUIRES: it and the old hospital's journal outlive this.
   LaterEndings(WriteSet& tables, const EndingsJournal& journal, Time trusted, Decide decide)
@@ -33,17 +35,17 @@ class LaterEndings {
   [[nodiscard]] bool is_erased(const TransactionHash& htxm) const { return erased_.contains(htxm); }
   [[nodiscard]] bool withholds(const TransactionHash& htxm) const { return open_.contains(htxm); }
   [[nodiscard]] bool withholds(const Identity& holder) const;
-  [[nodiscard]] const std::multimap<Subject, Open>& open() const { return open_; }
+  [[nodiscard]] const std::multimap<Subject, Change>& open() const { return open_; }
 
  private:
-  [[nodiscard]] bool is_accepted(const Subject& subject, DoubtedChange change, Time time);
+  [[nodiscard]] bool is_accepted(const Subject& subject, const Change& change);
   [[nodiscard]] bool is_accepted(const Ending& ending, Time time);
 
   WriteSet& tables_;
   const EndingsJournal& journal_;
   Time trusted_;
   Decide decide_;
-  std::multimap<Subject, Open> open_;
+  std::multimap<Subject, Change> open_;
   std::set<TransactionHash> erased_;
 };
 
