@@ -87,7 +87,10 @@ Relocate AddressBook::records_relocator() {
       ask_all_but(failed.identity);
       asked_ = wall_clock();
     }
-    return address_of(failed, &HospitalPorts::records);
+    std::string now = address_of(failed, &HospitalPorts::records);
+    if (now != failed.address) return now;
+    // A false statement must not cut the member off, so the configured address gets its turn.
+    return Network{file_.hospitals, {}, {}}.of(committees(), self_).records_of(failed.identity).value_or(now);
   };
 }
 

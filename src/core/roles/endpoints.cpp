@@ -10,6 +10,9 @@ namespace {
 
 constexpr std::string_view endpoints_purpose = "endpoints";
 
+// Serial numbers wrap round (RFC 1982), so that there is no last one that a hospital could not supersede.
+bool is_later_statement(const Endpoints& one, const Endpoints& other) { return static_cast<std::int64_t>(one.serial - other.serial) > 0; }
+
 bool names_own_machine(std::string_view address) {
   constexpr std::array beginnings{"127.", "localhost:", "0.0.0.0:", "[::1]", "[::]"};
   return std::ranges::any_of(beginnings, [&](const char* one) { return address.starts_with(one); });
@@ -31,7 +34,7 @@ bool put_endpoints(EndpointList& list, const SignedEndpoints& one) {
 }
 
 void supersede_endpoints(Endpoints& next, const Endpoints& earlier) {
-  next.serial = std::max(next.serial, earlier.serial + 1);
+  next.serial = earlier.serial + 1;
   std::vector<SeatAddresses>& former = next.former.items;
   const auto leave = [&](const SeatAddresses& left) {
     if (left == next.present || std::ranges::count(former, left) > 0) return;
@@ -70,7 +73,7 @@ bool EndpointList::merge(const EndpointList& offered, std::span<const Identity> 
   bool has_changed = false;
   for (const SignedEndpoints& one : offered.all.items) {
     const SignedEndpoints* const held = of(one.endpoints.hospital);
-    if (unseen.erase(one.endpoints.hospital) == 0 || (held != nullptr && held->endpoints.serial >= one.endpoints.serial)) continue;
+    if (unseen.erase(one.endpoints.hospital) == 0 || (held != nullptr && !is_later_statement(one.endpoints, held->endpoints))) continue;
     if (is_genuine(one) && put_endpoints(*this, one)) has_changed = true;
   }
   return has_changed;
@@ -80,9 +83,10 @@ bool EndpointList::state_own(const G1& ppub, const SigningKey& hospital, Endpoin
   if (rival != nullptr) supersede_endpoints(wanted, *rival);
   if (const SignedEndpoints* const own = of(wanted.hospital)) {
     const Endpoints& held = own->endpoints;
-    const bool outranks = rival == nullptr || rival->serial < held.serial || *rival == held;
+    const bool outranks = rival == nullptr || is_later_statement(held, *rival) || *rival == held;
     if (outranks && held.present == wanted.present && held.gateway == wanted.gateway) return false;
     supersede_endpoints(wanted, held);
+    if (!outranks) wanted.serial = rival->serial + 1;
   }
   return put_endpoints(*this, {wanted, {encode(sign(ppub, hospital, endpoints_purpose, encode(wanted), rng))}});
 }

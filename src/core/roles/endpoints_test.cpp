@@ -66,6 +66,19 @@ TEST_F(EndpointsTest, ARestoredNodeSupersedesWhatItsPeersHold) {
   }
 }
 
+TEST_F(EndpointsTest, NoSerialNumberPinsAFalseAddress) {
+  for (const std::uint64_t serial : {UINT64_MAX / 2, (UINT64_MAX / 2) + 1, UINT64_MAX}) {
+    Endpoints pinned = at_host("false");
+    pinned.serial = serial;
+    EndpointList client;
+    client.all.items.push_back({pinned, {}});
+    held = {};
+    start_at("a");
+    start_at("a", &pinned);
+    EXPECT_TRUE(client.merge(held, std::array{pinned.hospital}, [](const SignedEndpoints& /*one*/) { return true; })) << serial;
+  }
+}
+
 TEST_F(EndpointsTest, OnlyAMembersNewerGenuineStatementIsTaken) {
   const std::array members{hospital.signing.identity};
   const auto is_genuine = [&](const SignedEndpoints& one) { return verify(ppub, std::nullopt, one).has_value(); };
