@@ -32,7 +32,7 @@ caduceus_library(commands
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/restored_erasures.cpp hospital/backup_reader.cpp hospital/portal_backup.cpp hospital/restored_records.cpp
           hospital/loss_notes.cpp
-          hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/hospital_recover.cpp hospital/blob_watch.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp hospital/node_journal.cpp
+          hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/hospital_recover.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp hospital/node_journal.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           hospital/account_commands.cpp node/service_notifier.cpp node/verify_wallet.cpp
           consortium/authority_server.cpp consortium/new_genesis.cpp hospital/founder_authority.cpp hospital/hospital_found.cpp

@@ -21,7 +21,7 @@ const recover = (at, from, ...args) =>
   net.attemptOf(at, 'hospital', 'recover-records', '--from', net.path(from), ...oldPassphrase, ...args, '--lang', 'en');
 const missing = ({ json, err }) => Object.fromEntries((json ?? assert.fail(err)).missing.map((one) => [one.htxm, one.reason]));
 const untilIndexed = () => until('the index is current', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
-const periodWarning = /PERIOD/;
+const periodWarning = /was restored from a backup\. Records, corrections/;
 
 async function beforeTheBreakIn() {
   await until('the network has level 4', async () => (await old('members')).level >= 4);
