@@ -31,7 +31,7 @@ caduceus_library(hospital_roles
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/damaged_records.h hospital/hidden_records.h
-          hospital/hidden_records.h hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
+          hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
@@ -49,7 +49,7 @@ caduceus_library(hospital_roles
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/damaged_records.cpp hospital/hidden_records.cpp
-          hospital/hidden_records.cpp hospital/handed_patients.cpp hospital/later_endings.cpp hospital/repeated_erasures.cpp hospital/hospital_progress.cpp
+          hospital/handed_patients.cpp hospital/later_endings.cpp hospital/repeated_erasures.cpp hospital/hospital_progress.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
 
