@@ -114,6 +114,7 @@ Result<void> NodeSetup::install() {
   if (!fs::exists(file)) {
     const bool is_known = options_->passphrase.is_given() || enrolment_in(MemberFolder(directory_)) != Enrolment::none;
     TRY(const SecretBytes words, is_known ? options_->passphrase.read(options_->say(Phrase::hospitals_passphrase)) : drawn_passphrase());
+    if (const MemberFolder keys(directory_); fs::exists(keys.keystore())) TRY_VOID(keys.open(words));
     TRY_VOID(write_durably(file, words.expose(), IfExists::fail));
   }
   TRY(passphrase_, read_passphrase(ReadFromFile{file}, ""));

@@ -24,7 +24,7 @@
   X(setup_same_disk, "{0} is on the same disk as the data, and would be lost with it: mount another disk there") \
   X(limit_emergency, "Emergency cards and fingerprints do not work in this network yet. They need four hospitals and the hand-over. Until then, doctors need another way to get the records of a patient who cannot consent.") \
   X(limit_authority, "One machine holds the network's master secrets. Whoever controls it can issue keys in anybody's name, and a stolen copy stays valid after the hand-over.") \
-  X(limit_alone, "This hospital is the only member, so nobody else checks it. It could rewrite both chains, everything stops while it is down, and only its own backup can bring the network back.") \
+  X(limit_alone, "This hospital is the only member, so nobody else checks it. It could rewrite both chains, nobody else has a copy of them, and everything stops while it is down.") \
   X(limit_few, "With fewer than four hospitals, one hospital's outage stops record sharing at all of them. The network tolerates no faulty or dishonest member.") \
   X(limit_founder, "{0} founded this network alone, and had its master secrets. Nobody can prove that it keeps no copy after the hand-over.") \
   X(warn_hand_over, "This hospital still has the master secrets, which the members can now share. Run caduceus hospital hand-over.") \
