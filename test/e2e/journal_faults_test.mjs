@@ -43,6 +43,7 @@ async function prepare() {
   assert.match(await warnings(), /began after the last backup/);
   await backUp();
   assert.doesNotMatch(await warnings(), /[Tt]he journal|no journal/);
+  assert.match(await warnings(), /on the same disk as the data/);
 }
 
 async function badDestinationsAreRefused() {

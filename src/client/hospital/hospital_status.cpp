@@ -257,6 +257,10 @@ JournalRow check_journal(const Desk& desk, const HospitalConfig& config, const H
     at = std::next(warnings.insert(at, desk.say(one)));
   }
   if (!note || !config.journal) return {"off", ""};
+  const std::filesystem::path& directory = config.journal->directory;
+  if (!is_down && !directory.empty() && mounted_at(directory) == mounted_at(desk.folder().path())) {
+    warnings.push_back(desk.say(Phrase::setup_same_disk, {directory.string()}));
+  }
   return {is_down ? "down" : "up", config.journal->name()};
 }
 
