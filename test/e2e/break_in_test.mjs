@@ -40,7 +40,11 @@ async function beforeTheBreakIn() {
   await net.daemon('h1').stop();
   await net.start('h1');
   await until('the erasure is on SUP', () => old('erase', '--record', misfiled, '--reason', 'misfiled'));
-  await net.waitForSup(Date.now() + 3000);
+  // No statement covers this one, so only the late backup has it.
+  await net.waitForSup(Date.now() + 2000);
+  await prescribe('Heparin');
+  await untilPublished(net, 'h1');
+  await net.waitForSup(Date.now() + 1000);
   const { height } = await net.of('h2', 'sup', 'status');
   return { warfarin, allergy, height };
 }
@@ -50,7 +54,7 @@ async function breakIn(allergy) {
   await untilPublished(net, 'h1');
   await old('erase', '--record', allergy, '--reason', 'by the thief');
   await untilIndexed();
-  assert.deepEqual(lines(await chart()), [[], ['Digoxin', 'Insulin', 'Warfarin']]);
+  assert.deepEqual(lines(await chart()), [[], ['Digoxin', 'Heparin', 'Insulin', 'Warfarin']]);
   cpSync(net.path('journal'), net.path('saved-journal'), { recursive: true, filter: (path) => !path.includes('unfinished/') });
   await old('backup', '--out', net.path('late-backup'));
   return forged;
@@ -119,9 +123,10 @@ await runAndReset(net, async () => {
   for (const args of [['--reject', allergy], []]) assert.deepEqual(missing(await whole(...args)), {});
   await until('the wallet has the allergy back', async () => (await inWallet(allergy)).state !== 'erased');
   assert.deepEqual(missing(await recover('h2', 'late-backup', '--unproven-backup')), { [forged]: 'after_trusted' });
+  await patient('sync');
   await share();
   const seen = await chart();
-  assert.deepEqual(lines(seen), [['Penicillin'], ['Insulin', 'Warfarin']]);
+  assert.deepEqual(lines(seen), [['Penicillin'], ['Heparin', 'Insulin', 'Warfarin']]);
   assert.match(JSON.stringify(seen), periodWarning);
   await net.down();
 });

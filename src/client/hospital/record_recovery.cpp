@@ -140,7 +140,9 @@ class RecordRecovery {
     const bool is_erased = record.is_erased || source_.endings.is_erased(htxm);
     if (is_erased || !place || source_.endings.withholds(htxm)) {
       if (!is_erased) note_missing(record, place ? RecoveryGap::undecided : RecoveryGap::not_on_med);
-      TRY_VOID(transfer_.tell(roles::AbsentRecord{std::move(handed), is_erased}));
+      // An erasure in an unproven backup may be the thief's, so another backup can still bring the record.
+      const bool is_final = is_erased && (source_.proven_at || !record.is_erased);
+      TRY_VOID(transfer_.tell(roles::AbsentRecord{std::move(handed), is_final}));
       return {};
     }
     BackedUpBody body(source_.bodies, record);
