@@ -8,6 +8,7 @@ namespace {
 // Patience is counted in ticks, so that a paused process or a jump of the clock starts no outage.
 constexpr std::chrono::milliseconds journal_tick{250};
 constexpr unsigned ticks_to_outage = 8, ticks_to_outage_at_start = 20, ticks_to_declare = 8, ticks_to_retry = 4;
+constexpr std::uint64_t most_waiting_ticks = 24;  // even while blobs are being copied
 constexpr std::uint64_t lease_renewal = 1000;  // ms
 
 template <class T>
@@ -27,7 +28,7 @@ Journal::Journal(Runtime& runtime, JournalledStore& records, JournalShipper& shi
 
 void Journal::when_durable(Then then) {
   if (status_ == Status::off) return then(Durability::journalled);
-  waiting_.push_back({records_->state().written, std::move(then)});
+  waiting_.push_back({records_->state().written, ticks_, std::move(then)});
   release();
 }
 
@@ -59,9 +60,11 @@ void Journal::tick() {
   runtime_->after(journal_tick, [this] { tick(); });
   const std::uint64_t earlier = std::exchange(progress_, shipper_->progress());
   stalled_ticks_ = has_failed_ || (is_shipping_ && progress_ == earlier) ? stalled_ticks_ + 1 : 0;
+  ++ticks_;
+  const bool is_overdue = !waiting_.empty() && ticks_ > waiting_.front().since_tick + most_waiting_ticks;
   if (status_ == Status::down) {
     if (++down_ticks_ % ticks_to_retry == 0) ship();
-  } else if (stalled_ticks_ > (status_ == Status::up ? ticks_to_outage : ticks_to_outage_at_start)) {
+  } else if (is_overdue || stalled_ticks_ > (status_ == Status::up ? ticks_to_outage : ticks_to_outage_at_start)) {
     if (!has_failed_) trouble_ = "the destination does not answer";
     change(Status::down);
   } else if (has_failed_ || status_ == Status::starting || distance(runtime_->now(), leased_) >= lease_renewal) {
@@ -91,7 +94,7 @@ void Journal::shipped(const Result<JournalShipper::Outcome>& outcome, std::uint6
   leased_ = shipper_->leased();
   if (records_->state().shipped < wanted) {
     ship();
-  } else if (status_ != Status::up) {
+  } else if (status_ == Status::starting || (status_ == Status::down && has_lease())) {
     change(Status::up);
   }
   release();

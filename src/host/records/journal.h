@@ -53,7 +53,7 @@ class Journal {
 
  private:
   struct Waiting {
-    std::uint64_t batch = 0;
+    std::uint64_t batch = 0, since_tick = 0;
     Then then;
   };
   struct Copy {
@@ -79,7 +79,7 @@ class Journal {
   std::deque<Runtime::Then> unleased_;
   std::deque<Copy> copies_;
   Time leased_;  // when the lease began
-  std::uint64_t progress_ = 0;
+  std::uint64_t progress_ = 0, ticks_ = 0;
   unsigned stalled_ticks_ = 0, down_ticks_ = 0;
   bool is_shipping_ = false, has_failed_ = false, is_declared_ = false, is_copying_ = false;
 };

@@ -1,8 +1,10 @@
 #include "host/records/journal_shipper.h"
 
 #include <future>
+#include <iostream>
 
 #include "core/crypto/hash.h"
+#include "host/records/record_store.h"
 
 namespace caduceus {
 namespace {
@@ -40,6 +42,9 @@ Result<void> JournalShipper::copy(const store::BlobId& id) const {
   const auto copied = store::copy_blob(blobs_, *destination_, id);
   // One bad sector here must not stop the journal for good. The scrub names its record.
   if (!copied && !store::is_damage(copied.error())) return tl::unexpected(copied.error());
+  if (copied.value_or(false)) return {};
+  TRY(const auto key, records_.get(RecordStore::Columns::records, id));
+  if (key) std::clog << "ALARM: the journal lacks blob " + to_hex(id) + ", which cannot be read here\n";
   return {};
 }
 
@@ -55,8 +60,6 @@ Result<void> JournalShipper::connect() {
 
 Result<bool> JournalShipper::find_end() {
   JournalState end = records_.state();
-  // The list comes first: an entry of ours that arrives late must not pass for another node's.
-  TRY(const auto numbers, entries_->numbers());
   TRY(auto last, entries_->read(end.head.number));
   if (last && last->head != end.head) return false;
   const bool may_continue = last || end.destination != sha256(as_bytes(target_.name));
@@ -69,7 +72,9 @@ Result<bool> JournalShipper::find_end() {
     end.shipped = next->entry.batches.items.back().number;
     last = std::move(next);
   }
-  if (!numbers.empty() && numbers.back() > end.head.number) return false;
+  // The very next number may be an entry of ours that has arrived late. append() then finds it taken.
+  TRY(const auto numbers, entries_->numbers());
+  if (!numbers.empty() && numbers.back() > end.head.number + 1) return false;
   if (!may_continue) {
     return failure(
         "it lacks this node's newest entry. Mount its volume; if that is lost, restart with a new --journal, then make a backup");

@@ -42,6 +42,7 @@ struct Destination final : store::BlobStore {
   }
   Result<bool> create_if_absent(const store::BlobId& id, ByteView bytes) override {
     TRY(const bool is_created, BlobStore::create_if_absent(id, bytes));
+    if (before_reply) before_reply();
     TRY_VOID(call());
     return is_created;
   }
@@ -53,6 +54,7 @@ struct Destination final : store::BlobStore {
   mutable std::uint64_t calls = 0;
   std::uint64_t last_call = UINT64_MAX;
   bool is_atomic = true;
+  std::function<void()> before_reply;
 };
 
 // A disk and a process, whose time passes only in run().
@@ -93,7 +95,7 @@ struct Machine final : Runtime {
       time = std::max(time, timer.key());
       timer.mapped()();
     }
-    time = end;
+    time = std::max(time, end);
     return journal->status();
   }
   // Stores record n, and acknowledges it when the journal allows.
@@ -258,6 +260,17 @@ TEST_F(JournalTest, GoesOnInAnOutageOnceItIsDeclared) {
   node.add(2);
   EXPECT_EQ(node.run(5000), Status::down);
   EXPECT_EQ(node.acknowledged.at(2), Durability::local) << "an emergency waits no longer, and an old declaration does not count";
+}
+
+TEST_F(JournalTest, ADestinationSlowerThanTheLeaseHoldsNobodyForEver) {
+  Byte next = 1;
+  destination->before_reply = [&] {
+    node.run(journal_lease + 500);
+    if (next < 4) node.add(++next);
+  };
+  node.add(1);
+  node.run(10'000);
+  EXPECT_EQ(node.acknowledged.at(1), Durability::local);
 }
 
 TEST_F(JournalTest, AnEmptyDestinationIsAnOutageUnlessItHasANewName) {
