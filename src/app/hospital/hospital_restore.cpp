@@ -102,7 +102,7 @@ class HospitalRestore {
   }
 
  private:
-  Result<void> restore_files(const roles::WriteSet& step, const std::optional<JournalPlace>& journal) {
+  Result<void> restore_files(roles::WriteSet& step, const std::optional<JournalPlace>& journal) {
     TRY_VOID(write_mirrored_files(step, {folder_.path(), folder_.path() / restored_doctors_folder}));
     TRY(HospitalConfig config, folder_.config(options_.spoken()));
     config.journal = journal;
@@ -110,6 +110,7 @@ class HospitalRestore {
     // One doctor's damaged file must not keep the hospital down. That doctor still has their keys.
     if (const auto unpacked = unpack_part(backup_, backup_portal, folder_.path()); !unpacked) warn(unpacked.error());
     TRY(const std::uint64_t doctors, import_doctor_rows(folder_.path(), folder_.path() / "portal", now_));
+    if (doctors > 0) roles::add_lost_mail(step, {backup_.manifest.time, now_});
     report_.add({"portal_doctors", "", doctors});
     return {};
   }
@@ -177,7 +178,7 @@ class HospitalRestore {
       return {};
     }
     warn(Failure(
-        "Changes from {0} to {1} may be lost, and charts will say so. Repeat that period's changes to staff roles, passphrases and security keys.",
+        "Changes from {0} to {1} may be lost, and charts will say so. Create the staff accounts again that changed then, and repeat changes to doctors' passphrases and security keys.",
         {to_text(lost->from), to_text(lost->until)}));
     return keep_lost_period(folder_.path(), {lost->from, lost->until});
   }

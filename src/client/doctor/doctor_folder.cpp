@@ -155,6 +155,7 @@ Result<void> finish_portal_restore(const std::filesystem::path& folder, const Si
   TRY(const Time restored, load<Time>(note, "the note of a restore"));
   roles::WriteSet step(tables);
   TRY_VOID(mark_as_restored(folder, licence, restored, step));
+  step.put(roles::restore_time, roles::restored_by_hospital, restored);
   TRY_VOID(tables.write(step));
   std::filesystem::remove(note, ignored);
   return sync_folder(folder);

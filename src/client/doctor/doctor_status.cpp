@@ -11,6 +11,7 @@
 #include "client/doctor/index_reader.h"
 #include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
+#include "client/words/refusals.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -102,6 +103,7 @@ Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput
   standing.licence = session.self().licence.licence;
   standing.wants_pin = is_pin_wanted(view);
   standing.is_restored_without_pin = roles::is_restored_without_pin(view);
+  standing.restored_by_hospital = view.get(roles::restore_time, roles::restored_by_hospital);
   standing.deliveries = roles::pending_deliveries(view).size();
   standing.letters = roles::doctor_letters(view).size();
   report.output.identity = to_string(standing.licence.doctor);
@@ -166,6 +168,14 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
     warn(Phrase::warns_pin_not_restored, {hospital, standing.licence.doctor.name.value});
   } else if (standing.wants_pin) {
     warn(Phrase::warns_pin, {hospital});
+  }
+  constexpr std::uint64_t restore_shown_for = 14ULL * 86'400'000;  // ms
+  if (const auto& restored = standing.restored_by_hospital; restored && distance(*restored, now) < restore_shown_for) {
+    all.push_back(in_words(
+        language,
+        Failure(
+            "The hospital restored your account on {0}. Drafts, requests and consents from shortly before may be missing: check your patients, and ask again.",
+            {to_text(*restored)})));
   }
   if (standing.deliveries > 0) warn(Phrase::warns_deliveries, {std::to_string(standing.deliveries)});
   if (standing.letters > 0) warn(Phrase::warns_letters, {std::to_string(standing.letters)});

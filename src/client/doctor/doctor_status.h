@@ -17,6 +17,7 @@ struct DoctorStanding {
   bool is_restored_without_pin = false;
   std::size_t deliveries = 0;  // of records that were signed, and are not in the chart
   std::size_t letters = 0;  // that were not sent
+  std::optional<Time> restored_by_hospital{};
 };
 
 // Returns a sentence for each, the most urgent first.

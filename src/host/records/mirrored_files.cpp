@@ -55,6 +55,17 @@ bool is_credential_file(const std::filesystem::path& name) {
 
 Bytes32 credential_hash(ByteView name, ByteView content) { return hash({as_bytes("credential"), name, content}); }
 
+// A backup from before this change would give the account a former role, or a lost security key.
+void end_earlier_account(roles::WriteSet& step, const std::string& name, const std::optional<SecretBytes>& content) {
+  const std::filesystem::path path(name);
+  if (path.filename() != "role" && (path.filename() != "security-keys.json" || content)) return;
+  const auto before = step.get_bytes(mirror_table, mirror_key(name));
+  if (before && content && std::ranges::equal(before->expose(), content->expose())) return;
+  const Bytes key = mirror_key(path.parent_path() / "keystore");
+  if (const auto keystore = step.get_bytes(mirror_table, key))
+    roles::queue_ending(step, roles::CredentialEnded{credential_hash(key, keystore->expose())});
+}
+
 }  // namespace
 
 std::filesystem::path MirroredFolders::path_of(const std::string& name) const {
@@ -100,6 +111,7 @@ void FileScanner::look_at(const std::string& name, FileChanges& changes) {
 }
 
 void mirror_changes(roles::WriteSet& step, const FileChanges& changes) {
+  for (const auto& [name, content] : changes) end_earlier_account(step, name, content);
   for (const auto& [name, content] : changes) {
     const Bytes key = mirror_key(name);
     const auto before = step.get_bytes(mirror_table, key);

@@ -38,7 +38,7 @@ class FileScanner {
   std::map<std::string, Stamp> stamps_;
 };
 
-// Queues an ending for each token or staff passphrase that has gone, so that no restore brings it back.
+// Queues an ending for each token, staff passphrase or role that has gone, so that no restore brings it back.
 void mirror_changes(roles::WriteSet& step, const FileChanges& changes);
 // Deletes the files of credentials that the journal of endings has ended since the backup.
 [[nodiscard]] Result<void> delete_ended_credentials(roles::WriteSet& step, const MirroredFolders& folders);

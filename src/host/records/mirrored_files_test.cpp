@@ -65,6 +65,21 @@ TEST_F(MirroredFilesTest, NoEndedCredentialComesBackFromAnOlderBackup) {
   EXPECT_EQ(restored(backup), (Names{"hospital.json", "doctors/lee/licence"}));
 }
 
+TEST_F(MirroredFilesTest, AChangeOfRoleEndsTheAccountInOlderBackupsOnly) {
+  put("clerks/ann/keystore");
+  put("clerks/ann/role", "operator");
+  mirror();
+  EXPECT_EQ(roles::position_in_journal(tables).queued, 0U);
+  roles::WriteSet backup(empty);
+  backup.add(tables);
+  put("clerks/ann/role", "clerk");
+  mirror();
+  const roles::Ending ending = tables.get(roles::queued_endings, std::uint64_t{1}).value();
+  backup.put(roles::ended_credentials, std::get<roles::CredentialEnded>(ending).file, Byte{1});
+  EXPECT_FALSE(restored(backup).contains("clerks/ann/keystore"));
+  EXPECT_TRUE(restored(tables).contains("clerks/ann/keystore"));
+}
+
 TEST_F(MirroredFilesTest, ADiskThatIsGoneEndsNothing) {
   for (const auto& disk : {folders.doctors, folders.hospital}) {
     std::filesystem::remove_all(disk);

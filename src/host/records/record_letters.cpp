@@ -188,7 +188,7 @@ void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
 }
 
 void RecordLetters::on(RecordCall call, const roles::AskLostPeriods& /*ask*/) {
-  context_.answer(call, roles::EncodedAnswer{{encode(roles::lost_periods_of(context_.step()))}});
+  context_.answer(call, roles::EncodedAnswer{{encode(roles::lost_mail_of(context_.step()))}});
 }
 
 void RecordLetters::on(RecordCall call, const roles::Discard& discard) {

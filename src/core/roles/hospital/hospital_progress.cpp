@@ -7,19 +7,16 @@
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<Byte, LostPeriods> lost_periods_row{hospital_table::lost_periods};  // one, under 0
+constexpr Table<Byte, LostPeriods> lost_periods_row{hospital_table::lost_periods};
+constexpr Byte lost_records_key = 0, lost_mail_key = 1;
 constexpr Table<Byte, OwnProgress> progress_row{hospital_table::own_progress};  // one, under 0
 
 LostPeriod spanning_period(const LostPeriod& one, const LostPeriod& other) {
   return {std::min(one.from, other.from), std::max(one.until, other.until), one.of == other.of ? one.of : std::nullopt};
 }
 
-}  // namespace
-
-LostPeriods lost_periods_of(const WriteSet& step) { return step.get(lost_periods_row, Byte{0}).value_or(LostPeriods{}); }
-
-void add_lost_period(WriteSet& step, LostPeriod period) {
-  const LostPeriods before = lost_periods_of(step);
+void add_period_under(WriteSet& step, Byte key, LostPeriod period) {
+  const LostPeriods before = step.get(lost_periods_row, key).value_or(LostPeriods{});
   std::vector<LostPeriod> all;
   for (const LostPeriod& one : before.items) {
     if (one.of == period.of && one.from <= period.until && period.from <= one.until) {
@@ -34,7 +31,19 @@ void add_lost_period(WriteSet& step, LostPeriod period) {
     all[1] = spanning_period(all[0], all[1]);
     all.erase(all.begin());
   }
-  if (all != before.items) step.put(lost_periods_row, Byte{0}, LostPeriods{std::move(all)});
+  if (all != before.items) step.put(lost_periods_row, key, LostPeriods{std::move(all)});
+}
+
+}  // namespace
+
+LostPeriods lost_periods_of(const WriteSet& step) { return step.get(lost_periods_row, lost_records_key).value_or(LostPeriods{}); }
+LostPeriods lost_mail_of(const WriteSet& step) { return step.get(lost_periods_row, lost_mail_key).value_or(LostPeriods{}); }
+
+void add_lost_mail(WriteSet& step, const LostPeriod& period) { add_period_under(step, lost_mail_key, period); }
+
+void add_lost_period(WriteSet& step, LostPeriod period) {
+  add_lost_mail(step, period);
+  add_period_under(step, lost_records_key, std::move(period));
 }
 
 OwnProgress own_progress(const WriteSet& step) { return step.get(progress_row, Byte{0}).value_or(OwnProgress{}); }

@@ -11,6 +11,10 @@ namespace caduceus::roles {
 [[nodiscard]] LostPeriods lost_periods_of(const WriteSet& step);
 // Joins periods that overlap. If there are too many, the two oldest become one, so no lost moment is ever left out.
 void add_lost_period(WriteSet& step, LostPeriod period);
+// Adds a period for which senders repeat their messages although no record is lost: portal doctors are as old as the base backup.
+void add_lost_mail(WriteSet& step, const LostPeriod& period);
+// Returns the periods of both kinds.
+[[nodiscard]] LostPeriods lost_mail_of(const WriteSet& step);
 
 struct OwnProgress {
   std::uint64_t known = 0;  // so many of SUP's statements have been compared

@@ -124,6 +124,10 @@ TEST_F(ProgressTest, EveryLostMomentStaysNamedInABoundedList) {
   }
   const Periods named = roles::lost_periods_of(live).items;
   EXPECT_LE(named.size(), roles::most_lost_periods);
+  EXPECT_EQ(roles::lost_mail_of(live).items, named);
+  roles::add_lost_mail(live, {Time(20'000), Time(30'000)});
+  EXPECT_EQ(roles::lost_mail_of(live).items.back().until, Time(30'000));
+  EXPECT_EQ(roles::lost_periods_of(live).items, named);
   for (const roles::LostPeriod& one : added)
     EXPECT_TRUE(std::ranges::any_of(named, [&](const auto& wide) { return wide.from <= one.from && one.until <= wide.until; }));
 }
