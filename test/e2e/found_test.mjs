@@ -145,13 +145,22 @@ async function revivesWithoutFork() {
 }
 
 async function revivesWithoutJournal() {
+  await as('lee', 'doctor ask --patient ann/card --hospital h1 --purpose treatment --words please --uses 5');
+  await as('ann', 'patient sync');
+  await as('lee', 'doctor sync');
+  await as('ann', 'patient sync');
+  await as('ann', 'patient grant 1 --records 1.1');
+  await as('lee', 'doctor sync');
+  const [{ grant }] = (await as('lee', 'doctor grants')).grants;
   await as('h1', 'hospital backup --out backups/h1');
+  await as('ann', `patient revoke --grant ${grant}`);
   assert.match((await loseDisk('--journal', 'none')).warnings.join(), /chains go back/);
   await as('h1', 'hospital restore-shares --key-file paper');
   rmSync('backups/h1/journal', { recursive: true });
   mkdirSync('backups/h1/journal');
   await start('h1');
   await expectAnchored(3);
+  await refused(/revoked/, 'lee', `doctor fetch --grant ${grant} --out fetched`);
   await as('h1', 'hospital backup --out backups/h1');
 }
 

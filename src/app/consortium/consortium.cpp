@@ -33,7 +33,7 @@ struct NewOptions : LanguageOption, GenesisChoices {
     command.add_flag("--devnet", devnet, "Use fast timings, for testing");
     command
         .add_option("--least-work", least_work,
-                    "The minimum difficulty N: a MED block takes at least 2^N hashes; 28 by default, 22 with --devnet")
+                    "The minimum difficulty N: a MED block takes at least 2^N hashes; 22 by default")
         .range(16, 64);
     command.add_option("--out", out, "The genesis file").required();
     declare_language(command);
