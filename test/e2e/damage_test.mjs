@@ -22,6 +22,7 @@ const lines = (section) => section.map((one) => [one.name, one.certainty === 'un
 const reasons = (reading) => reading.missing.map((one) => one.reason);
 const notes = {};
 let grant;
+let singleUse;
 
 async function restart(...options) {
   await net.daemon('h2').stop();
@@ -77,6 +78,7 @@ async function prepare() {
   await untilIndexed();
   const records = (await wallet('records')).records.map((one) => one.place).filter((place) => place !== notes.long.place);
   grant = await share(net, { patient: 'pat-a', hospital: 'h2', records, uses: 9 });
+  singleUse = await share(net, { who: 'dr-garcia', patient: 'pat-a', hospital: 'h2', records, uses: 1 });
 }
 
 async function hospitalIsOff() {
@@ -99,7 +101,7 @@ async function hospitalIsOff() {
 async function damageWithoutBackup() {
   await restart();
   [notes.short, notes.long].forEach(flipLastBit);
-  const fetched = (await fetchGrant(net, grant)).json;
+  const fetched = (await fetchGrant(net, singleUse, { who: 'dr-garcia' })).json;
   assert.deepEqual([fetched.records.length, reasons(fetched)], [4, ['record_damaged']]);
   const seen = await emergency('dr-lee');
   assert.deepEqual([lines(seen.summary.allergies), lines(seen.summary.medicines)], [[['Penicillin', false]], [['Digoxin', false]]]);
@@ -117,8 +119,8 @@ async function blobsPutBack() {
   await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
   await wallet('sync');
   assert.doesNotMatch((await wallet('summary')).gaps.join('\n'), /damaged/);
-  await net.of('dr-okafor', 'doctor', 'sync');
-  assert.equal((await fetchGrant(net, grant)).json.records.length, 5);
+  const { status, err } = await fetchGrant(net, singleUse, { who: 'dr-garcia', records: [notes.short.place] });
+  assert.equal(status, 0, `the damage has cost the only use: ${err}`);
 }
 
 // Nobody reads the long note, which only the base has, or the new one, which only the journal has.

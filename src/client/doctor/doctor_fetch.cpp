@@ -199,11 +199,12 @@ std::vector<RecordPlace> best_first(const DoctorSession& session, const UsedGran
   return places;
 }
 
-// Makes one request. If the hospital has forgotten the right, or the patient has just taken a record back, it lists and asks again.
+// Makes one request. If the hospital has forgotten the right, or a record was just taken back or found damaged, it lists and asks again.
 Result<ReceivedRecords> fetch_listed(DoctorSession& session, UsedGrant& grant, const RecordPlaces& wanted, const std::filesystem::path& out,
                                      Reading& reading) {
   TRY(ReceivedRecords received, fetch_these(session, grant, wanted, out));
-  if (!received.is_refused_as(Reject::right_unknown) && !received.is_refused_as(Reject::grant_records)) return received;
+  constexpr std::array outdated{Reject::right_unknown, Reject::grant_records, Reject::record_damaged};
+  if (std::ranges::none_of(outdated, [&](Reject one) { return received.is_refused_as(one); })) return received;
   TRY_VOID(list_grant(session, grant));
   if (const auto refusal = grant.listing(session).refusal) {
     for (MissingRecord& one : received.missing) {

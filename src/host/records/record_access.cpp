@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_backing.h"
 
 namespace caduceus {
@@ -102,7 +103,14 @@ Checked<void> ConsentedAccess::check(Rng& random) {
 
 Checked<std::optional<roles::LogEntry>> ConsentedAccess::record(roles::WriteSet& step, Time now) {
   if (!view_.licence_is_verified) licences_.add(view_.licence_issuer, request_.licence, view_.now);
-  if (terms_ && kept_.used != read_.memory.used) TRY_VOID(roles::spend_uses(step, request_.policy, *terms_, request_.records.items));
+  if (terms_ && kept_.used != read_.memory.used) {
+    // The agent asks again without a damaged record, whose use is then left for after the repair.
+    for (const auto& [htxm, held] : read_.records) {
+      const bool is_wasted = held.is_erased && !terms_->positions_spent({&held.place, 1}).empty();
+      if (is_wasted && step.get(roles::damaged_records, {request_.policy.patient, htxm})) return reject(Reject::record_damaged);
+    }
+    TRY_VOID(roles::spend_uses(step, request_.policy, *terms_, request_.records.items));
+  }
   return roles::record_sharing(step, request_, read_.memory, kept_, now);
 }
 
