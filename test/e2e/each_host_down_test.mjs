@@ -71,11 +71,15 @@ async function revokeWithoutStoringHospital() {
   const ofReader = await consent(net, reader, walletAt('h1'), { options: ['--follow'] });
   const { grants: ofTeam } = await patient('grant', '--team', 'h1', '--follow', '--purpose', 'ward stay', '--days', '7');
   for (const who of [reader, teamMember]) assert.deepEqual(await allergies(who, 'h1'), ['Latex'], who);
+  const absent = doctorAt(storingFor('h1')); // whose own mailbox will be down
+  const ofAbsent = await consent(net, absent, walletAt('h1'), { options: ['--follow'] });
   await whileOff(storingFor('h1'), async () => {
-    for (const [{ grant }] of [ofReader, ofTeam]) await assert.rejects(patient('revoke', '--grant', grant), /not confirmed yet/);
+    for (const [{ grant }] of [ofReader, ofTeam, ofAbsent]) await assert.rejects(patient('revoke', '--grant', grant), /not confirmed yet/);
     for (const who of [reader, teamMember]) assert.deepEqual(await allergies(who, 'h1'), [], who);
   });
-  for (const one of ofReader) await assert.rejects(fetchAll(net, reader, [one]), /grant_revoked/);
+  // The wallet stays closed, so the hospital that is back still knows of no revocation.
+  await allergies(absent, 'h1');
+  for (const one of ofAbsent) await assert.rejects(fetchAll(net, absent, [one]), /grant_revoked/);
 }
 
 await runAndReset(net, async () => {

@@ -313,6 +313,17 @@ void refresh_chart(DoctorSession& session, const Identity& patient, std::vector<
     troubles.push_back(session.say(done.error()));
 }
 
+void refresh_to_show(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles) {
+  using roles::agent::RightKind;
+  std::set<RightKind> kinds;
+  for (const roles::agent::Right& right : roles::agent::rights_of(session.step(), patient)) {
+    if (right.is_in_force(session.now())) kinds.insert(right.kind);
+  }
+  // The refresh reports a hospital that does not answer.
+  if (kinds.contains(RightKind::grant) && !kinds.contains(RightKind::emergency)) static_cast<void>(session.collect());
+  refresh_chart(session, patient, troubles);
+}
+
 PageProgress refresh_page(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles, RefreshDepth depth) {
   ChartRefresh refresh(session, troubles, roles::agent::Extent::page);
   const auto done = refresh.one(patient, depth);

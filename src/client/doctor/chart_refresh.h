@@ -14,6 +14,8 @@ enum class RefreshDepth : std::uint8_t {
 };
 void refresh_chart(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles,
                    RefreshDepth depth = RefreshDepth::summary);
+// Also polls the mailbox's fallbacks when that is due: a revocation may have stayed there after an outage. No emergency waits for that.
+void refresh_to_show(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles);
 // Loads one page from each hospital.
 [[nodiscard]] PageProgress refresh_page(DoctorSession& session, const Identity& patient, std::vector<std::string>& troubles,
                                         RefreshDepth depth);

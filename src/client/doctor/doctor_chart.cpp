@@ -232,7 +232,7 @@ Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInpu
 Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRecordInput& input) {
   TRY(const Identity patient, input.patient.read_identity(session));
   std::vector<std::string> troubles;
-  if (!input.is_offline) refresh_chart(session, patient, troubles);
+  if (!input.is_offline) refresh_to_show(session, patient, troubles);
   TRY_VOID(check_may_read(session));
   std::vector<ReadableRecord> found = readable_records(session, patient);
   std::erase_if(found, [&](const ReadableRecord& one) { return one.file.empty() || trimmed_id(one.name()) != trimmed_id(input.record); });
@@ -398,7 +398,7 @@ Result<std::shared_ptr<const DoctorChart>> ChartScopeInput::read(DoctorSession& 
     TRY(opened, case_named(session, of_case));
   }
   TRY(const Identity whose, opened ? Result<Identity>(opened->patient) : patient.read_identity(session));
-  if (!is_offline) refresh_chart(session, whose, report.troubles);
+  if (!is_offline) refresh_to_show(session, whose, report.troubles);
   TRY_VOID(check_may_read(session));
   return chart_of(session, whose, opened ? std::optional(opened->htxu()) : std::nullopt);
 }

@@ -108,6 +108,9 @@ Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synce
   TRY(const Card card, wallet.card());
   const std::uint64_t pages = options.pages.value_or(UINT64_MAX);
   const auto take = [&](const MailList& page, bool will_discard) -> Result<void> {
+    // A fallback may not know what the mailbox host would refuse.
+    if (!will_discard && own_representation(wallet.step()).has_ended(wall_clock()))
+      return tl::unexpected(Failure::of(Reject::representation_ended));
     const bool is_much = !page.is_all || page.envelopes.items.size() > least_mailed_records;
     if (synced.letters == 0 && is_much) load_ahead_of_mail(wallet, pages, synced);
     TRY_VOID(take_mail(wallet, page.envelopes.items, will_discard, synced));
