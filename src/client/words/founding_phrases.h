@@ -21,7 +21,7 @@
   X(setup_copy_passphrase, "Copy the hospital's passphrase from {0} to paper, too. No backup opens without it.") \
   X(setup_settings_kept, "{0} has other settings than these options, and was kept: edit that file to change them") \
   X(setup_only_loopback, "without --certificate, the staff portal and the patients' web app work only on this machine") \
-  X(setup_same_disk, "{0} is on the same disk as the data, and would be lost with it: mount another disk there") \
+  X(setup_same_disk, "{0} is on the same disk as the data, and would be lost with it: move it to another disk, mounted there") \
   X(limit_emergency, "Emergency cards and fingerprints do not work in this network yet. They need four hospitals and the hand-over. Until then, doctors need another way to get the records of a patient who cannot consent.") \
   X(limit_authority, "One machine holds the network's master secrets. Whoever controls it can issue keys in anybody's name, and a stolen copy stays valid after the hand-over.") \
   X(limit_alone, "This hospital is the only member, so nobody else checks it. It could rewrite both chains, nobody else has a copy of them, and everything stops while it is down.") \

@@ -9,18 +9,22 @@ namespace caduceus {
 namespace {
 
 // The certificates stay: every block that was committed is the high QC's, or an ancestor of it.
-store::Batch without_own_votes(const store::Batch& batch) {
-  store::Batch kept;
+Bytes without_own_votes(ByteView stored) {
+  const auto safety = decode<sup::SafetyState>(stored);
+  CHECK(safety.has_value());
+  return encode(sup::SafetyState{{}, {}, {}, safety->lock, safety->high_qc, safety->tc, {}});
+}
+
+ChainNote note_of_batch(const ChainPosition& before, bool is_sup, const store::Batch& batch) {
+  ChainBatch note{before, is_sup, {}};
   batch.for_each([&](const store::Batch::Entry& entry) {
-    if (entry.change == store::Batch::Change::erase) return kept.erase(entry.column, entry.key);
-    if (entry.change == store::Batch::Change::erase_range) return kept.erase_range(entry.column, entry.key, entry.value);
-    if (entry.column != SupStore::Columns::meta || as_text(entry.key) != SupStore::safety_key)
-      return kept.put(entry.column, entry.key, entry.value);
-    const auto safety = decode<sup::SafetyState>(entry.value);
-    CHECK(safety.has_value());
-    kept.put(entry.column, entry.key, encode(sup::SafetyState{{}, {}, {}, safety->lock, safety->high_qc, safety->tc, {}}));
+    const bool is_safety = is_sup && entry.column == SupStore::Columns::meta && as_text(entry.key) == SupStore::safety_key;
+    note.changes.items.push_back({static_cast<Byte>(entry.change),
+                                  static_cast<Byte>(entry.column),
+                                  {Bytes(entry.key.begin(), entry.key.end())},
+                                  {is_safety ? without_own_votes(entry.value) : Bytes(entry.value.begin(), entry.value.end())}});
   });
-  return kept;
+  return note;
 }
 
 }  // namespace
@@ -55,7 +59,7 @@ Result<void> ChainMirror::note_and_write(Side& side, const store::Batch& batch) 
   const bool is_sup = &side == &sup_;
   if (noted_.newest().seats.size() == 1) {
     TRY(const ChainPosition before, ChainPosition::of(sup_.inner_, med_.inner_));
-    TRY_VOID(sink_.attach(encode(ChainNote(ChainBatch{before, is_sup, {is_sup ? without_own_votes(batch).bytes() : batch.bytes()}}))));
+    TRY_VOID(sink_.attach(encode(note_of_batch(before, is_sup, batch))));
   } else if (is_sup) {
     is_alone_ = false;  // This write still waits, so the journal knows of the others before the first vote among them.
   }

@@ -20,10 +20,18 @@ struct ChainPosition {
   friend bool operator==(const ChainPosition&, const ChainPosition&) = default;
 };
 
+// A store::Batch::Entry, in the encoding that every machine reads.
+struct ChainChange {
+  Byte change = 0, column = 0;
+  Blob<0, 1U << 30U> key, value;
+
+  static auto fields(auto& self, auto visit) { return visit(self.change, self.column, self.key, self.value); }
+};
+
 struct ChainBatch {
   ChainPosition before;
   bool is_sup = false;
-  Blob<1, 1U << 30U> changes;  // store::Batch::bytes()
+  List<ChainChange, 1U << 24U> changes;
 
   static auto fields(auto& self, auto visit) { return visit(self.before, self.is_sup, self.changes); }
 };

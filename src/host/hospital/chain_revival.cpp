@@ -6,6 +6,25 @@
 #include "host/sup/sup_store.h"
 
 namespace caduceus {
+namespace {
+
+Result<store::Batch> batch_of_note(const ChainBatch& note) {
+  using Change = store::Batch::Change;
+  const std::size_t columns = note.is_sup ? SupStore::columns.size() : MedStore::columns.size();
+  store::Batch batch;
+  for (const ChainChange& one : note.changes.items) {
+    if (one.column >= columns || Change{one.change} > Change::erase_range) return tl::unexpected(Failure::of(Reject::unknown_value));
+    const store::Column column{one.column};
+    switch (Change{one.change}) {
+      case Change::put: batch.put(column, one.key.value, one.value.value); break;
+      case Change::erase: batch.erase(column, one.key.value); break;
+      case Change::erase_range: batch.erase_range(column, one.key.value, one.value.value); break;
+    }
+  }
+  return batch;
+}
+
+}  // namespace
 
 Result<ChainRevival> ChainRevival::open(const std::filesystem::path& folder, CommitteeChain first) {
   TRY(CommitteeChain committees, load_epochs(folder, std::move(first)));
@@ -38,7 +57,8 @@ Result<void> ChainRevival::write_pending() {
   const bool fits = batch->before == here;
   has_gap_ = !fits && batch->before.sup_batches + batch->before.med_batches >= here.sup_batches + here.med_batches;
   if (!fits) return {};
-  return (batch->is_sup ? sup_ : med_)->write(store::Batch::from_bytes(batch->changes.value));
+  TRY(const store::Batch changes, batch_of_note(*batch));
+  return (batch->is_sup ? sup_ : med_)->write(changes);
 }
 
 Result<Revived> ChainRevival::finish(const Identity& self, bool are_others_lost) {
