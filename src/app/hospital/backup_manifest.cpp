@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "client/words/refusals.h"
+#include "core/crypto/hash.h"
 
 namespace caduceus {
 namespace {
@@ -101,6 +102,7 @@ Result<ReadManifest> parse_manifest(std::string_view all) {
   const std::size_t at = all.rfind(signature_line);
   if (at == std::string_view::npos || all[at - 1] != '\n') return bad("no signature");
   ReadManifest read;
+  read.manifest.hash = sha256(as_bytes(all));
   read.text = all.substr(0, at);
   read.signature = all.substr(at + signature_line.size(), all.size() - at - signature_line.size() - 1);
   std::istringstream lines(read.text.substr(first_line.size()));

@@ -38,6 +38,7 @@ struct BackupManifest {
   std::map<std::string, Bytes32> files;  // SHA-256 by path, below the backup's folder
   Time checked{};  // of the last full backup
   BlobList blobs{};
+  Bytes32 hash{};  // SHA-256 of the text from which it was parsed
 
   // With its last line.
   [[nodiscard]] std::string signed_text(const MemberSecrets& member, Rng& rng) const;

@@ -45,8 +45,7 @@ Result<OpenedBackup> open_backup(const fs::path& folder, const SecretBytes& pass
   TRY(const SecretBytes sealed, read_whole(keystore, most_keystore));
   TRY(MemberSecrets member, open_sealed<MemberSecrets>(keystore, sealed, passphrase));
   TRY(BackupManifest manifest, load_manifest(folder, member, language));
-  TRY(const FileContent file, read_content(folder / "manifest"));
-  return OpenedBackup{folder, std::move(member), std::move(manifest), file.sha256, language};
+  return OpenedBackup{folder, std::move(member), std::move(manifest), language};
 }
 
 Result<void> unpack_part(const OpenedBackup& backup, std::string_view part, const fs::path& to) {

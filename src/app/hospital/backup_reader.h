@@ -9,7 +9,6 @@ struct OpenedBackup {
   std::filesystem::path folder;
   MemberSecrets member;
   BackupManifest manifest;
-  Bytes32 hash{};  // of the manifest's file, as sup::Progress has it
   Language language = Language::english;
 };
 // Errors: as load_manifest(); a wrong passphrase.

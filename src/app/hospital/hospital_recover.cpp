@@ -113,7 +113,7 @@ Result<DepartedHospital> hospital_to_recover(Desk& desk, const BackupManifest& m
 Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& desk, const OpenedBackup& backup,
                                    const std::filesystem::path& scratch) {
   TRY(const DepartedHospital gone, hospital_to_recover(desk, backup.manifest));
-  TRY(const auto heads, trusted_heads(desk.sup(), *gone.decision, backup.hash, backup.manifest.time));
+  TRY(const auto heads, trusted_heads(desk.sup(), *gone.decision, backup.manifest.hash, backup.manifest.time));
   if (!heads && !options.is_unproven) {
     return failure(
         "SUP did not know this backup by {0}, so the thief may have given records to other patients, or changed their status. Use an older backup; if there is none, add --unproven-backup",
