@@ -4,6 +4,7 @@
 
 #include "core/roles/desk_notice.h"
 #include "core/roles/hospital/console_page.h"
+#include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/earlier_log.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
@@ -126,11 +127,15 @@ void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, 
     if (held->patient != patient) step.put(former_places, {held->patient, held->place}, htxm);
     release_record(step, *held);
   }
+  const std::pair mark(held->patient, name);
   held->patient = patient;
   held->place = place;
   held->batch_size = n;
   if (!held->is_erased) held->factor = std::move(factor);
   hold_record(step, name, *held);
+  if (!step.get(damaged_records, mark)) return;
+  step.erase(damaged_records, mark);
+  mark_damaged(step, name);
 }
 
 // Letters that wait for whom the patient was before, about what is hers now, go to her.
