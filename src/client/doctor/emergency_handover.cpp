@@ -69,7 +69,7 @@ Result<Reported<HandoverRow>> hand_case_over(DoctorSession& session, const HandO
 Result<std::vector<roles::HandedEmergency>> handovers_waiting(DoctorSession& session, bool is_offline) {
   if (!is_offline) {
     session.hospitals().silent().forget(session.self().hospital());
-    TRY_VOID(session.collect(Polling::never));
+    TRY_VOID(session.collect());
   }
   TRY_VOID(check_may_read(session));
   roles::WriteSet view = session.step();

@@ -181,7 +181,11 @@ Result<bool> Post::take_upkeep(const Identity& home, std::span<const RecordsClie
     }
   }
   if (!step.writes().empty()) TRY_VOID(owner_.commit(step));
-  for (const Identity& host : silent) TRY_VOID(copy_to_fallbacks(host));
+  for (const Identity& host : silent) {
+    if (owner_.outbox.to_copy(owner_.step(), host, wall_clock()).empty()) continue;
+    // The line may only be slow, and copies show a fallback who writes to whom.
+    if (!owner_.hospitals.exchange(host, roles::protocol_probe())) TRY_VOID(copy_to_fallbacks(host));
+  }
   return has_loss;
 }
 
@@ -205,7 +209,8 @@ Result<CollectedMail> Post::collect(const Identity& home, const Take& take, Poll
   for (const RecordsClient::Call& call : calls) {
     if (!std::holds_alternative<roles::Collect>(call.request) || call.answer<roles::MailList>() == nullptr) continue;
     if (!std::exchange(is_answered, true)) note_answering(mail.host = call.hospital);
-    TRY_VOID(read_fallback(call, take, will_discard));
+    // A page that fails stays for the next poll.
+    if (const auto taken = read_fallback(call, take, will_discard); !taken && !is_home_there) return tl::unexpected(taken.error());
   }
   is_cut_off_ = !is_answered;
   if (is_due) {
