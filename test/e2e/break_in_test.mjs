@@ -122,7 +122,8 @@ await runAndReset(net, async () => {
   assert.match((await whole('--reject', 'nothing')).err, /not an open change/);
   for (const args of [['--reject', allergy], []]) assert.deepEqual(missing(await whole(...args)), {});
   await until('the wallet has the allergy back', async () => (await inWallet(allergy)).state !== 'erased');
-  assert.deepEqual(missing(await recover('h2', 'late-backup', '--unproven-backup')), { [forged]: 'after_trusted' });
+  const unproven = await recover('h2', 'late-backup', '--unproven-backup');
+  assert.deepEqual(missing(unproven), { [forged]: 'after_trusted', [allergy]: 'erased_later' });
   await patient('sync');
   await share();
   const seen = await chart();

@@ -146,7 +146,7 @@ Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& d
   roles::WriteSet tables(sealed);
   const roles::EndingsJournal journal(desk.genesis().authority.parameters.signing, backup.member.keys.signing, backup.member.table_key());
   roles::LaterEndings endings(tables, journal, gone.decision->time, std::ref(verdicts));
-  TRY_VOID(read_later_endings(desk.sup(), gone.hospital, roles::position_in_journal(tables).read, endings));
+  TRY_VOID(read_later_endings(desk.sup(), gone.hospital, heads ? endings.next_position() : 0, endings));
   TRY_VOID(verdicts.save(decided));
   desk.leave();
   TRY(Report report, untyped(recover_records(desk, {gone, tables, bodies, endings, proven_at, options.with_numbers})));

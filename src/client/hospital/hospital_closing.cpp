@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/lost_periods.h"
 #include "client/hospital/patient_numbers.h"
 #include "client/hospital/record_transfer.h"
 #include "client/hospital/seat_changes.h"
@@ -63,6 +64,8 @@ class Handover {
   }
 
   Result<void> tell_patients(Time closed) {
+    TRY(const auto periods, lost_periods(desk_.folder().path()));
+    for (const auto& one : periods) TRY_VOID(transfer_.tell(roles::LostPeriod{one.from, one.until}));
     const std::string& own = desk_.self().name.value;
     const RecordTransfer::Notice notice{own + " has closed / " + own + " 已停止运营", roles::closing_notice(desk_.self(), successor_),
                                         closed};

@@ -81,6 +81,9 @@ class RecordRecovery {
     for (const roles::LostPeriod& one : earlier.items) TRY_VOID(transfer_.tell(one));
     for (auto holder = roles::next_record_holder(source_.tables, {}); holder; holder = roles::next_record_holder(source_.tables, holder))
       TRY_VOID(recover_patient(*holder));
+    for (const TransactionHash& htxm : source_.endings.destroyed()) {
+      if (const auto record = source_.tables.get(roles::held_records, htxm)) note_missing(*record, RecoveryGap::erased_later);
+    }
     return {};
   }
 
@@ -153,7 +156,7 @@ class RecordRecovery {
   }
 
   void note_missing(const roles::HeldRecord& record, RecoveryGap reason) {
-    if (record.is_erased) return;
+    if (record.is_erased && reason != RecoveryGap::erased_later) return;
     const RecordTerms& terms = record.terms;
     output_.missing.push_back({to_hex(hash_of(terms)), to_string(record.patient), to_string(terms.doctor), terms.written, reason});
   }

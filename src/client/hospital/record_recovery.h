@@ -17,11 +17,11 @@ struct RecoverySource {
   bool with_numbers = false;
 };
 
-enum class RecoveryGap : Byte { damaged, not_on_med, after_trusted, undecided };
+enum class RecoveryGap : Byte { damaged, not_on_med, after_trusted, undecided, erased_later };
 struct UnrecoveredRecord {
   std::string htxm, patient, author;
   Time written;
-  OneOf<"damaged", "not_on_med", "after_trusted", "undecided"> reason;
+  OneOf<"damaged", "not_on_med", "after_trusted", "undecided", "erased_later"> reason;
   CADUCEUS_KEYS(UnrecoveredRecord, htxm, patient, author, written, reason);
 };
 using DoubtedChangeName = OneOf<"erasure", "new_keys", "representation_ended", "exclusion">;

@@ -68,7 +68,10 @@ Result<void> read_later_endings(SupReader& sup, const Identity& hospital, std::u
     const std::uint64_t end = std::min(*count.value, first + numbered_at_once);
     TRY(const auto entries, read_numbered<sup::EncryptedEnding>(sup, sup::StateKey::ending, hospital, first, end));
     TRY(const auto times, read_numbered<Time>(sup, sup::StateKey::ending_time, hospital, first, end));
-    for (std::size_t i = 0; i < entries.size(); ++i) endings.take(entries[i].value_or(sup::EncryptedEnding{}), times[i], wall_clock());
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+      const sup::EncryptedEnding entry = entries[i].value_or(sup::EncryptedEnding{});
+      first + i < endings.next_position() ? endings.review(entry, times[i]) : endings.take(entry, times[i], wall_clock());
+    }
   }
   endings.finish();
   return {};

@@ -155,6 +155,17 @@ TEST_F(BreakIn, EachChangeToOnePatientNeedsItsOwnDecision) {
   EXPECT_EQ(ids.size(), 3U);
 }
 
+TEST_F(BreakIn, ALaterMoveInAnUnprovenBackupGivesNothingUnlessAccepted) {
+  queue_ending(backup, NameReplaced{ann, other});
+  const auto withholds = [&](Time committed, EndingVerdict verdict) {
+    LaterEndings endings(backup, journal, trusted, [verdict](const auto& /*change*/) { return verdict; });
+    endings.review(journal.next_entries(backup, rng)->entries.items.front(), committed);
+    return endings.withholds(other);
+  };
+  EXPECT_TRUE(withholds(now, EndingVerdict::open) && withholds(now, EndingVerdict::rejected));
+  EXPECT_FALSE(withholds(now, EndingVerdict::accepted) || withholds(trusted, EndingVerdict::open));
+}
+
 TEST_F(BreakIn, AnEndedRepresentationAndTheRegisterEntryArrive) {
   backup.put(names_of_patients, ann, PatientName{{"Ann Holm"}, {"1955-04-03"}});
   end_representation(backup, old.identity, ann, trusted);

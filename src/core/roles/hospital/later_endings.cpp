@@ -15,6 +15,15 @@ void LaterEndings::take(const sup::EncryptedEnding& entry, std::optional<Time> c
   journal_.take(tables_, applies ? entry : sup::EncryptedEnding{}, now);
 }
 
+void LaterEndings::review(const sup::EncryptedEnding& entry, std::optional<Time> committed) {
+  const auto ending = committed > trusted_ ? journal_.read(entry) : std::nullopt;
+  if (!ending) return;
+  if (const auto* const one = std::get_if<RecordErased>(&*ending); one != nullptr && !unerased_record(tables_, one->htxm))
+    destroyed_.insert(one->htxm);
+  if (const auto* const one = std::get_if<NameReplaced>(&*ending); one != nullptr && !is_accepted(*ending, *committed))
+    moved_to_.insert({one->before, one->successor, present_name(tables_, one->successor)});
+}
+
 void LaterEndings::finish() {
   tables_.for_each_under(journalled_erasures, {}, [&](std::uint64_t /*position*/, const JournalledErasure& one) {
     if (!one.is_rejected) erased_.insert(one.erasure.htxm);
@@ -31,7 +40,7 @@ void LaterEndings::finish() {
 }
 
 bool LaterEndings::withholds(const Identity& holder) const {
-  return open_.contains(holder) || open_.contains(present_name(tables_, holder));
+  return moved_to_.contains(holder) || open_.contains(holder) || open_.contains(present_name(tables_, holder));
 }
 
 bool LaterEndings::is_accepted(const Subject& subject, const Change& change) {

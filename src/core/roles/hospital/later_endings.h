@@ -29,6 +29,10 @@ class LaterEndings {
 
   // Takes the journal's next entry. Before level 4 SUP noted no time, and such an entry is not trusted.
   void take(const sup::EncryptedEnding& entry, std::optional<Time> committed, Time now);
+  // Looks at an entry that an unproven backup already has. A later move may have mixed two people's records, so it cannot be
+  // undone: they stay behind unless it is accepted.
+  void review(const sup::EncryptedEnding& entry, std::optional<Time> committed);
+  [[nodiscard]] std::uint64_t next_position() const { return position_in_journal(tables_).read; }
   // Follows the last entry. An erasure that was pending in the backup needs a decision, too.
   void finish();
 
@@ -36,6 +40,8 @@ class LaterEndings {
   [[nodiscard]] bool withholds(const TransactionHash& htxm) const { return open_.contains(htxm); }
   [[nodiscard]] bool withholds(const Identity& holder) const;
   [[nodiscard]] const std::multimap<Subject, Change>& open() const { return open_; }
+  // Returns the records that the backup lacks because of an erasure after the trusted block.
+  [[nodiscard]] const std::set<TransactionHash>& destroyed() const { return destroyed_; }
 
  private:
   [[nodiscard]] bool is_accepted(const Subject& subject, const Change& change);
@@ -46,7 +52,8 @@ class LaterEndings {
   Time trusted_;
   Decide decide_;
   std::multimap<Subject, Change> open_;
-  std::set<TransactionHash> erased_;
+  std::set<TransactionHash> erased_, destroyed_;
+  std::set<Identity> moved_to_;
 };
 
 }  // namespace caduceus::roles
