@@ -8,7 +8,6 @@
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"
-#include "core/roles/doctor/patient_names.h"
 
 namespace caduceus::roles::agent {
 namespace {
@@ -87,8 +86,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
 
 void add_to_case(WriteSet& step, Right& right, CataloguePage& page, Time as_of) {
   right.listing.settled_names = page.settled_names;
-  if (page.registered && !shown_name(step, right.key.patient))
-    step.put(patient_labels, right.key.patient, {{page.registered->known_as.value}, page.registered->born, false});
+  if (page.registered) take_stated_name(step, right.key.patient, {{page.registered->known_as.value}, {page.registered->born.value}});
   std::vector<ListedRecord> listed;
   for (std::size_t i = 0; i < page.items.items.size(); ++i) {
     const CatalogueItem& item = page.items.items[i];
