@@ -22,6 +22,7 @@
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
 #include "host/store/rocks_store.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 namespace {
@@ -30,9 +31,9 @@ namespace fs = std::filesystem;
 
 // What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
 // Other files there are not ours.
-constexpr std::array<std::string_view, 10> small_files{"member",           "member.keystore",    "genesis",       "sup.json",
+constexpr std::array<std::string_view, 9> small_files{"member",           "member.keystore",    "genesis",       "sup.json",
                                                        "med.json",         "network.json",       "hospital.json", backup_key_file,
-                                                       backup_shares_file, backup_authority_file};
+                                                       backup_shares_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
@@ -132,6 +133,7 @@ class Backup {
     const Checkpoint checkpoint(folder_);
     Result<bool> is_whole = false;
     for (int attempt = 0; is_whole && !*is_whole && attempt < most_attempts; ++attempt) is_whole = copy();
+    if (is_whole.value_or(false)) is_whole = copy_chains().map([] { return true; });
     if (is_whole && *is_whole) return finish();
     remove_all_but(before_);
     if (!is_whole) return tl::unexpected(is_whole.error());
@@ -214,17 +216,29 @@ class Backup {
     std::ranges::copy_if(before_.files, std::inserter(manifest_.files, manifest_.files.end()), is_in_part);
   }
 
-  Result<void> copy_chains() {
+  // Returns whether the checkpoint has them. A node of an earlier release makes no snapshot.
+  Result<bool> copy_chain_files() {
     const fs::path from = folder_.checkpoint() / chain_snapshot_folder;
-    std::error_code none;  // A node of an earlier release makes no snapshot.
-    if (!fs::exists(from, none)) keep_earlier(backup_chains);
+    std::error_code none;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from, none)) {
       if (!entry.is_regular_file() || entry.path().filename().native().starts_with("OPTIONS")) continue;  // No store reads those.
-      auto copied = copy_versioned(entry, (backup_chains / entry.path().lexically_relative(from)).remove_filename());
-      if (copied) continue;
-      keep_earlier(backup_chains);
-      return copied;
+      TRY_VOID(copy_versioned(entry, (backup_chains / entry.path().lexically_relative(from)).remove_filename()));
     }
+    return !none;
+  }
+
+  // A sole member's journal continues records and chains together, so neither is replaced without the other.
+  Result<void> copy_chains() {
+    const Result<bool> copied = copy_chain_files();
+    if (copied.value_or(false)) return {};
+    const bool had_chains = std::ranges::any_of(before_.files, [](const auto& file) { return file.first.starts_with(backup_chains); });
+    if (copied && !had_chains) return {};
+    const auto why = copied ? failure("the node made no snapshot of the chains: its log says why") : tl::unexpected(copied.error());
+    TRY(const sup::Genesis genesis, folder_.genesis(options_.spoken()));
+    TRY(const CommitteeChain committees, load_epochs(directory_, genesis.committees()));
+    if (had_chains && journal_ && is_only_member(committees, manifest_.hospital)) return why;
+    keep_earlier(backup_chains);
+    note(why);
     return {};
   }
 
@@ -246,7 +260,8 @@ class Backup {
   // The store's mark changes with every write.
   Result<void> copy_doctor(const fs::path& doctor) {
     TRY(const FileContent mark, read_content(doctor / "newest_batch"));
-    const auto written = static_cast<std::uint64_t>(fs::last_write_time(doctor / "newest_batch").time_since_epoch().count());
+    std::error_code ignored;
+    const auto written = static_cast<std::uint64_t>(fs::last_write_time(doctor / "newest_batch", ignored).time_since_epoch().count());
     const std::string to =
         std::string(backup_portal) + to_hex(hash({mark.sha256, encode(written)})).substr(0, 32) + "-" + doctor.filename().string();
     if (const auto known = before_.files.find(to); known != before_.files.end()) {
@@ -309,8 +324,6 @@ class Backup {
   // From here on the new one counts; what only the one before had goes, so that what was erased is not in it for longer
   // than it must be.
   Result<void> finish() {
-    const Result<void> chains = copy_chains();
-    note(chains);
     copy_doctors();
     SystemRandom random;
     if (blobs_) {
@@ -328,7 +341,7 @@ class Backup {
     TRY_VOID(sync_file_system(out_));
     std::error_code ignored;
     fs::remove(out_ / cleaning_file, ignored);
-    if (journal_ && chains) note(prune());  // The journal continues the chains, too.
+    if (journal_) note(prune());
     return {};
   }
 
