@@ -148,10 +148,25 @@ async function anOldSnapshotIsNoticedAndSpoilsNoBackup() {
   await backUp('new base');
 }
 
+async function aRestoredDoctorCanAskAgain() {
+  const consent = () => share(net, { who: 'dr-garcia', patient: 'pat-a', hospital: 'h2', records: ['1.1'] });
+  await net.of('dr-garcia', 'doctor', 'backup', '--out', net.path('doctor.backup'));
+  await consent();
+  rmSync(net.path('dr-garcia'), { recursive: true });
+  await net.of('dr-garcia', 'doctor', 'restore', '--from', net.path('doctor.backup'));
+  assert.equal((await fetchGrant(net, await consent(), { who: 'dr-garcia' })).json.records.length, 1);
+}
+
 await runAndReset(net, async () => {
   await prepare();
   const failed = [];
-  for (const step of [theJournalLosesNothing, anOutageLeavesAGap, aBackupAloneNamesWhatItLacks, anOldSnapshotIsNoticedAndSpoilsNoBackup])
+  for (const step of [
+    theJournalLosesNothing,
+    anOutageLeavesAGap,
+    aBackupAloneNamesWhatItLacks,
+    anOldSnapshotIsNoticedAndSpoilsNoBackup,
+    aRestoredDoctorCanAskAgain,
+  ])
     await step().catch((error) => failed.push(`${step.name}: ${error.stack}`));
   assert.ok(failed.length === 0, failed.join('\n'));
 });

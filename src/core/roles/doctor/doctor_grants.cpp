@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/consent_request.h"
+#include "core/roles/derived_random.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/older_hospitals.h"
@@ -92,7 +93,9 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
   const Identity& patient = card.patient.identity;
   auto agreed = step.get(doctor_agreements, patient);
   if (!agreed) {
-    TRY(agreed, Initiator::begin(self.keys.signing.verification_key(), card.patient, rng));
+    // The wallet pins the first Hello (R7), so a doctor whose restore has lost the agreement must send the same one.
+    DerivedRandom random(derive_key(KeyHash::hsk, "hello", {encode_secret(self.sealing.secret).expose()}), encode(card.patient));
+    TRY(agreed, Initiator::begin(self.keys.signing.verification_key(), card.patient, random));
     step.put(doctor_agreements, patient, *agreed);
   }
   if (agreed->state() == AgreementState::waiting) send_letter(step, self, card.party(), agreed->hello(), now, rng);

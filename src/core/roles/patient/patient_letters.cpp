@@ -2,6 +2,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/consent_request.h"
+#include "core/roles/derived_random.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_matching.h"
@@ -42,26 +43,6 @@ bool is_known_opening(const WriteSet& step, const SignedLogEntry& entry) {
                              [&](const LoggedAccess& one) { return one.consented() == nullptr && one.emergency().htxu == request->htxu; });
 }
 
-// Gives all of a patient's devices the same random numbers for one Hello. The doctor pins the first Reply, so two devices that
-// read the mailbox at once must not differ.
-class ReplyRandom final : public Rng {
- public:
-  ReplyRandom(const PatientSelf& self, const Hello& hello) : key_(mac(self.key_for("reply"), {encode(hello)})) {}
-
-  void fill(ByteSpan out) override {
-    while (!out.empty()) {
-      const SecretKey block(mac(key_, {encode(blocks_++)}));
-      const std::size_t size = std::min(out.size(), block.expose().size());
-      std::copy_n(block.expose().begin(), size, out.begin());
-      out = out.subspan(size);
-    }
-  }
-
- private:
-  SecretKey key_;
-  std::uint32_t blocks_ = 0;
-};
-
 // Reads one letter: for each kind of content there is a function, which says who may write it.
 struct Receiver {
   WriteSet& step;
@@ -78,7 +59,8 @@ struct Receiver {
     auto agreement = step.get(doctors, letter.from);
     const bool is_new = !agreement;
     if (is_new) {
-      ReplyRandom random(self, hello);
+      // The doctor pins the first Reply, so two devices that read the mailbox at once must not differ.
+      DerivedRandom random(self.key_for("reply"), encode(hello));
       TRY(agreement, Responder::answer(self.ppub, self.keys, from.key, hello, random));
       step.put(doctors, letter.from, *agreement);
     }
