@@ -18,11 +18,11 @@
 #include "core/base/shown_text.h"
 #include "host/hospital/chain_note.h"
 #include "host/records/journal_replay.h"
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
 #include "host/store/rocks_store.h"
-#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 namespace {
@@ -31,9 +31,8 @@ namespace fs = std::filesystem;
 
 // What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
 // Other files there are not ours.
-constexpr std::array<std::string_view, 9> small_files{"member",           "member.keystore",    "genesis",       "sup.json",
-                                                       "med.json",         "network.json",       "hospital.json", backup_key_file,
-                                                       backup_shares_file};
+constexpr std::array<std::string_view, 9> small_files{"member",       "member.keystore", "genesis",       "sup.json",        "med.json",
+                                                      "network.json", "hospital.json",   backup_key_file, backup_shares_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
