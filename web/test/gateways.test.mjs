@@ -6,7 +6,7 @@ import { load } from "./load.mjs";
 const { Gateways } = await load("wallet/gateways.ts");
 globalThis.location = new URL("https://h1/wallet/worker.js");
 
-// `states` says of each host whether it "hangs", is "slow", or answers everything with some status.
+// `states` says of each host whether it "hangs", is "slow" or "isolated", or answers everything with some status.
 function world(states, urls = ["https://h1", "https://h2", "https://h3"]) {
   const seen = { now: 0, requests: [], gateways: new Gateways() };
   Object.defineProperty(globalThis, "performance", { value: { now: () => seen.now }, configurable: true });
@@ -21,11 +21,12 @@ function world(states, urls = ["https://h1", "https://h2", "https://h3"]) {
       const delay = { hangs: Infinity, slow: 5000 }[state] ?? 0;
       seen.now += Math.min(delay, this.timeout);
       if (delay > this.timeout) throw new Error("timeout");
-      Object.assign(this, { status: Number(state) || (frame ? 200 : 204), response: frame });
+      const relayed = state === "isolated" ? 503 : 200;
+      Object.assign(this, { status: Number(state) || (frame ? relayed : 204), response: frame });
     }
   };
   seen.gateways.learn(urls.map((url, i) => ({ hospital: `h${i + 1}`, url })));
-  seen.post = () => seen.gateways.post("frame", Uint8Array.of(7), 5000);
+  seen.post = (to = "frame") => seen.gateways.post(to, Uint8Array.of(7), 5000);
   return seen;
 }
 
@@ -52,6 +53,15 @@ test("a frame that was lost is not sent again", () => {
   states.h1 = "hangs";
   assert.equal(post(), 0);
   assert.deepEqual(requests.slice(2), ["h1 frame", "h1 ping", "h2 ping"]);
+});
+
+test("a gateway that reaches no other hospital is left, but not for one that is down", () => {
+  const { post, gateways } = world({ h1: "isolated" });
+  for (const to of ["h2/sup", "h2/med", "h2/records", "h3/sup"]) assert.equal(post(to), 503);
+  assert.equal(gateways.outage, undefined);
+  post("h4/sup");
+  assert.deepEqual(post("h3/records"), Uint8Array.of(7));
+  assert.deepEqual(gateways.outage, { hospital: "h1", through: "h2" });
 });
 
 test("a slow line is no outage", () => {

@@ -121,7 +121,8 @@ Result<void> MedReader::keep_anchor(Height before) const {
   const Time anchored = client_->known().time;
   const bool is_stalled = is_med_stalled(chains_.genesis(), anchored, wall_clock());
   const std::optional<Time> noted = stalled_since();
-  if (is_stalled && noted != anchored) TRY_VOID(write_durably(folder_ / "stalled", encode(anchored), IfExists::replace));
+  // A warning that cannot be stored must not fail an emergency.
+  if (is_stalled && noted != anchored) static_cast<void>(write_durably(folder_ / "stalled", encode(anchored), IfExists::replace));
   if (std::error_code ignored; !is_stalled && noted) std::filesystem::remove(folder_ / "stalled", ignored);
   if (client_->known().height <= before) return {};
   return write_durably(folder_ / "anchor", encode(client_->known()), IfExists::replace);

@@ -10,6 +10,8 @@ export interface Gateway {
 const pingPatience = 3000; // ms
 const trustedFor = 3000; // ms after an answer, during which a gateway gets frames without a ping
 const mostOthers = 3;
+const mostUnreached = 3; // hospitals in a row, after which the fault is probably the gateway's
+const avoidedFor = 120_000; // ms
 const ownRelay = "relay";
 
 const isAlive = (pinged: unknown) => pinged === 204 || pinged === 429;
@@ -44,6 +46,8 @@ export class Gateways {
   #hospital = ""; // that served the app
   #others = new Map<string, string>(); // hospitals, by the URLs of their relays
   #relay = ownRelay;
+  #unreached = new Set<string>();
+  #avoidedUntil = new Map<string, number>(); // by relay
   #pingDue = 0;
   #retryDue = 0;
   #isCutOff = false;
@@ -69,18 +73,35 @@ export class Gateways {
     if (this.#others.size > 0 && performance.now() >= this.#pingDue) this.#choose();
     const began = performance.now();
     const came = send(this.#relay, to, frame, 4 * patience); // a phone's line is slower than a hospital's
+    if (!this.#isCutOff) this.#noteReach(to, typeof came !== "number");
     this.#isCutOff = came === 0 && (this.#isCutOff || !this.#choose());
     this.#pingDue = performance.now() + trustedFor;
     // Otherwise the rest of a round would wait as long again for each frame, and the screen with it.
     if (this.#isCutOff && performance.now() - began >= pingPatience) this.#retryDue = this.#pingDue;
-    if (this.#relay !== ownRelay && !this.#isLookingBack) void this.#lookBack();
+    if (this.#relay !== ownRelay && !this.#isLookingBack && !this.#isAvoided(ownRelay)) void this.#lookBack();
     return came;
+  }
+
+  // A gateway may answer although its hospital has lost the connection to the others.
+  #noteReach(to: string, isReached: boolean): void {
+    const [hospital = "", port] = to.split("/");
+    if (!port || hospital === (this.#others.get(this.#relay) ?? this.#hospital)) return;
+    if (!isReached && this.#unreached.add(hospital).size < mostUnreached) return;
+    this.#unreached.clear();
+    if (isReached) return;
+    this.#avoidedUntil.set(this.#relay, performance.now() + avoidedFor);
+    this.#choose();
+  }
+
+  #isAvoided(relay: string): boolean {
+    return performance.now() < (this.#avoidedUntil.get(relay) ?? 0);
   }
 
   // Returns whether a gateway answers in time. If none does, the line may only be slow, so frames go to the app's own.
   #choose(): boolean {
-    const relays = new Set([this.#relay, ownRelay, ...this.#others.keys()]);
-    const found = [...relays].find((relay) => isAlive(send(relay, "ping", null, pingPatience)));
+    const relays = [...new Set([this.#relay, ownRelay, ...this.#others.keys()])];
+    relays.sort((a, b) => Number(this.#isAvoided(a)) - Number(this.#isAvoided(b)));
+    const found = relays.find((relay) => isAlive(send(relay, "ping", null, pingPatience)));
     this.#relay = found ?? ownRelay;
     return found !== undefined;
   }
