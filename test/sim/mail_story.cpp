@@ -102,7 +102,7 @@ class Story {
     std::set<Identity> silent;
     for (const Identity& name : outbox.used_hosts(sender_, now_)) {
       if (hosts_[name].is_up) {
-        outbox.repeat_lost(sender_, name, roles::lost_periods_of(roles::WriteSet(*hosts_[name].disk)));
+        outbox.repeat_lost(sender_, name, roles::lost_mail_of(roles::WriteSet(*hosts_[name].disk)));
       } else {
         silent.insert(name);
       }

@@ -1,4 +1,5 @@
-// Plays outages and restores of four mailbox hosts on the product's outbox and mailboxes (docs/testing.md, "The model of mail").
+// Plays outages and restores of four mailbox hosts on the product's outbox and mailboxes.
+// Its rounds stand in for client/network/post.h, without refusals, cursors or several devices.
 #pragma once
 
 #include <array>
