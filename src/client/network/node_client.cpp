@@ -218,13 +218,13 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
   }
   std::vector<Result<Client>> clients = Client::connect_each(servers, wait);
   for (std::size_t i = 0; i < clients.size(); ++i) {
-    clients[i] = hospitals_.at(hospitals[i]).or_relocated(std::move(clients[i]));
-    if (!clients[i]) {
-      fail_to_connect(hospitals[i], clients[i].error());
+    Result<Client> client = hospitals_.at(hospitals[i]).or_relocated(std::move(clients[i]));
+    if (!client) {
+      fail_to_connect(hospitals[i], client.error());
       continue;
     }
-    if (clients[i]->protocol() >= 3) upgraded_[hospitals[i]] = clients[i]->protocol();
-    hospitals_.at(hospitals[i]).client_ = *std::move(clients[i]);
+    if (client->protocol() >= 3) upgraded_[hospitals[i]] = client->protocol();
+    hospitals_.at(hospitals[i]).client_ = *std::move(client);
   }
   // The remaining handshakes were begun by connect_ahead().
   for (const Call& call : calls) {
