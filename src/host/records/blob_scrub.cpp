@@ -141,7 +141,7 @@ void BlobScrub::conclude() {
     // If one has come back, others may have, too.
     if (one->record && one->outcome == Check::sound && roles::mark_repaired(step, one->htxm)) retried_ = Time();
   }
-  std::erase_if(queue_, [](const auto& one) { return one->outcome != Check::unfinished; });
+  std::erase_if(queue_, [](const std::shared_ptr<Check>& one) { return one->outcome != Check::unfinished; });
   save(step);
 }
 
