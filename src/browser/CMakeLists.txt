@@ -76,7 +76,7 @@ wallet_unit(core clinical
   core/clinical/ folding frozen_folding
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
-    allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary
+    allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary unconfirmed
     original person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 

@@ -41,7 +41,8 @@ void update_index_medicines(roles::WriteSet& step, Time now) {
   constexpr std::uint64_t day = 86'400'000;  // ms
   const roles::Revisions revisions = pat::revisions_of(step);
   std::set<TransactionHash> left_out = pat::excluded_records(step);
-  Bytes32 inputs = hash({encode(now.value() / day)});
+  const Bytes32 today = hash({encode(now.value() / day)});
+  Bytes32 inputs = today;
   for (const pat::HeldRecord& record : pat::records_of(step)) {
     const TransactionHash htxm = record.htxm();
     if (record.erased && step.get(medicine_records, htxm)) step.erase(medicine_records, htxm);
@@ -53,6 +54,7 @@ void update_index_medicines(roles::WriteSet& step, Time now) {
   }
   if (step.get(indexed_medicines, Byte{0}) == inputs) return;
   step.put(indexed_medicines, Byte{0}, inputs);
+  if (inputs == today) return;  // A browser would download the code of charts for nothing.
   const PatientSummary summary = summary_of(step, {}, Language::english, now, left_out);
   auto names = clinical::medicines_in_force(summary.chart);
   for (std::size_t i = 0; i < summary.records.size(); ++i) {
