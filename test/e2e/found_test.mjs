@@ -93,7 +93,7 @@ async function saysItsLimits() {
   await refused(/at least four hospitals/, 'ann', 'patient emergency card');
   await refused(/needs four members/, 'h1', 'hospital hand-over');
   await as('h1', `hospital cancel-invitation --identity ${(await invite('eve')).identity}`);
-  await refused(/cancelled/, 'eve', 'patient start eve.invitation');
+  await refused(/cancelled/, 'eve', 'enrol --token eve.invitation');
 }
 
 async function loseDisk(...options) {
