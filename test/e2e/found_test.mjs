@@ -93,7 +93,10 @@ async function saysItsLimits() {
   await refused(/at least four hospitals/, 'ann', 'patient emergency card');
   await refused(/needs four members/, 'h1', 'hospital hand-over');
   await as('h1', `hospital cancel-invitation --identity ${(await invite('eve')).identity}`);
-  await refused(/cancelled/, 'eve', 'enrol --token eve.invitation');
+  await refused(/token_expired/, 'eve', 'patient start eve.invitation');
+  await as('h1', 'hospital invite --role doctor --name dr-kay.h1 --out kay.invitation');
+  await as('h1', 'hospital cancel-invitation --identity doctor:dr-kay.h1');
+  await refused(/invitation_cancelled/, 'kay', 'enrol --token kay.invitation');
 }
 
 async function loseDisk(...options) {
