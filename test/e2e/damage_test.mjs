@@ -145,7 +145,7 @@ async function whileHanging(volume, work) {
 
 async function blobsHang() {
   await whileHanging('/h2/blobs', async () => {
-    const writing = net.attemptOf('dr-chen', 'doctor', 'allergy', '--substance', 'Latex', ...patient);
+    const writing = net.attemptOf('dr-chen', 'doctor', 'note', '--title', 'Latex', '--text', 'A rash.', ...patient);
     await untilReadiness('blobs_unavailable');
     assert.match(await warnings(), /storage is unavailable/);
     assert.match(net.daemon('h2').errors, /ALARM: the blobs are unavailable/);
