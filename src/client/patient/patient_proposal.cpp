@@ -99,9 +99,15 @@ class EarlierChoices {
     return found == first_versions_.end() ? name : found->second;
   }
 
+  [[nodiscard]] pat::RecordName record_of(const pat::GrantView& grant, const RecordPlace& place) const {
+    const pat::RecordName then{grant.hospital(), place};
+    const auto htxm = has_renumbered_ ? step_.get(pat::renumbered_records, then) : std::nullopt;
+    return first_version_of(htxm ? step_.get(pat::records_by_hash, *htxm).value_or(then) : then);
+  }
+
   void add_left_out(const pat::GrantView& grant) {
     const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
-    for (const WithheldRecord& one : named.records.items) withheld_.insert(first_version_of({grant.hospital(), one.place}));
+    for (const WithheldRecord& one : named.records.items) withheld_.insert(record_of(grant, one.place));
     // A hospital where everything was left out has no grant, so the proposal is made again.
     roles::RequestScope scope{grant.topics(), {}, {}};
     if (grant.reader().role == Role::hospital) scope.topics = clinical::topics_to_follow(0);
@@ -116,13 +122,13 @@ class EarlierChoices {
   }
 
   void remove_shared(const pat::GrantView& grant) {
-    for (const RecordPlace& place : grant.chosen()) withheld_.erase(first_version_of({grant.hospital(), place}));
+    for (const RecordPlace& place : grant.chosen()) withheld_.erase(record_of(grant, place));
     if (!grant.terms) return;
     const auto said = step_.get(pat::reported_coverage, grant.held.policy.id).value_or(pat::ReportedCoverage{});
-    for (const RecordPlace& place : said.answer.added.items) withheld_.erase(first_version_of({grant.hospital(), place}));
+    for (const RecordPlace& place : said.answer.added.items) withheld_.erase(record_of(grant, place));
     const Bytes32 policy = policy_hash(grant.held.policy);
     const auto is_released = [&](const pat::RecordName& name) {
-      const auto record = name.hospital == grant.hospital() ? step_.get(pat::held_records, name) : std::nullopt;
+      const auto record = has_renumbered_ || name.hospital == grant.hospital() ? step_.get(pat::held_records, name) : std::nullopt;
       return record && pat::is_released(step_, policy, *record);
     };
     std::erase_if(withheld_, is_released);
@@ -133,6 +139,7 @@ class EarlierChoices {
 
   const roles::WriteSet& step_;
   const PatientSummary& summary_;
+  bool has_renumbered_ = step_.has_under(pat::renumbered_records, {});
   pat::RecordNames withheld_;  // by their first versions
   std::map<pat::RecordName, pat::RecordName> first_versions_;  // of corrections
   std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope_;

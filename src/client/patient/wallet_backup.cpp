@@ -1,6 +1,7 @@
 #include "client/patient/wallet_backup.h"
 
 #include "client/patient/patient_operations.h"
+#include "core/roles/patient/author_reads.h"
 #include "core/roles/patient/consents.h"
 #include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/patient.h"
@@ -15,6 +16,7 @@
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/patient_succession.h"
+#include "core/roles/patient/retired_vaults.h"
 
 namespace caduceus {
 namespace {

@@ -62,6 +62,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
     if (there || !is_later) return reject(Reject::record_place);
     moved = step.get(held_records, *before);
     step.erase(held_records, *before);
+    step.put(renumbered_records, *before, htxm);
   }
   if (there) return reject(Reject::record_place);
   if (is_desk_notice(notice.terms.doctor) && notice.title.value == readmission_title) note_readmission(step, from, notice.terms.written);

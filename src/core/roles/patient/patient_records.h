@@ -45,6 +45,8 @@ using RecordBytes = Blob<0, RecordNotice::most_inline>;
 inline constexpr Table<RecordName, HeldRecord> held_records{patient_table::held_records};
 inline constexpr Table<TransactionHash, RecordBytes> record_bytes{patient_table::record_bytes};
 inline constexpr Table<TransactionHash, RecordName> records_by_hash{patient_table::records_by_hash};
+// Has the names that records had before a re-admission or a succession, since earlier grants use those.
+inline constexpr Table<RecordName, TransactionHash> renumbered_records{patient_table::renumbered_records};
 // Of a hospital's batch, n: once told, for ever.
 inline constexpr Table<std::pair<Identity, std::uint32_t>, std::uint32_t> batch_sizes{patient_table::batch_sizes};
 // That overtook the letter about their record.

@@ -45,6 +45,7 @@
   X(63, held_records, backed_up, per_device)                                                  \
   X(64, record_bytes, backed_up, per_device)                                                  \
   X(65, records_by_hash, backed_up, per_device)                                               \
+  X(203, renumbered_records, backed_up, per_device)                                           \
   X(66, batch_sizes, backed_up, per_device)                                                   \
   X(71, log_letters, backed_up, per_device)                                                   \
   X(72, log_heads, backed_up, per_device)                                                     \

@@ -92,6 +92,7 @@ TEST_F(PatientTest, a_record_moves_to_the_successor_and_not_back) {
   EXPECT_EQ(held[0].name().hospital, successor);
   EXPECT_EQ(held[0].htxm(), hash_of(record.terms));
   EXPECT_EQ(held[0].on_med, place);
+  EXPECT_EQ(view().get(renumbered_records, RecordName{hospital_id, {1, 1}}), held[0].htxm());
 }
 
 TEST_F(PatientTest, a_record_is_verified_once_a_final_block_has_it) {
