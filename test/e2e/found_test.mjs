@@ -151,7 +151,7 @@ async function revivesWithoutJournal() {
   await as('lee', 'doctor ask --patient ann/card --hospital h1 --purpose treatment --words please --uses 5');
   await as('ann', 'patient sync');
   await as('lee', 'doctor sync');
-  await as('ann', 'patient sync');
+  await as('ann', 'patient requests');
   await as('ann', 'patient grant 1 --records 1.1');
   await as('lee', 'doctor sync');
   const [{ grant }] = (await as('lee', 'doctor grants')).grants;
