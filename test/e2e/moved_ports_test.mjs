@@ -56,5 +56,7 @@ await runAndReset(net, async () => {
   await move('h3');
   await recordArrives(3);
   await net.of('dr-okafor', 'doctor', 'ask', '--patient', net.path('pat-a', 'card'), '--hospital', 'h4', '--purpose', 'after the move');
+  await patient('sync');
+  await net.of('dr-okafor', 'doctor', 'sync'); // completes their key agreement
   assert.equal((await patient('sync')).questions, 1);
 });

@@ -41,6 +41,8 @@ async function shareAndStop(tab, home, purpose) {
   await tab.sees(`${profiles[home].name} is unavailable`);
   await tab.sees(`connected through ${profiles[after(home, 1)].name}`);
   await doctor('ask', '--patient', tab.card, '--topics', 'documents', '--purpose', purpose, '--words', 'please', '--uses', '3');
+  // A first request shows once the doctor's agent has completed the key agreement.
+  await until('the request shows', () => doctor('grants').then(() => tab.link('Answer').count()));
   await tab.follow('Answer');
   await tab.press(/Let .* read 1 record/);
   await tab.sees('You can take it back at any time.');
