@@ -160,7 +160,8 @@ async function revivesWithoutJournal() {
   assert.match((await loseDisk('--journal', 'none')).warnings.join(), /chains go back/);
   await as('h1', 'hospital restore-shares --key-file paper');
   rmSync('backups/h1/journal', { recursive: true });
-  mkdirSync('backups/h1/journal');
+  mkdirSync('backups/new-journal');
+  writeFileSync('h1.conf', readFileSync('h1.conf', 'utf8').replace('backups/h1/journal', 'backups/new-journal'));
   await start('h1');
   await expectAnchored(3);
   await refused(/revoked/, 'lee', `doctor fetch --grant ${grant} --out fetched`);
