@@ -135,7 +135,14 @@ async function checkUses(grant, log) {
 
 async function checkEmergency() {
   const doctor = (...args) => net.of('dr-garcia', 'doctor', ...args, '--lang', 'en');
-  const opened = await doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+  // An unacknowledged exclusion takes the hospital out of the index. A sync would end that, but also repair a lost exclusion.
+  const last = records.findLast((one) => one.isSpare && one.fate !== 'current');
+  const opened = await until('the index has the hospital', async () => {
+    await wallet('exclude', '--record', `h2:${last.place}`, '--yes');
+    await sleep(10_000); // for MED, since unlocks are costly
+    const found = await doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+    return found.hospitals[0].state === 'answered' && found;
+  });
   const read = await doctor('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('seen'), ...net.withPin);
   const texts = new Map(read.records.filter((one) => one.status === 'current').map((one) => [one.htxm, readFileSync(one.file, 'utf8')]));
   for (const { htxm, text, fate } of records.filter((one) => one.fate !== 'open'))
