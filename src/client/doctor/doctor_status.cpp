@@ -164,7 +164,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   } else if (distance(now, end) < renewal_time) {
     warn(Phrase::warns_licence_ends, {to_text(end), hospital});
   }
-  if (standing.is_restored_without_pin) {
+  if (standing.is_restored_without_pin && !standing.restored_by_hospital) {
     warn(Phrase::warns_pin_not_restored, {hospital, standing.licence.doctor.name.value});
   } else if (standing.wants_pin) {
     warn(Phrase::warns_pin, {hospital});
@@ -174,7 +174,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
     all.push_back(in_words(
         language,
         Failure(
-            "The hospital restored your account on {0}. Drafts, requests and consents from shortly before may be missing: check your patients, and ask again.",
+            "The hospital restored your account on {0}. Drafts and records that were still waiting to be sent are lost: write them again. Recent requests and consents may be missing: ask again. If your PIN is refused, ask the front desk to reset it.",
             {to_text(*restored)})));
   }
   if (standing.deliveries > 0) warn(Phrase::warns_deliveries, {std::to_string(standing.deliveries)});
