@@ -31,9 +31,7 @@ struct NewOptions : LanguageOption, GenesisChoices {
             "Send consensus votes to the next leader (linear) or to all; by default whichever costs this many hospitals less CPU time")
         .one_of({"linear", "all"});
     command.add_flag("--devnet", devnet, "Use fast timings, for testing");
-    command
-        .add_option("--least-work", least_work,
-                    "The minimum difficulty N: a MED block takes at least 2^N hashes; 22 by default")
+    command.add_option("--least-work", least_work, "The minimum difficulty N: a MED block takes at least 2^N hashes; 22 by default")
         .range(16, 64);
     command.add_option("--out", out, "The genesis file").required();
     declare_language(command);

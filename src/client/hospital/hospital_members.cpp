@@ -139,8 +139,7 @@ std::string in_words(const Desk& desk, const sup::Motion& motion, std::size_t ne
                   {name, ShownValue(names_of(motion.approvers)).text(), std::to_string(needed)});
 }
 
-void add_changes(const Desk& desk, const CommitteeChain& committees, const Successions& successions,
-                 Reported<ConsortiumMembers>& report) {
+void add_changes(const Desk& desk, const CommitteeChain& committees, const Successions& successions, Reported<ConsortiumMembers>& report) {
   constexpr std::array said{Phrase::seat_joined, Phrase::seat_rotated, Phrase::seat_left, Phrase::seat_expelled};
   for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
     const Closing& closing = committees.at(epoch).began->closing;

@@ -89,108 +89,109 @@
 
 // What is said at a hospital's desk: records, patients, disputes, the access log, re-admission, invitations, and
 // what needs attention.
-#define CADUCEUS_DESK_PHRASES(X)                                                                                                                                                       \
-  X(desk_passphrase, "the passphrase of the hospital's keys: ")                                                                                                                        \
-  X(desk_words_size, "{0} takes {1} to {2} bytes, not {3}")                                                                                                                            \
-  X(desk_odd_list, "the node returned an empty page but reports more results: is it the same release as this program?")                                                                \
-  /* Records and patients. */                                                                                                                                                          \
-  X(desk_no_records, "no records: there are none yet, or none matches your search")                                                                                                    \
-  X(desk_hidden, "(hidden, erasure pending) {0}")                                                                                                                                      \
-  X(desk_erased, "(erased)")                                                                                                                                                           \
-  X(desk_of_patient, "of {0}")                                                                                                                                                         \
-  X(desk_patients_records, "{0} records, the newest from {1}")                                                                                                                         \
-  X(desk_none_yet, "no records yet")                                                                                                                                                   \
-  X(desk_no_patients, "no patient has records or a name here yet")                                                                                                                     \
-  X(desk_bad_day, "\"{0}\" is not a date: write 2026-12-01")                                                                                                                           \
-  X(desk_bad_record, "\"{0}\" is neither a record number, like 1.24, nor the beginning of an htxM")                                                                                    \
-  X(desk_whose_record, "record {0} of which patient? Specify one with --patient")                                                                                                      \
-  X(desk_no_record, "{0} does not match exactly one record: look it up with caduceus hospital records")                                                                                \
-  X(erased_at, "erased at")                                                                                                                                                            \
-  X(erased_because, "reason")                                                                                                                                                          \
-  X(erased_for_good,                                                                                                                                                                   \
-    "The record's key is destroyed: the hospital cannot give it out any more. The patient gets a receipt, and keeps any copy of their own.")                                           \
-  /* The access log. */                                                                                                                                                                \
-  X(desk_no_log, "no records have been accessed yet")                                                                                                                                  \
-  X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}")                                                                                                                  \
-  X(desk_opened, "{0} asked to open the emergency index of {1}")                                                                                                                       \
-  X(desk_read, "{0} read {2} of {1} in an emergency")                                                                                                                                  \
-  X(desk_listed, "{0} saw the list of records that {1} shares, for: {2}")                                                                                                              \
-  X(desk_authored, "{0} read {2} of {1}, as the author")                                                                                                                               \
-  X(given_to_authors, "read by their authors")                                                                                                                                         \
-  X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital")                                                                                                       \
-  X(desk_sent_to_patient, "{1} was sent to its patient, {0}")                                                                                                                          \
-  X(log_has_gaps, "every logged access was authorised, but the entries for these periods were lost in a restore: {0}")                                                                 \
-  X(erasures_no_member, "the network has no other hospital")                                                                                                                           \
-  X(erasure_rejected, "kept")                                                                                                                                                          \
-  X(erasure_repeated, "will be erased again")                                                                                                                                          \
-  X(erasures_since_backup, "Records erased after this backup, as of {0}: {1}")                                                                                                         \
-  X(erasures_advice, "To choose which erasures are not repeated, run caduceus hospital reject-erasures before you start the node.")                                                    \
-  X(erasures_unknown, "The node will repeat the erasures made after this backup. They could not be listed: {0}")                                                                       \
-  X(erasures_too_late,                                                                                                                                                                 \
-    "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                                          \
-  X(erasures_bad_time, "give the moment as a date or a time, such as 2026-11-30T12:00:00Z")                                                                                            \
-  X(erasures_rejected_from, "erasures rejected from")                                                                                                                                  \
-  X(warn_notifications,                                                                                                                                                                \
-    "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}")                                                              \
-  X(notify_bad_helo, "give --smtp-helo a full host name, such as node.hospital.example")                                                                                               \
-  X(erasure_unconfirmed,                                                                                                                                                               \
-    "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                             \
-  X(given_to_successor, "read for a hand-over")                                                                                                                                        \
-  X(desk_read_some, "{0} read records of {1} in an emergency")                                                                                                                         \
-  X(audited_earlier,                                                                                                                                                                   \
-    "Earlier audits verified {0} of the entries; {1} of those were compared now and are unchanged. Use --all to verify everything again.")                                             \
-  X(entry_was_changed, "entry {0} of the audit log was changed or removed after an earlier audit verified it")                                                                         \
-  X(desk_more, "There may be more. Continue with --cursor {0}")                                                                                                                        \
-  X(desk_bad_cursor, "--cursor takes the value that the previous search printed")                                                                                                      \
-  X(desk_no_such_patient, "No patient matches.")                                                                                                                                       \
-  X(audited_so_far, "{0} of {1} entries verified")                                                                                                                                     \
-  X(entry_does_not_hold, "entry {0} of the audit log is invalid: {1}")                                                                                                                 \
-  X(entry_is_missing, "an entry before it is missing, or was changed")                                                                                                                 \
-  X(entry_is_repeated, "its request already appears in entry {0}")                                                                                                                     \
-  X(grant_of_others, "the grant is another patient's, or for another hospital")                                                                                                        \
-  X(grant_not_for_this, "the grant was not in force, or does not name these records")                                                                                                  \
-  X(right_overused, "it was used more often than allowed")                                                                                                                             \
-  X(request_of_others, "the request is for another patient, or for another hospital")                                                                                                  \
-  X(request_not_on_sup, "SUP has no such emergency request: {0}")                                                                                                                      \
-  X(request_differs, "this emergency request differs from the one on SUP: {0}")                                                                                                        \
-  X(unreadable_evidence, "an invalid evidence entry on SUP")                                                                                                                           \
-  /* Disputes. */                                                                                                                                                                      \
-  X(desk_no_disputes, "there are no disputes")                                                                                                                                         \
-  X(desk_dispute, "dispute {0}")                                                                                                                                                       \
-  X(desk_dispute_unknown, "emergency request {0}")                                                                                                                                     \
-  X(desk_dispute_records, "records: {0}")                                                                                                                                              \
-  X(desk_dispute_words, "the patient says: {0}")                                                                                                                                       \
-  X(desk_dispute_answered, "answered")                                                                                                                                                 \
-  X(desk_dispute_open, "not answered yet: caduceus hospital answer --dispute {0} --words \"…\"")                                                                                       \
-  X(desk_no_dispute, "\"{0}\" does not match exactly one dispute: caduceus hospital disputes lists them")                                                                              \
-  X(desk_answer_taken, "The patient gets your answer, and SUP has its hash.")                                                                                                          \
-  X(desk_answer_stands, "This dispute has already been answered, and the patient has that answer. Nothing was changed.")                                                               \
-  /* A patient who comes again. */                                                                                                                                                     \
-  X(desk_bad_patient, "\"{0}\" is not a patient's name: copy the full name from the card")                                                                                             \
-  X(desk_several_patients, "\"{0}\" does not match exactly one patient: give more of the name")                                                                                        \
-  X(desk_readmitted, "{0} is re-admitted. Within 7 days the patient runs, on their own computer:")                                                                                     \
-  X(desk_then, "Then all their records here are sent to them again, and their grants for these end.")                                                                                  \
-  /* Invitations. */                                                                                                                                                                   \
-  X(desk_no_authority, "where is the enrolment authority? Give its address with --authority")                                                                                          \
-  X(desk_doctors_name, "a doctor needs a --name; a patient's is generated at random")                                                                                                  \
-  X(desk_invited, "{0} may enrol until {1}. Hand over {2} securely: it works once.")                                                                                                   \
-  /* What needs attention. */                                                                                                                                                          \
-  X(warn_another,                                                                                                                                                                      \
-    "ALARM: another machine is voting in this hospital's name. Turn that machine off permanently: two of them contradict each other.")                                                 \
-  X(warn_clock,                                                                                                                                                                        \
-    "This machine's clock is {0} s behind that of the other hospitals: set it. If it is right and SUP's time ran ahead, run this at each hospital: caduceus hospital accept-clock")    \
-  X(warn_med_stalled, "MED has had no new block since {0}. New emergency cards do not work, and new records are not confirmed. Start a miner, or set mine = yes in this node's configuration and restart it.") \
-  X(warn_silence,                                                                                                                                                                      \
-    "The hospitals have not reached consensus for {0} minutes, and cannot release records until they do. Check this machine's clock, and then its connection to the other hospitals.") \
-  X(warn_disk, "Only {0} GiB are free on the hospital's disk: free up space. With less than 1 GiB it accepts no more records.")                                                        \
-  X(warn_not_started,                                                                                                                                                                  \
-    "This folder was restored, and its node has not started since. Another node answers at {0}, and these figures come from that node.")                                               \
-  X(warn_restored,                                                                                                                                                                     \
-    "The hospital was restored from a backup, and rejoins at {0}. New records are queued until then. If other hospitals were restored, too, check again in a minute.")                 \
-  X(warn_no_backup,                                                                                                                                                                    \
-    "No backup was made yet: records that only this hospital has would be lost with its disk. Run caduceus hospital backup, onto another disk.")                                       \
-  X(warn_old_backup,                                                                                                                                                                   \
-    "The last backup is from {0}, in {1}. Run caduceus hospital backup again, and check why it does not run automatically.")                                                           \
+#define CADUCEUS_DESK_PHRASES(X)                                                                                                                                                             \
+  X(desk_passphrase, "the passphrase of the hospital's keys: ")                                                                                                                              \
+  X(desk_words_size, "{0} takes {1} to {2} bytes, not {3}")                                                                                                                                  \
+  X(desk_odd_list, "the node returned an empty page but reports more results: is it the same release as this program?")                                                                      \
+  /* Records and patients. */                                                                                                                                                                \
+  X(desk_no_records, "no records: there are none yet, or none matches your search")                                                                                                          \
+  X(desk_hidden, "(hidden, erasure pending) {0}")                                                                                                                                            \
+  X(desk_erased, "(erased)")                                                                                                                                                                 \
+  X(desk_of_patient, "of {0}")                                                                                                                                                               \
+  X(desk_patients_records, "{0} records, the newest from {1}")                                                                                                                               \
+  X(desk_none_yet, "no records yet")                                                                                                                                                         \
+  X(desk_no_patients, "no patient has records or a name here yet")                                                                                                                           \
+  X(desk_bad_day, "\"{0}\" is not a date: write 2026-12-01")                                                                                                                                 \
+  X(desk_bad_record, "\"{0}\" is neither a record number, like 1.24, nor the beginning of an htxM")                                                                                          \
+  X(desk_whose_record, "record {0} of which patient? Specify one with --patient")                                                                                                            \
+  X(desk_no_record, "{0} does not match exactly one record: look it up with caduceus hospital records")                                                                                      \
+  X(erased_at, "erased at")                                                                                                                                                                  \
+  X(erased_because, "reason")                                                                                                                                                                \
+  X(erased_for_good,                                                                                                                                                                         \
+    "The record's key is destroyed: the hospital cannot give it out any more. The patient gets a receipt, and keeps any copy of their own.")                                                 \
+  /* The access log. */                                                                                                                                                                      \
+  X(desk_no_log, "no records have been accessed yet")                                                                                                                                        \
+  X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}")                                                                                                                        \
+  X(desk_opened, "{0} asked to open the emergency index of {1}")                                                                                                                             \
+  X(desk_read, "{0} read {2} of {1} in an emergency")                                                                                                                                        \
+  X(desk_listed, "{0} saw the list of records that {1} shares, for: {2}")                                                                                                                    \
+  X(desk_authored, "{0} read {2} of {1}, as the author")                                                                                                                                     \
+  X(given_to_authors, "read by their authors")                                                                                                                                               \
+  X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital")                                                                                                             \
+  X(desk_sent_to_patient, "{1} was sent to its patient, {0}")                                                                                                                                \
+  X(log_has_gaps, "every logged access was authorised, but the entries for these periods were lost in a restore: {0}")                                                                       \
+  X(erasures_no_member, "the network has no other hospital")                                                                                                                                 \
+  X(erasure_rejected, "kept")                                                                                                                                                                \
+  X(erasure_repeated, "will be erased again")                                                                                                                                                \
+  X(erasures_since_backup, "Records erased after this backup, as of {0}: {1}")                                                                                                               \
+  X(erasures_advice, "To choose which erasures are not repeated, run caduceus hospital reject-erasures before you start the node.")                                                          \
+  X(erasures_unknown, "The node will repeat the erasures made after this backup. They could not be listed: {0}")                                                                             \
+  X(erasures_too_late,                                                                                                                                                                       \
+    "erasures can be rejected only between a restore and the node's start; stop the node and its backups, and restore again")                                                                \
+  X(erasures_bad_time, "give the moment as a date or a time, such as 2026-11-30T12:00:00Z")                                                                                                  \
+  X(erasures_rejected_from, "erasures rejected from")                                                                                                                                        \
+  X(warn_notifications,                                                                                                                                                                      \
+    "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}")                                                                    \
+  X(notify_bad_helo, "give --smtp-helo a full host name, such as node.hospital.example")                                                                                                     \
+  X(erasure_unconfirmed,                                                                                                                                                                     \
+    "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                                   \
+  X(given_to_successor, "read for a hand-over")                                                                                                                                              \
+  X(desk_read_some, "{0} read records of {1} in an emergency")                                                                                                                               \
+  X(audited_earlier,                                                                                                                                                                         \
+    "Earlier audits verified {0} of the entries; {1} of those were compared now and are unchanged. Use --all to verify everything again.")                                                   \
+  X(entry_was_changed, "entry {0} of the audit log was changed or removed after an earlier audit verified it")                                                                               \
+  X(desk_more, "There may be more. Continue with --cursor {0}")                                                                                                                              \
+  X(desk_bad_cursor, "--cursor takes the value that the previous search printed")                                                                                                            \
+  X(desk_no_such_patient, "No patient matches.")                                                                                                                                             \
+  X(audited_so_far, "{0} of {1} entries verified")                                                                                                                                           \
+  X(entry_does_not_hold, "entry {0} of the audit log is invalid: {1}")                                                                                                                       \
+  X(entry_is_missing, "an entry before it is missing, or was changed")                                                                                                                       \
+  X(entry_is_repeated, "its request already appears in entry {0}")                                                                                                                           \
+  X(grant_of_others, "the grant is another patient's, or for another hospital")                                                                                                              \
+  X(grant_not_for_this, "the grant was not in force, or does not name these records")                                                                                                        \
+  X(right_overused, "it was used more often than allowed")                                                                                                                                   \
+  X(request_of_others, "the request is for another patient, or for another hospital")                                                                                                        \
+  X(request_not_on_sup, "SUP has no such emergency request: {0}")                                                                                                                            \
+  X(request_differs, "this emergency request differs from the one on SUP: {0}")                                                                                                              \
+  X(unreadable_evidence, "an invalid evidence entry on SUP")                                                                                                                                 \
+  /* Disputes. */                                                                                                                                                                            \
+  X(desk_no_disputes, "there are no disputes")                                                                                                                                               \
+  X(desk_dispute, "dispute {0}")                                                                                                                                                             \
+  X(desk_dispute_unknown, "emergency request {0}")                                                                                                                                           \
+  X(desk_dispute_records, "records: {0}")                                                                                                                                                    \
+  X(desk_dispute_words, "the patient says: {0}")                                                                                                                                             \
+  X(desk_dispute_answered, "answered")                                                                                                                                                       \
+  X(desk_dispute_open, "not answered yet: caduceus hospital answer --dispute {0} --words \"…\"")                                                                                             \
+  X(desk_no_dispute, "\"{0}\" does not match exactly one dispute: caduceus hospital disputes lists them")                                                                                    \
+  X(desk_answer_taken, "The patient gets your answer, and SUP has its hash.")                                                                                                                \
+  X(desk_answer_stands, "This dispute has already been answered, and the patient has that answer. Nothing was changed.")                                                                     \
+  /* A patient who comes again. */                                                                                                                                                           \
+  X(desk_bad_patient, "\"{0}\" is not a patient's name: copy the full name from the card")                                                                                                   \
+  X(desk_several_patients, "\"{0}\" does not match exactly one patient: give more of the name")                                                                                              \
+  X(desk_readmitted, "{0} is re-admitted. Within 7 days the patient runs, on their own computer:")                                                                                           \
+  X(desk_then, "Then all their records here are sent to them again, and their grants for these end.")                                                                                        \
+  /* Invitations. */                                                                                                                                                                         \
+  X(desk_no_authority, "where is the enrolment authority? Give its address with --authority")                                                                                                \
+  X(desk_doctors_name, "a doctor needs a --name; a patient's is generated at random")                                                                                                        \
+  X(desk_invited, "{0} may enrol until {1}. Hand over {2} securely: it works once.")                                                                                                         \
+  /* What needs attention. */                                                                                                                                                                \
+  X(warn_another,                                                                                                                                                                            \
+    "ALARM: another machine is voting in this hospital's name. Turn that machine off permanently: two of them contradict each other.")                                                       \
+  X(warn_clock,                                                                                                                                                                              \
+    "This machine's clock is {0} s behind that of the other hospitals: set it. If it is right and SUP's time ran ahead, run this at each hospital: caduceus hospital accept-clock")          \
+  X(warn_med_stalled,                                                                                                                                                                        \
+    "MED has had no new block since {0}. New emergency cards do not work, and new records are not confirmed. Start a miner, or set mine = yes in this node's configuration and restart it.") \
+  X(warn_silence,                                                                                                                                                                            \
+    "The hospitals have not reached consensus for {0} minutes, and cannot release records until they do. Check this machine's clock, and then its connection to the other hospitals.")       \
+  X(warn_disk, "Only {0} GiB are free on the hospital's disk: free up space. With less than 1 GiB it accepts no more records.")                                                              \
+  X(warn_not_started,                                                                                                                                                                        \
+    "This folder was restored, and its node has not started since. Another node answers at {0}, and these figures come from that node.")                                                     \
+  X(warn_restored,                                                                                                                                                                           \
+    "The hospital was restored from a backup, and rejoins at {0}. New records are queued until then. If other hospitals were restored, too, check again in a minute.")                       \
+  X(warn_no_backup,                                                                                                                                                                          \
+    "No backup was made yet: records that only this hospital has would be lost with its disk. Run caduceus hospital backup, onto another disk.")                                             \
+  X(warn_old_backup,                                                                                                                                                                         \
+    "The last backup is from {0}, in {1}. Run caduceus hospital backup again, and check why it does not run automatically.")                                                                 \
   X(warn_licences, "Licences end soon: {0}. Renew them under Doctors in the admin console, or with caduceus hospital renew.")
 
 // What is said about members that join, leave or change their keys.

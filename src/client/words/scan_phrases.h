@@ -46,8 +46,9 @@
   X(no_such_lock, "{0} is not set up. You have: {1}")                                                                                                                                                                 \
   X(locks_label, "opens in an emergency")                                                                                                                                                                             \
   X(slot_is_handed_over, "Not active yet: the hospitals complete it in a few minutes, even if you close the app.")                                                                                                    \
-  X(chain_is_stalled, "The hospitals have confirmed no changes since {0}. Until they do, a new card or finger does not work in an emergency. Tell your hospital.") \
-  X(no_card_meanwhile, "No card works until the new one is active. Carry a list of your allergies and medicines until then.") \
+  X(chain_is_stalled,                                                                                                                                                                                                 \
+    "The hospitals have confirmed no changes since {0}. Until they do, a new card or finger does not work in an emergency. Tell your hospital.")                                                                      \
+  X(no_card_meanwhile, "No card works until the new one is active. Carry a list of your allergies and medicines until then.")                                                                                         \
   X(slot_is_pending, "Not active yet: it takes a few minutes. Sync until this line is gone.")                                                                                                                         \
   X(choices_wait,                                                                                                                                                                                                     \
     "Not confirmed yet by {0}: there a cancelled card may still work, and your choice about being found does not apply yet. Sync again later.")                                                                       \

@@ -193,7 +193,7 @@ void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arri
   context_.write(step, [this, arriving, whole, key, keep] {
     context_.work([arriving, key](RecordContext::Worker& /*own*/) { return or_busy(arriving->writer->commit_into(*key)).has_value(); },
                   [this, whole, keep](bool is_stored) {
-                    is_stored && whole.size > copied_with_entry ? context_.journal().copy_ahead(whole.body, keep) : keep(is_stored);
+                    is_stored&& whole.size > copied_with_entry ? context_.journal().copy_ahead(whole.body, keep) : keep(is_stored);
                   });
   });
 }
