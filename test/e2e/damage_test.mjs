@@ -111,6 +111,9 @@ async function damageWithoutBackup() {
   assert.match(net.daemon('h2').errors, new RegExp(`ALARM: record ${notes.long.htxm}`));
   await wallet('sync');
   assert.match((await wallet('summary')).gaps.join('\n'), /records are damaged.*short/);
+  assert.match((await wallet('status')).damage.join(), /short/);
+  const listed = (await hospital('records', '--damaged')).records.map((one) => one.damaged && one.place);
+  assert.deepEqual(listed, [notes.short.place, notes.long.place]);
   await until('the metric counts both', async () => /^caduceus_records_damaged 2$/m.test(await get('/metrics')), 20_000);
 }
 
@@ -162,10 +165,17 @@ async function databaseHangs() {
   assert.match(net.daemon('h2').errors, /ALARM: the database is unavailable/);
 }
 
+async function damageInBackupToo() {
+  for (const blob of [notes.short.blob, notes.short.blob.replace('/h2/', '/base/')]) flipLastBit({ ...notes.short, blob });
+  assert.deepEqual(reasons((await fetchGrant(net, grant)).json), ['record_damaged']);
+  const { status, json } = await net.attemptOf('h2', 'hospital', 'backup', '--out', net.path('base'));
+  assert.deepEqual([status, json.left_out.length], [1, 1]);
+}
+
 await runAndReset(net, async () => {
   await prepare();
   const failures = [];
-  for (const part of [hospitalIsOff, damageWithoutBackup, blobsPutBack, repairFromBackup, blobsHang, databaseHangs])
+  for (const part of [hospitalIsOff, damageWithoutBackup, blobsPutBack, repairFromBackup, blobsHang, databaseHangs, damageInBackupToo])
     await part().catch((error) => failures.push(`${part.name}: ${error.stack}`));
   assert.ok(failures.length === 0, failures.join('\n'));
 });

@@ -11,6 +11,7 @@
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/hospital_status.h"
 #include "client/hospital/journal_note.h"
 #include "client/hospital/lost_periods.h"
 #include "client/hospital/pilot_limits.h"
@@ -123,7 +124,7 @@ class Backup {
       TRY(before_, load_manifest(out_, member_, options_.spoken()));
     }
     const Time now = wall_clock();
-    is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file);
+    is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file) || has_new_damage();
     manifest_.checked = is_full_ ? now : before_.checked;
     TRY_VOID(open_sources());
     if (!is_full_) tables_ = before_.files;
@@ -154,6 +155,13 @@ class Backup {
   static constexpr int most_attempts = 5;
   static constexpr std::uint64_t full_every = 7ULL * 86'400'000;  // ms; a backup's own disk decays, too
   static constexpr std::string_view cleaning_file = "cleaning";    // is there until erased blobs are deleted
+
+  // The node has found no sound copy of some record since this backup was verified, so the one here may be bad, too.
+  [[nodiscard]] bool has_new_damage() const {
+    std::error_code none;
+    const auto noted = fs::last_write_time(directory_ / damage_note, none);
+    return !none && std::chrono::file_clock::to_sys(noted).time_since_epoch() >= std::chrono::milliseconds(before_.checked.value());
+  }
 
   void note(const Result<void>& done) {
     if (!done) troubles_.push_back(options_.say(done.error()));

@@ -39,9 +39,12 @@ void leave_scrub_note(const std::filesystem::path& note, const std::string& text
 }
 
 void report_damage(const std::filesystem::path& hospital, const DamageReport& report) {
-  std::string names;
-  for (const auto& [htxm, blob] : report.named) names += (names.empty() ? "" : ", ") + to_hex(htxm) + " (blob " + to_hex(blob) + ")";
-  if (report.damaged > report.named.size()) names += ", … (" + std::to_string(report.damaged) + ")";
+  std::string names, all;
+  for (const auto& [htxm, blob] : std::span(report.named).first(std::min(report.damaged, DamageReport::most_named)))
+    names += (names.empty() ? "" : ", ") + to_hex(htxm) + " (blob " + to_hex(blob) + ")";
+  if (report.damaged > DamageReport::most_named) names += ", … (" + std::to_string(report.damaged) + ")";
+  for (const auto& [htxm, blob] : report.named) all += to_hex(htxm) + "\n";
+  leave_scrub_note((hospital / damage_note).replace_extension("list"), all);
   leave_scrub_note(hospital / damage_note, names);
   leave_scrub_note(hospital / repair_note, report.repaired > 0 ? std::to_string(report.repaired) : "");
 }

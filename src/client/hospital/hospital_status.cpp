@@ -232,7 +232,7 @@ std::optional<std::string> note_of_node(const Desk& desk, const char* name) {
 void add_storage_warnings(const Desk& desk, std::vector<std::string>& warnings) {
   if (const auto names = note_of_node(desk, damage_note)) {
     const Failure damage(
-        "These records are damaged, and doctors cannot read them: {0}. Later records of these patients may be held back, and their feeds' updates refused. Put the blobs back from an older backup: see Damage in storage.md.",
+        "These records are damaged, and doctors cannot read them: {0}. caduceus hospital records --damaged gives their patients and titles. Later records of these patients may be held back, and their feeds' updates refused. Put the blobs back from an older backup: see Damage in storage.md.",
         {*names});
     warnings.insert(warnings.begin(), desk.say(damage));
   }

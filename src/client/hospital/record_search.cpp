@@ -6,10 +6,13 @@
 #include <cctype>
 #include <charconv>
 #include <chrono>
+#include <fstream>
+#include <iterator>
 
 #include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/hospital_status.h"
 #include "client/hospital/order_client.h"
 #include "client/hospital/paged_search.h"
 #include "client/operation/operation.h"
@@ -60,6 +63,7 @@ Result<roles::ConsolePage<roles::FoundPatient>> find_patients(Desk& desk, const 
 
 struct RecordsInput {
   std::string patient, doctor, since, title;
+  bool only_damaged = false;
   PagingInput paging;
 
   void declare(const Command& command) {
@@ -67,6 +71,7 @@ struct RecordsInput {
     command.add_option("--doctor", doctor, "Only this author: an account name or its prefix");
     command.add_option("--since", since, "Only records written on or after this date: 2026-12-01");
     command.add_option("--title", title, "Only records with this word in the title");
+    command.add_flag("--damaged", only_damaged, "Only records that are damaged");
     paging.declare(command, command.add_option("--newest", paging.most, "Show at most this many, newest first").positive());
   }
 };
@@ -109,14 +114,31 @@ struct HospitalRecordRow {
   RecordOriginName origin;
   Omittable<Time> erased_at{};
   Omittable<std::string> erased_because{};
-  bool hidden = false;
-  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, origin, erased_at, erased_because, hidden);
+  bool hidden = false, damaged = false;
+  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, origin, erased_at, erased_because, hidden,
+                damaged);
 };
 struct HospitalRecords {
   std::vector<HospitalRecordRow> records;
   Omittable<std::string> next;
   CADUCEUS_KEYS(HospitalRecords, records, next);
 };
+
+// Returns the htxM of each record that the node has reported as damaged.
+std::set<std::string> reported_damage(const Desk& desk) {
+  std::ifstream list((desk.folder().path() / damage_note).replace_extension("list"));
+  return {std::istream_iterator<std::string>(list), std::istream_iterator<std::string>()};
+}
+
+Result<roles::ConsolePage<roles::FoundRecord>> find_among(Desk& desk, roles::SearchRecords search, const std::set<std::string>& records) {
+  roles::ConsolePage<roles::FoundRecord> all;
+  for (const std::string& htxm : records) {
+    search.htxm.value = htxm.substr(0, 2 * sizeof(TransactionHash));
+    TRY(auto found, find_records(desk, search, {}));
+    std::ranges::move(found.rows.items, std::back_inserter(all.rows.items));
+  }
+  return all;
+}
 
 Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input) {
   roles::SearchRecords search{id_prefix(input.patient), id_prefix(input.doctor), {input.title}};
@@ -125,7 +147,8 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
     if (!day) return desk.fail(Phrase::desk_bad_day, {input.since});
     search.since = *day;
   }
-  TRY(auto found, find_records(desk, search, input.paging));
+  const std::set<std::string> damaged = reported_damage(desk);
+  TRY(auto found, input.only_damaged ? find_among(desk, search, damaged) : find_records(desk, search, input.paging));
   if (!input.paging.most) {
     std::ranges::sort(found.rows.items, {}, [](const roles::FoundRecord& one) { return std::tie(one.record.patient, one.record.place); });
   }
@@ -137,6 +160,7 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
                                      one.title.value, one.size, one.is_erased, origin});
     const bool is_hidden = erasure && !one.is_erased;
     report.output.records.back().hidden = is_hidden;
+    report.output.records.back().damaged = !one.is_erased && damaged.contains(to_hex(one.htxm));
     if (erasure && one.is_erased) {
       report.output.records.back().erased_at = erasure->first;
       report.output.records.back().erased_because = erasure->second.value;
@@ -144,6 +168,7 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
                     author_in_words(desk.language(), origin, plain_name(one.doctor)),
                     desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
+    if (report.output.records.back().damaged) rows.back().at(2) = desk.say(Failure("{0} (damaged)", {rows.back().at(2)}));
     if (is_hidden) rows.back().at(2) = desk.say(Phrase::desk_hidden, {rows.back().at(2)});
   }
   report.say_in_columns(rows);

@@ -150,9 +150,10 @@ struct PatientStatusOutput {
   std::optional<Time> as_of{};
   Omittable<EarlierKeysOutput> earlier_keys{};
   bool small_network = false;  // no card or finger can be set up yet
+  std::vector<std::string> damage{};  // those of the warnings that name damaged records
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys, small_network);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -196,6 +197,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
+  report.output.damage = damage_notices(step, wallet.language(), &wallet);
   report.output.entry = say_own_entry(wallet, report);
   if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);

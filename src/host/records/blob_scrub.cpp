@@ -162,10 +162,10 @@ void BlobScrub::update_report() {
   const roles::WriteSet step = context_.step();
   DamageReport found{.repaired = context_.records().repairs()};
   step.for_each_under(roles::damaged_records, {}, [&](const auto& key, const roles::RecordDamage& /*damage*/) {
-    if (found.named.size() < DamageReport::most_named) found.named.emplace_back(key.second, RecordId{});
+    found.named.emplace_back(key.second, RecordId{});
     return ++found.damaged < DamageReport::most_counted;
   });
-  for (auto& [htxm, body] : found.named) {
+  for (auto& [htxm, body] : std::span(found.named).first(std::min(found.damaged, DamageReport::most_named))) {
     if (const auto record = roles::unerased_record(step, htxm)) body = record->body;
   }
   if (found == report_) return;

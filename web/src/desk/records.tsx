@@ -116,6 +116,7 @@ function Title({ of }: { of: KeptRecord }) {
   return (
     <>
       <bdi>{of.title || say("untitled")}</bdi> {of.hidden && <Badge tone="warning">{sayOrders("hidden")}</Badge>}
+      {of.damaged && <Badge tone="warning">{sayOrders("damaged")}</Badge>}
       {of.hidden && <span class="hint">{sayOrders("undo_where")}</span>}
     </>
   );

@@ -1,7 +1,7 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
 
 import { hospitalName } from "../names.ts";
-import { Button, Loading, Page, Troubles } from "../parts/index.ts";
+import { Button, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { say as sayStaff } from "../words/staff_activity.ts";
@@ -43,11 +43,25 @@ export function HomePage() {
       ))}
       <RepresentativeNotice />
       <EarlierGaps />
+      <DamagedRecords />
       <Offers />
       <ToDo />
       <NewRecords />
       <RecentReaders />
     </Page>
+  );
+}
+
+function DamagedRecords() {
+  const notices = useReport("status", { offline: true }).report?.damage ?? [];
+  return (
+    <>
+      {notices.map((text) => (
+        <Notice key={text} tone="warning">
+          <p dir="auto">{text}</p>
+        </Notice>
+      ))}
+    </>
   );
 }
 

@@ -46,6 +46,7 @@ export const { say, tell, table } = wordsOf({
   returns_unapproved: ["Without approval, it comes back.", "如无人批准，病历将恢复可见。"],
   undo_until: ["This can be undone until {time}. Then the record is erased for good.", "{time} 之前可以撤销，之后病历将被永久删除。"],
   hidden: ["Hidden for erasure", "已隐藏，待删除"],
+  damaged: ["Damaged: doctors cannot read it", "已损坏：医生无法读取"],
   undo_where: ["To undo it, open its order under Today.", "如需撤销，请在“今日”中打开相应申请。"],
   erase_later: [
     "The record is hidden from doctors at once, even in an emergency. This can be undone for seven days; then it is erased for good.",
