@@ -1,6 +1,8 @@
 // Says which hospital is unavailable, and what else went wrong in the last round.
 import { hospitalName } from "../names.ts";
-import { Notice, Troubles } from "../parts/index.ts";
+import { Details, Notice, Troubles } from "../parts/index.ts";
+import { plainWords } from "../plain_words.ts";
+import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/wallet.ts";
 import type { Person } from "./family.ts";
 
@@ -9,12 +11,20 @@ export function ConnectionNews({ person }: { person: Person }) {
   if (!outage) return <Troubles of={person} />;
   if (!outage.through && !navigator.onLine) return <Troubles of={{ error: say("offline") }} />;
   const hospital = hospitalName(outage.hospital) || location.host;
+  // The notice says what these come to. One that names a failed check or a refusal stays in view.
+  const folded = person.troubles.filter((one) => plainWords(one).includes(hospital) && !/[a-z]_[a-z]/.test(one));
   return (
     <>
       <Notice tone="warning" title={say("hospital_unavailable", { hospital })}>
         {outage.through ? say("connected_through", { hospital: hospitalName(outage.through) }) : say("no_other_gateway")}
+        {folded.length > 0 && (
+          <>
+            <p>{say("outage_effects", { hospital })}</p>
+            <Details summary={sayCommon("technical_details")}>{folded.join(" · ")}</Details>
+          </>
+        )}
       </Notice>
-      <Troubles of={person} />
+      <Troubles of={{ troubles: person.troubles.filter((one) => !folded.includes(one)) }} />
     </>
   );
 }
