@@ -71,13 +71,13 @@ struct AddressAnnouncer {
     };
     roles::EndpointsQuestion question{held.digest()};
     question.offered.all.items.push_back(*own);
+    bool has_signed = false;
     for (const auto& [member, theirs] : ask_endpoints(client, rest, question)) {
       if (theirs.all.items.empty() || has_own(theirs)) told.insert(member);
-      if (theirs.all.items.empty() || has_own(give_own_node(theirs))) continue;
-      told.clear();
-      return true;
+      if (!has_signed && !theirs.all.items.empty()) has_signed = !has_own(give_own_node(theirs));
     }
-    return false;
+    if (has_signed) told.clear();
+    return has_signed;
   }
 };
 
