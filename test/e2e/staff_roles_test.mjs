@@ -185,7 +185,10 @@ async function requiredKeysOutlastARestore() {
 
   const asked = await request('', 'house/sign-in?name=dr-new.h1', passphrase);
   assert.deepEqual([asked.enrol, asked.cookie], ['dr-new.h1', undefined]);
-  assert.match((await hospital('status')).warnings.join('\n'), /even in an emergency: dr-new.h1\./);
+  assert.match(
+    (await hospital('status')).warnings.join('\n'),
+    /even in an emergency: dr-new.h1, clerk, operator, privacy-officer, unassigned, uploader\./,
+  );
   await net.call('hospital', 'lost-key', '--of', net.path('portal', 'doctors', 'dr-new.h1'));
   await signIn('dr-new.h1');
   assert.match((await logged('--action', 'lost-key'))[0].details, /dr-new.h1/);

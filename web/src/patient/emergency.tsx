@@ -32,7 +32,7 @@ export function EmergencyPage() {
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
-      <PendingOrders />
+      <PendingOrders shown={1} />
       <EarlierGaps />
       <div ref={state} class="year">
         {status?.has_biometrics && <MissedHospitals unloaded={status.unloaded_hospitals} />}
@@ -99,7 +99,7 @@ export function PreviewPage() {
   const isOff = useReport("status", { offline: true }).report?.has_biometrics === false;
   return (
     <Page title={say("would_see")} up={["emergency"]} lead={isOff && say("preview_needs_card")}>
-      <PendingOrders />
+      <PendingOrders shown={1} />
       <Troubles of={{ error }} />
       {chart ? <ChartView of={chart} sourceAddress={recordAddress} /> : !error && <Loading />}
     </Page>

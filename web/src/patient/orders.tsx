@@ -27,6 +27,9 @@ interface Checked {
 const outcomeActions = ["approve", "cancel-order", "order-executed", "order-lapsed", "readmission"];
 const isOutcome = (one: StaffActivityRow) => one.outcome === "done" && outcomeActions.includes(one.action);
 
+// A long list is folded, so what can take records away comes first.
+const urgency = (one: StaffActivityRow) => ["erasure", "readmission"].indexOf(one.action);
+
 const checked = new Map<string, Checked>(); // by hospital
 onPersonChange(() => checked.clear());
 
@@ -43,7 +46,8 @@ async function check(hospital: string, state: Checked, order?: string): Promise<
   state.at = Date.now();
   const { entries } = (await (order ? call("object", { hospital, order }) : call("staff-activity", { hospital, changes: true }))).report;
   state.outcomes = entries.filter(isOutcome);
-  Object.assign(state, { orders: entries.filter((one) => one.kind === "order"), hasFailed: false, refused: undefined }).redraw?.();
+  const orders = entries.filter((one) => one.kind === "order").sort((a, b) => urgency(b) - urgency(a));
+  Object.assign(state, { orders, hasFailed: false, refused: undefined }).redraw?.();
   recount();
 }
 
@@ -74,14 +78,14 @@ export function ReplacedNotice() {
   );
 }
 
-export function PendingOrders({ newRecords = [] }: { newRecords?: readonly HeldRecord[] }) {
+export function PendingOrders({ newRecords = [], shown = 3 }: { newRecords?: readonly HeldRecord[]; shown?: number }) {
   const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
   const noticeFrom = (hospital: string) => newRecords.find((one) => one.hospital === hospital && isOrderNotice(one));
-  return hospitals.map((one) => <OrdersAt key={one} hospital={one} notice={noticeFrom(one)?.htxm} />);
+  return hospitals.map((one) => <OrdersAt key={one} hospital={one} notice={noticeFrom(one)?.htxm} shown={shown} />);
 }
 
 // Asks the hospital when a notice arrives, and otherwise seldom: unlike Home's other reports, this one needs the network.
-function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
+function OrdersAt({ hospital, notice, shown }: { hospital: string; notice?: string; shown: number }) {
   const [, draw] = useState(0);
   const state: Checked = checked.get(hospital) ?? { occasion: "", at: 0, orders: [] };
   checked.set(hospital, state);
@@ -121,7 +125,9 @@ function OrdersAt({ hospital, notice }: { hospital: string; notice?: string }) {
           />
         </Card>
       )}
-      {state.orders.length > 0 && <List name={`orders at ${hospital}`} step={3} of={state.orders} keyOf={(one) => one.order} each={card} />}
+      {state.orders.length > 0 && (
+        <List name={`${shown} orders at ${hospital}`} step={shown} of={state.orders} keyOf={(one) => one.order} each={card} />
+      )}
     </>
   );
 }

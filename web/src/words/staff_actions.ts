@@ -35,7 +35,7 @@ export const { say, table } = wordsOf({
   "action approve": ["Requested change approved", "批准变更申请"],
   "action cancel-order": ["Requested change cancelled", "取消变更申请"],
   "action order-executed": ["Requested change carried out", "变更申请已执行"],
-  "action order-lapsed": ["Requested change lapsed", "变更申请已失效"],
+  "action order-lapsed": ["Requested change lapsed, and was not made", "变更申请已失效，未作更改"],
   "action order-objected": ["Objection received", "收到异议"],
   "action answer": ["Answer to a dispute", "答复异议"],
   "action answer-report": ["Answer to an error report", "答复差错报告"],
