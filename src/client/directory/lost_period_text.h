@@ -10,12 +10,12 @@ namespace caduceus {
 
 // `hospital` is the name of the one that had the records.
 [[nodiscard]] inline clinical::Coverage lost_period_coverage(const roles::LostPeriod& period, const std::string& hospital,
-                                                             Language language, Time now) {
+                                                             Language language) {
   const Failure ever("{0} was restored from a backup. Records, corrections and withdrawals from before {1} may be missing.",
                      {hospital, to_text(period.until)});
   const Failure between("{0} was restored from a backup. Records, corrections and withdrawals from {1} to {2} may be missing.",
                         {hospital, to_text(period.from), to_text(period.until)});
-  return {in_words(language, period.from == Time(0) ? ever : between), period.is_recent(now)};
+  return {in_words(language, period.from == Time(0) ? ever : between), true};
 }
 
 }  // namespace caduceus

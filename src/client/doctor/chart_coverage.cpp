@@ -37,8 +37,7 @@ std::optional<clinical::Coverage> earliest_cutoff(const roles::agent::ChartBasis
 std::vector<clinical::Coverage> possibly_lost(const roles::agent::ChartBasis& basis, Language language, const HospitalNames& name) {
   std::vector<clinical::Coverage> all;
   for (const auto& [hospital, periods] : basis.lost_periods) {
-    for (const roles::LostPeriod& one : periods.items)
-      all.push_back(lost_period_coverage(one, name(one.of.value_or(hospital)), language, basis.now));
+    for (const roles::LostPeriod& one : periods.items) all.push_back(lost_period_coverage(one, name(one.of.value_or(hospital)), language));
   }
   return all;
 }

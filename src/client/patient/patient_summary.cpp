@@ -123,8 +123,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     const roles::LostPeriods lost = step.get(pat::hospital_losses, hospital).value_or(roles::LostPeriods{});
-    for (const roles::LostPeriod& one : lost.items)
-      all.push_back(lost_period_coverage(one, name_of(one.of.value_or(hospital)), language, cursor.asked));
+    for (const roles::LostPeriod& one : lost.items) all.push_back(lost_period_coverage(one, name_of(one.of.value_or(hospital)), language));
     if (cursor.asked == Time(0) || is_unloaded(step, hospital)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
     if ((missing > 0 || !lost.items.empty()) && !is_behind) continue;
