@@ -158,7 +158,7 @@ std::vector<RecordsClient::Call> Post::poll_calls(const Identity& home, bool wil
   return calls;
 }
 
-std::vector<RecordsClient::Call> Post::upkeep_calls(const Identity& home) {
+std::vector<RecordsClient::Call> Post::upkeep_calls(const Identity& home) const {
   std::vector<RecordsClient::Call> calls;
   calls.push_back({home, roles::AskLostPeriods{}});
   for (const Identity& host : owner_.outbox.used_hosts(owner_.step(), wall_clock())) {

@@ -60,7 +60,7 @@ class Post {
   [[nodiscard]] Result<bool> read_home(const Take& take, std::uint64_t pages, CollectedMail& mail);
   [[nodiscard]] Result<void> read_fallback(const RecordsClient::Call& call, const Take& take, bool will_discard);
   [[nodiscard]] std::vector<RecordsClient::Call> poll_calls(const Identity& home, bool will_discard);
-  [[nodiscard]] std::vector<RecordsClient::Call> upkeep_calls(const Identity& home);
+  [[nodiscard]] std::vector<RecordsClient::Call> upkeep_calls(const Identity& home) const;
   void note_answering(const Identity& host);
   // Returns whether `home` has named a new lost period.
   [[nodiscard]] Result<bool> take_upkeep(const Identity& home, std::span<const RecordsClient::Call> calls);

@@ -65,8 +65,8 @@ struct Listing {
   std::uint64_t items = 0;  // that have arrived
   std::uint64_t waiting = 0;  // the records of later pages
   bool waits_for_urgent = false;
-  CatalogueStamp stamp = 0;
   std::uint16_t settled_names = 0;
+  CatalogueStamp stamp = 0;
 
   [[nodiscard]] bool is_loading() const { return contact == Contact::unfinished && waiting > 0; }
   // Counts the records that further queries can be expected to list.
