@@ -17,6 +17,7 @@ struct Wire final : TlsTransport {
   void stop() override {}
   [[nodiscard]] std::uint16_t port() const override { return 0; }
   bool is_door(PeerId client) override { return client == PeerId(1); }
+  void redirect(const Identity& /*peer*/, const Follow& /*follow*/) override {}
 
   Frame last;
 };
