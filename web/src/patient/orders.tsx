@@ -78,6 +78,16 @@ export function ReplacedNotice() {
   );
 }
 
+// Names the records that no consent can share at present, as far as Home has found them. It asks no hospital.
+export function HiddenRecords() {
+  const erasures = [...checked.values()].flatMap((one) => one.orders).filter((one) => one.action === "erasure");
+  return erasures.map((one) => (
+    <Notice key={one.order} tone="warning" title={say("is_hidden")}>
+      <bdi>{one.sentence}</bdi>
+    </Notice>
+  ));
+}
+
 export function PendingOrders({ newRecords = [], shown = 3 }: { newRecords?: readonly HeldRecord[]; shown?: number }) {
   const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
   const noticeFrom = (hospital: string) => newRecords.find((one) => one.hospital === hospital && isOrderNotice(one));
@@ -120,7 +130,7 @@ function OrdersAt({ hospital, notice, shown }: { hospital: string; notice?: stri
             name={`outcomes at ${hospital}`}
             step={3}
             of={state.outcomes}
-            keyOf={(one) => `${one.time} ${one.action}`}
+            keyOf={(one) => `${one.time} ${one.action} ${one.sentence}`}
             each={describeActivity}
           />
         </Card>

@@ -8,6 +8,7 @@ import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say } from "../words/patient.ts";
 import { Disclosures } from "./disclosures.tsx";
 import { useReport } from "./operations.ts";
+import { HiddenRecords } from "./orders.tsx";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
 
 // Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
@@ -36,6 +37,7 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
   const fields = (
     <>
       {caution && <Notice tone="warning">{caution}</Notice>}
+      <HiddenRecords />
       <RecordPicker
         of={records}
         hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}

@@ -51,10 +51,21 @@ function Entries(input: { hospital: string; changes: boolean; cursor?: string })
   );
 }
 
-export function describeActivity({ action, kind, outcome, who, role, time }: StaffActivityRow) {
+const actionOfOrder: Record<string, string> = {
+  readmission: "invite-again",
+  invitation: "invite",
+  identity: "name-patient",
+  bind_number: "bind-number",
+  unbind_number: "unbind-number",
+  representative: "represent",
+  erasure: "erase",
+};
+
+export function describeActivity({ action, kind, outcome, who, role, time, sentence }: StaffActivityRow) {
+  const ordered = staffWord("action", actionOfOrder[sentence] ?? "");
   return (
     <>
-      {[staffWord("action", action) || staffWord("kind", kind), staffWord("outcome", outcome)].filter(Boolean).join(" · ")}
+      {[staffWord("action", action) || staffWord("kind", kind), ordered, staffWord("outcome", outcome)].filter(Boolean).join(" · ")}
       <span class="hint">
         <bdi>{who}</bdi>
         {who && " · "}

@@ -206,6 +206,9 @@ StaffActivities staff_activity_of(const WriteSet& step, const Identity& patient,
     const StaffEvent& event = entry.event;
     found.rows.items.push_back(
         activity_row(event.time, event.actor, staff_kind_name(event.kind), event.action.value, staff_outcome_name(event.outcome)));
+    // The node's entries about an order end in its kind, which is the one detail that the patient gets.
+    const std::string& details = event.details.value;
+    if (event.action.value.starts_with("order-")) found.rows.items.back().sentence.value = details.substr(details.rfind('=') + 1);
   }
   return found;
 }

@@ -107,6 +107,12 @@ TEST_F(StaffLog, APatientSeesOnlyTheirOwnEntriesWithoutDetails) {
   EXPECT_EQ(encode(seen.rows.items[0]), encode(StaffActivity{moved.time, {"colin"}, {"clerk"}, {"change"}, {"bind-number"}, {"done"}}));
 }
 
+TEST_F(StaffLog, APatientLearnsWhichKindOfOrderHasLapsed) {
+  WriteSet step(tables);
+  log_node_action(step, "order-lapsed", ann, now, "order=01 kind=erasure");
+  EXPECT_EQ(staff_activity_of(step, ann, {}).rows.items.at(0).sentence.value, "erasure");
+}
+
 TEST_F(StaffLog, EntriesFollowAMoveButNotAnotherHospitalsNotice) {
   const Identity successor{Role::patient, {"0c"}};
   for (const Identity& one : {ann, ben, successor}) add(event("colin", StaffKind::change, "invite", {one}));
