@@ -6,6 +6,7 @@
 #include "client/network/joining.h"
 #include "client/operation/report.h"
 #include "client/operation/start_output.h"
+#include "host/runtime/sealed_tables.h"
 
 namespace caduceus {
 
