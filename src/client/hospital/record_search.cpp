@@ -71,8 +71,9 @@ struct RecordsInput {
     command.add_option("--doctor", doctor, "Only this author: an account name or its prefix");
     command.add_option("--since", since, "Only records written on or after this date: 2026-12-01");
     command.add_option("--title", title, "Only records with this word in the title");
-    command.add_flag("--damaged", only_damaged, "Only records that are damaged");
-    paging.declare(command, command.add_option("--newest", paging.most, "Show at most this many, newest first").positive());
+    const Option limit = command.add_option("--newest", paging.most, "Show at most this many, newest first").positive();
+    paging.declare(command, limit);
+    command.add_flag("--damaged", only_damaged, "Only records that are damaged").excludes(limit);
   }
 };
 
