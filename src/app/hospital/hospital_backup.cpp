@@ -406,7 +406,7 @@ Result<void> back_up_hospital(const BackupOptions& options) {
   TRY(const FileDescriptor lock, folder.lock(options.spoken()));
   // Trouble with the shares must not keep the records out of the backup.
   const Result<bool> shares = refresh_share_backup(options.directory, member);
-  const bool has_shares = shares.value_or(false) || fs::exists(options.directory / backup_authority_file);
+  const bool has_shares = shares && (*shares || fs::exists(options.directory / backup_authority_file));
   const Phrase no_shares = fs::exists(options.directory / backup_key_file) ? Phrase::it_is_not : Phrase::shares_need_key;
   Backup backup(options, genesis, network, member);
   TRY_VOID(backup.run());

@@ -164,13 +164,14 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   } else if (distance(now, end) < renewal_time) {
     warn(Phrase::warns_licence_ends, {to_text(end), hospital});
   }
-  if (standing.is_restored_without_pin && !standing.restored_by_hospital) {
+  constexpr std::uint64_t restore_shown_for = 14ULL * 86'400'000;  // ms
+  const bool names_restore = standing.restored_by_hospital && distance(*standing.restored_by_hospital, now) < restore_shown_for;
+  if (standing.is_restored_without_pin && !names_restore) {
     warn(Phrase::warns_pin_not_restored, {hospital, standing.licence.doctor.name.value});
   } else if (standing.wants_pin) {
     warn(Phrase::warns_pin, {hospital});
   }
-  constexpr std::uint64_t restore_shown_for = 14ULL * 86'400'000;  // ms
-  if (const auto& restored = standing.restored_by_hospital; restored && distance(*restored, now) < restore_shown_for) {
+  if (const auto& restored = standing.restored_by_hospital; restored && names_restore) {
     all.push_back(in_words(
         language,
         Failure(
