@@ -51,8 +51,8 @@ export const {say, tell, table} = wordsOf({
   expel: ['Expel a member', '除名成员'],
   expel_title: ['Expel {hospital}?', '将 {hospital} 除名？'],
   expel_why: [
-    'For a hospital whose keys were stolen, or that lies. It loses its vote, its doctors can write no more, and it can never come back under this name. To save its records, also name a successor, with caduceus hospital expel --successor.',
-    '用于密钥被盗或提供虚假信息的医院。该院将失去投票权，其医生无法再书写病历，且永远不能以此名称重新加入。如需保全其病历，还请用 caduceus hospital expel --successor 指定接收医院。',
+    'For a hospital whose keys were stolen, or that lies. It loses its vote, its doctors can write no more, and it can never come back under this name. To save its records, the operator must also name a successor, on the command line.',
+    '用于密钥被盗或提供虚假信息的医院。该院将失去投票权，其医生无法再书写病历，且永远不能以此名称重新加入。如需保全其病历，还须由系统管理员在命令行指定接收医院。',
   ],
   expelled_later: [
     '{hospital} is expelled when {n} more {n|member has|members have} approved. Until then you can take your approval back.',
