@@ -39,7 +39,9 @@ async function checkFiles() {
     writeFileSync(net.path('draft.conf'), text);
     return net.attempt('hospital', 'serve', '--dir', net.path('h1'), `--config=${net.path('draft.conf')}`, '--check', ...more);
   };
-  assert.deepEqual((await check(source('packaging/hospital.conf').replace(/^#(?!web|doctors)(?=\w)/gm, ''))).json, { valid: true });
+  assert.deepEqual((await check(source('packaging/hospital.conf').replace(/^#(?!web|doctors|security-keys)(?=\w)/gm, ''))).json, {
+    valid: true,
+  });
   assert.match((await check(source('packaging/hospital.conf').replace(/^#(?=\w)/gm, ''))).err, /line \d+: web: .*h1\.pem/);
   const typo = await check('\r\nmetrcs = 7009\r\n');
   assert.equal(typo.status, 2);
