@@ -146,7 +146,7 @@ void add_app(const Corpus& corpus) {
   corpus.add_value("authority_request", AuthorityRequest(AccountRequest{{7}, others}), "wrong_parties");
   corpus.add_value("authority_request", AuthorityRequest(PatientAccountRequest{{7}}), "valid_patient_account");
   corpus.add_value("authority_request", AuthorityRequest(InvitationRequest{Role::doctor, {"dr-lee"}, 2}), "valid_invitation");
-  corpus.add("authority_request", "unknown_kind", Bytes{5});
+  corpus.add("authority_request", "unknown_kind", Bytes{255});
 
   corpus.add_value("authority_answer", AuthorityAnswer(Refusal::of(Reject::token_used)), "valid_refusal");
   const BlsKey& key = w.voters[0];
