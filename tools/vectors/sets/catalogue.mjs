@@ -70,11 +70,11 @@ function listing(grant) {
   const query = fields(H('grant right', C, H(grant.policy)), u64(0), Buffer.alloc(32), optional(right), list([htxm]), u16(128));
   const signed = fields(A, u64(asked), licence, t_b, list([query]), u8(1));
   const request = fields(signed, signature(otherDoctor, 'catalogue', signed));
-  const description = fields(text('Allergy'), text('application/fhir+json'), u64(700), u8(3), list([u32(2)]), list([]), u8(0));
+  const description = fields(text('Allergy'), text('application/fhir+json'), u64(700), u8(3), list([u32(2)]), list([]), u8(0), u8(0));
   const item = fields(later, u8(1), optional(fields(B, A, bytesOf('hEMR'), u64(asked))), list([htxm]), optional(null), description);
   const tag = H('outdated', H(grant.policy), 'ab/0').subarray(0, 2);
   const page = fields(u8(1), list([item]), list([]), u64(1), bytesOf('cursor'), u8(0), list([htxm]), list([tag]), u32(4));
-  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7))]), list([u64(7)]));
+  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7), optional(null), u16(0))]), list([u64(7)]));
   const reply = fields(signature(hospital, 'catalogue-page', H(H(request), answer)), answer);
   return {
     request: sealTo(sealingKeyOf(hospital).public_key, A, 'catalogue', draws, request).bytes,
@@ -121,7 +121,7 @@ function questions({ policy, terms }, sealed) {
     [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
-    [optional(chosen), fields(placeList([later]), u32(1), optional(null))],
+    [optional(chosen), fields(placeList([later]), u32(1), list([]), u32(0), list([]))],
     [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
     [fields(texts('ab'), u8(1), u8(0), texts('01')), fields(list([activity]), texts('cd'))],
     [fields(htxm, texts('ED-1')), texts('ED-1')],
