@@ -149,6 +149,11 @@
   X(agreement_unknown, "no agreement with this peer yet")                                                         \
   X(request_unknown, "no such request")                                                                           \
   X(note_records, "a note on a record of another patient or author")                                              \
+  X(patient_left, "the patient has left this hospital")                                                           \
+  X(patient_deceased, "the hospital has recorded the patient's death")                                            \
+  X(leave_represented, "a representative can leave only with the front desk's approval")                          \
+  X(leave_outdated, "a decision to leave or stay that does not follow the last one")                              \
+  X(death_date, "a date of death that is invalid, in the future, or before the birth")                            \
   X(patient_moved, "the patient has replaced their keys, and has a new card")                                     \
   X(successor_limit, "too many new identities were requested today")                                              \
   X(name_replaced, "a patient's name whose keys were replaced")                                                   \

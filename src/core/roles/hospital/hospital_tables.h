@@ -105,6 +105,9 @@
   X(173, codes_by_newcomer, backed_up)         \
   X(174, codes_by_patient, backed_up)          \
   X(175, representations, backed_up)           \
+  X(176, patient_standings, backed_up)         \
+  X(177, due_leaves, backed_up)                \
+  X(178, stated_deaths, backed_up)             \
   X(182, retired_blobs, backed_up)             \
   X(183, retired_bytes, backed_up)             \
   X(184, older_rows_from, backed_up)           \
