@@ -337,7 +337,12 @@
   X(media_type, "a media type that is not visible ASCII")                                                         \
   /* Patients' documents and error reports: §5. */                                                                \
   X(report_limit, "too many error reports of one patient")                                                        \
-  X(document_type, "a document that is not JPEG, PNG or PDF")                                                     \
+  X(document_type, "a document that is not JPEG, PNG, PDF, FHIR, CDA or a ZIP of these")                          \
+  X(document_damaged, "a photo, export or archive that cannot be read")                                           \
+  X(document_archive, "an archive that expands beyond the limit")                                                 \
+  X(document_empty, "an export without clinical records")                                                         \
+  X(document_person, "an export about somebody with another birth date, or about several people")                 \
+  X(document_name, "an export under another name, which the patient has not confirmed")                           \
   X(document_size, "a document above 25 MiB")                                                                     \
   X(document_quota, "the patient's quota of documents is used up")                                                \
   X(document_other, "not a document that this patient provided")                                                  \
