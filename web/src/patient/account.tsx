@@ -1,70 +1,97 @@
-// The Account tab: hospitals, notifications, devices and recovery.
+// The Account tab: a menu, and the page of each of its entries.
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../format.ts";
-import { Button, Loading, Page, Troubles } from "../parts/index.ts";
-import { addressOf } from "../route.ts";
+import { Button, type IconName, Loading, Page, Troubles } from "../parts/index.ts";
+import { addressOf, type Path } from "../route.ts";
+import { say as sayHospitals } from "../words/hospitals.ts";
 import { say } from "../words/patient.ts";
 import { DeviceList } from "./devices.tsx";
 import { Exports } from "./exports.tsx";
 import { Hospitals } from "./hospitals.tsx";
 import { Menu, MenuLink } from "./menu.tsx";
 import { NotificationSettings } from "./notifications.tsx";
-import { call, isSafe, useReport } from "./operations.ts";
+import { call, isSafe, type Status, useReport } from "./operations.ts";
 import { RecoveryCard } from "./recovery_card.tsx";
 
-export function AccountPage({ more }: { more?: ComponentChildren }) {
+export interface AccountEntry {
+  path: string; // its address is #/account/PATH
+  icon: IconName;
+  title: string; // in the menu, and as the page's heading
+  hint?: ComponentChildren;
+  content: (rest: Path) => ComponentChildren;
+}
+
+// What only the app in a phone's browser has.
+export interface AccountExtras {
+  entries?: AccountEntry[];
+  devices?: ComponentChildren; // more content for the Devices page
+  actions?: ComponentChildren; // buttons below the menu
+}
+
+function entriesOf(status: Status | undefined, extras: AccountExtras): AccountEntry[] {
+  return [
+    { path: "hospitals", icon: "hospital", title: sayHospitals("hospitals"), content: () => <Hospitals /> },
+    { path: "notifications", icon: "bell", title: say("notifications"), content: () => <NotificationSettings /> },
+    { path: "devices", icon: "phone", title: say("devices"), content: () => <Devices>{extras.devices}</Devices> },
+    {
+      path: "recovery",
+      icon: "safety",
+      title: say("recovery"),
+      hint: status && !isSafe(status) && say("protect_why"),
+      content: () => <Recovery />,
+    },
+    ...(extras.entries ?? []),
+  ];
+}
+
+export function AccountPage({ path: [first, ...rest], extras }: { path: Path; extras: AccountExtras }) {
   const { report: status, again, error } = useReport("status", { offline: true });
+  const entries = entriesOf(status, extras);
+  const open = entries.find((one) => one.path === first);
+  if (open) {
+    return (
+      <Page title={open.title} up={["account"]}>
+        {open.content(rest)}
+      </Page>
+    );
+  }
   return (
     <Page title={say("account")}>
       <Troubles of={{ error }} />
       <Menu>
-        <MenuLink href={addressOf("account", "notifications")} icon="bell" title={say("notifications")} />
-        <MenuLink href={addressOf("account", "devices")} icon="phone" title={say("devices")} />
-        <MenuLink
-          href={addressOf("account", "recovery")}
-          icon="safety"
-          title={say("recovery")}
-          hint={status && !isSafe(status) && say("protect_why")}
-        />
+        {entries.map(({ path, icon, title, hint }) => (
+          <MenuLink key={path} href={addressOf("account", path)} icon={icon} title={title} hint={hint} />
+        ))}
       </Menu>
-      <Hospitals />
-      {more}
+      <div class="actions">
+        {extras.actions}
+        <Button onPress={() => call("sync", {}).then(again)}>{say("fetch_now")}</Button>
+      </div>
       {status && (
         <p class="hint">
           {status.last_sync === null ? say("current_never") : say("current_as_of", { time: formatTime(status.last_sync) })}
         </p>
       )}
-      <div class="actions">
-        <Button onPress={() => call("sync", {}).then(again)}>{say("fetch_now")}</Button>
-      </div>
     </Page>
   );
 }
 
-export function NotificationsPage() {
+function Devices({ children }: { children: ComponentChildren }) {
   return (
-    <Page title={say("notifications")} up={["account"]}>
-      <NotificationSettings />
-    </Page>
-  );
-}
-
-export function DevicesPage({ more }: { more?: ComponentChildren }) {
-  return (
-    <Page title={say("devices")} up={["account"]}>
+    <>
       <DeviceList />
-      {more}
-    </Page>
+      {children}
+    </>
   );
 }
 
-export function RecoveryPage() {
+function Recovery() {
   const { report: status, again, error } = useReport("status", { offline: true });
   return (
-    <Page title={say("recovery")} up={["account"]}>
+    <>
       <Troubles of={{ error }} />
       {status ? <RecoveryCard of={status} onChange={again} /> : !error && <Loading />}
       <Exports />
-    </Page>
+    </>
   );
 }

@@ -1,7 +1,6 @@
 // The pages of every tab but Home, by the rest of their addresses. Home does not wait for them to load.
-import type { ComponentChildren } from "preact";
 import type { Path } from "../route.ts";
-import { AccountPage, DevicesPage, NotificationsPage, RecoveryPage } from "./account.tsx";
+import { type AccountExtras, AccountPage } from "./account.tsx";
 import { AddDocumentPage } from "./add_document.tsx";
 import { CareTeamPage } from "./care_team.tsx";
 import { EmergencyPage, FingerPage, HiddenPage, PreviewPage } from "./emergency.tsx";
@@ -41,8 +40,6 @@ export function emergency([what]: Path) {
   return what === "hidden" ? <HiddenPage /> : <EmergencyPage />;
 }
 
-export function account([what]: Path, more: { account?: ComponentChildren; devices?: ComponentChildren }) {
-  if (what === "notifications") return <NotificationsPage />;
-  if (what === "devices") return <DevicesPage more={more.devices} />;
-  return what === "recovery" ? <RecoveryPage /> : <AccountPage more={more.account} />;
+export function account(path: Path, extras: AccountExtras) {
+  return <AccountPage path={path} extras={extras} />;
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { Loading, Shell } from "../parts/index.ts";
 import type { Path } from "../route.ts";
 import { say } from "../words/patient.ts";
+import type { AccountExtras } from "./account.tsx";
 import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
 import { ReplacedNotice } from "./orders.tsx";
@@ -13,8 +14,7 @@ export type LaterPages = typeof import("./later_pages.tsx");
 interface Input {
   later?: LaterPages; // once they have loaded
   news?: ComponentChildren; // above every page
-  account?: ComponentChildren; // more content for the Account page
-  devices?: ComponentChildren; // more content for the Devices page
+  account?: AccountExtras;
   switcher?: ComponentChildren; // in the header, in place of the name
 }
 
@@ -27,9 +27,9 @@ export function currentPath(path: Path): Path {
   return path;
 }
 
-export function PatientPages({ later, news, switcher, ...more }: Input) {
+export function PatientPages({ later, news, switcher, account = {} }: Input) {
   useEarlierName();
-  const page = (tab: keyof LaterPages) => (rest: Path) => (later ? later[tab](rest, more) : <Loading />);
+  const page = (tab: keyof LaterPages) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
   return (
     <Shell
       who={useOwnName()}

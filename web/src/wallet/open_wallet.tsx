@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, Card, Page, useWork, WorkNews } from "../parts/index.ts";
+import type { AccountExtras } from "../patient/account.tsx";
 import * as later from "../patient/later_pages.tsx";
 import { NotificationSettings } from "../patient/notifications.tsx";
 import { PatientPages } from "../patient/pages.tsx";
@@ -27,11 +28,32 @@ function ThisDevice() {
       <p>{say("locks_itself", { n: idleMinutes })}</p>
       {!isKept && <p>{say("not_kept")}</p>}
       {!isKept && !isInstalled() && <p class="hint">{say("keep_longer")}</p>}
-      <Button onPress={lock}>{say("lock")}</Button>
-      <Button onPress={switchToNew}>{say("add_person")}</Button>
       <RemovePerson />
     </Card>
   );
+}
+
+function Family({ person }: { person: Person }) {
+  return (
+    <>
+      <p>{say("add_person_how")}</p>
+      <Button onPress={switchToNew}>{say("add_person")}</Button>
+      <HandOver person={person} />
+    </>
+  );
+}
+
+function accountExtras(person: Person): AccountExtras {
+  return {
+    entries: [{ path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> }],
+    devices: (
+      <>
+        <ShutOutOthers person={person} />
+        <ThisDevice />
+      </>
+    ),
+    actions: <Button onPress={lock}>{say("lock")}</Button>,
+  };
 }
 
 // A code that was scanned under Account may turn out to be for someone else.
@@ -64,13 +86,6 @@ export function OpenWallet({ person, frame, newer }: Input) {
     );
   }
   if (deskCode) return frame(<CodeForWhom key={deskCode} code={deskCode} />);
-  const account = (
-    <>
-      <HandOver person={person} />
-      <ShutOutOthers person={person} />
-      <ThisDevice />
-    </>
-  );
   const news = (
     <div class="app-news no-print">
       <FamilyNews />
@@ -80,5 +95,5 @@ export function OpenWallet({ person, frame, newer }: Input) {
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );
-  return <PatientPages later={later} news={news} switcher={<Switcher />} account={account} devices={<ShutOutOthers person={person} />} />;
+  return <PatientPages later={later} news={news} switcher={<Switcher />} account={accountExtras(person)} />;
 }

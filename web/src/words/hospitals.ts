@@ -2,6 +2,7 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
+  hospitals: ["Hospitals", "医院"],
   my_hospitals: ["Your hospitals", "已关联的医院"],
   more_hospitals: ["Add a hospital", "添加医院"],
   more_hospitals_why: [

@@ -105,6 +105,7 @@ export const { say, tell, table } = wordsOf({
   requests_wait: ["{n} {n|request is|requests are} waiting", "有 {n} 条申请待处理"],
   answer_waits: ["A hospital has answered", "医院已答复"],
   setup_waits: ["The setup is not finished", "设置尚未完成"],
+  family: ["Family", "家人"],
   add_person: ["Add a person", "添加家人"],
   add_person_how: ["To look after the records of a child or of someone in your care, ask the hospital's front desk for their invitation.", "如需代管孩子或被照护人的病历，请向医院前台索取其邀请码。"],
   too_many_people: ["This app holds the records of up to {n} people. Remove someone first, or use another browser.", "本应用最多可保存 {n} 人的病历。请先移除一位，或使用其他浏览器。"],
