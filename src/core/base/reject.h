@@ -157,6 +157,7 @@
   X(patient_moved, "the patient has replaced their keys, and has a new card")                                     \
   X(successor_limit, "too many new identities were requested today")                                              \
   X(name_replaced, "a patient's name whose keys were replaced")                                                   \
+  X(patient_on_paper, "a patient without the app, who cannot receive requests")                                   \
   X(readmission, "re-admission of someone who is not a patient, or has no records here")                          \
   X(patient_unregistered, "a patient who is not in this hospital's register, or whose keys were replaced")        \
   X(code_other_person, "a front desk's code for another person than the caller")                                  \
