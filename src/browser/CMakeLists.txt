@@ -51,7 +51,7 @@ endfunction()
 add_library(core STATIC)
 target_link_libraries(core PUBLIC port)
 wallet_unit(core foundations
-  core/base/ bytes codec declassify identity result rng secret shown_text
+  core/base/ bytes codec declassify identity result rng secret shown_text zip_writer
   core/crypto/ aead aggregate_equation aggregate_signature answer catalogue_grant certificateless_signature ed25519 emergency fuzzy_extractor
     generator_table grant group hash key_agreement keystore multi_signature one_time_string registration scalar sealing_key vault
   core/door/ session x509

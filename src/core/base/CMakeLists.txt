@@ -2,8 +2,9 @@
 # whose seeded generator must not be linked into the product.
 caduceus_library(base
   HEADERS bytes.h check.h codec.h identity.h language.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h signed_part.h
-          sort_by.h bounded_json.h json_limits.h large_variant.h wording.h
+          sort_by.h bounded_json.h json_limits.h large_variant.h wording.h zip_writer.h
   SOURCES bounded_json.cpp bytes.cpp check.cpp codec.cpp identity.cpp json_limits.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
+          zip_writer.cpp
   SEPARATE declassify.cpp rng.cpp
   USES tl::expected nlohmann_json::nlohmann_json)
 

@@ -350,6 +350,11 @@
   X(signer_missing, "the hospital could not enrol its service signer")                                            \
   X(intake_conflict, "another write has changed the same resources meanwhile")                                    \
   X(submission_unsupported, "a hospital whose release takes no documents or error reports")                       \
+  /* SMART Health Links. */                                                                                       \
+  X(link_unknown, "no such link, or one that has ended")                                                          \
+  X(link_limit, "too many links of one patient")                                                                  \
+  X(link_expiry, "a link that has expired, or would last more than 90 days")                                      \
+  X(link_part, "a part of a link's file that is out of order, or beyond its size")                                \
   /* Sealed data. */                                                                                              \
   X(sealed_invalid, "changed, or encrypted under another key or for another use")                                 \
   X(stream_truncated, "ended before the chunk that is marked last")                                               \

@@ -132,6 +132,10 @@
   X(211, error_reports_of_patients, backed_up) \
   X(212, error_work_list, backed_up)           \
   X(213, error_report_changes, backed_up)      \
+  X(220, health_links, backed_up)              \
+  X(221, health_link_files, backed_up)         \
+  X(222, links_of_patients, backed_up)         \
+  X(223, links_by_expiry, backed_up)           \
   X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \
