@@ -152,7 +152,7 @@
   X(patient_left, "the patient has left this hospital")                                                           \
   X(patient_deceased, "the hospital has recorded the patient's death")                                            \
   X(leave_represented, "a representative can leave only with the front desk's approval")                          \
-  X(leave_outdated, "a decision to leave or stay that does not follow the last one")                              \
+  X(leave_own, "the patient chose to leave: only the patient or a re-admission can undo that")                    \
   X(death_date, "a date of death that is invalid, in the future, or before the birth")                            \
   X(patient_moved, "the patient has replaced their keys, and has a new card")                                     \
   X(successor_limit, "too many new identities were requested today")                                              \

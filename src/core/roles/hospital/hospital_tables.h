@@ -108,6 +108,7 @@
   X(176, patient_standings, backed_up)         \
   X(177, due_leaves, backed_up)                \
   X(178, stated_deaths, backed_up)             \
+  X(179, untold_standings, backed_up)          \
   X(182, retired_blobs, backed_up)             \
   X(183, retired_bytes, backed_up)             \
   X(184, older_rows_from, backed_up)           \
