@@ -6,6 +6,7 @@
 
 #include "app/command_help.h"
 #include "app/serve_pages.h"
+#include "app/start_page.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/hospital/desk.h"
 #include "client/patient/patient_operations.h"
@@ -263,7 +264,7 @@ struct CompletionOptions {
 
 Result<void> print_types(const NoInput& /*input*/) {
   std::cout << typescript({described("patient", patient_operations()), described("doctor", doctor_operations()),
-                           described("hospital", desk_operations()),
+                           described("hospital", desk_operations()), described("demo", start_page_operations()),
                            described("welcome", welcome_operations({Role::patient, {}, {}}, {}, {}))})
             << std::flush;
   return {};

@@ -131,7 +131,7 @@ async function endsAtCtrlC() {
 try {
   const links = await survivesFrozenHospitals();
   console.log(`ok      it waits for frozen hospitals: ${output.stderr.split('\n')[0]}`);
-  assert.deepEqual(Object.keys(links).sort(), ['chains', 'desk', 'dir', 'doctor', 'patient']);
+  assert.deepEqual(Object.keys(links).sort(), ['chains', 'desk', 'dir', 'doctor', 'patient', 'start']);
   const [patient, doctor] = await Promise.all(['patient', 'doctor'].map((party) => signIn(links[party], party)));
   const calls = await Promise.all([
     useDuringStory(patient, ['status', 'records', 'requests', 'accesses']),

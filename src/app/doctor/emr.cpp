@@ -91,7 +91,7 @@ struct EmrChartOptions : LanguageOption {
 
 Result<void> print_chart_of_files(const EmrChartOptions& options) {
   const ImportSession session(language_of(options.language));
-  TRY(const Report report, chart_of_files(session, options.files, wall_clock()));
+  TRY(const Report report, untyped(chart_of_files(session, options.files, wall_clock())));
   session.tell("");  // erases the progress
   return show_report(options.as_json, report);
 }

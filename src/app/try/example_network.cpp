@@ -37,6 +37,7 @@ using nlohmann::json;
 
 // Ports, from the first one on.
 constexpr std::size_t first_hospital = 1, ports_a_hospital = 3, first_page = 20, door_offset = 21;
+constexpr std::size_t fhir_offset = 22, mllp_offset = 23, start_page_offset = 27;
 
 void append(std::vector<std::string>& all, const std::vector<std::string>& more) { all.insert(all.end(), more.begin(), more.end()); }
 
@@ -265,7 +266,7 @@ Result<void> ExampleNetwork::make_genesis() {
   std::vector<std::string> command{
       "consortium", "new", "--name", "try", "--devnet", "--out", genesis(), "--authority", (path("authority") / "authority").string()};
   // At the default, the one miner needs ten seconds for a block on a processor without SHA instructions.
-  append(command, {"--least-work", "18"});
+  append(command, {"--least-work", "16"});
   for (const std::string_view name : hospitals) append(command, {"--hospital", (path(std::string(name)) / "member").string()});
   TRY_VOID(call(std::move(command)));
   return {};
@@ -310,8 +311,8 @@ Result<void> ExampleNetwork::start() {
   for (const std::string_view name : hospitals) {
     std::vector<std::string> command{"hospital", "serve", "--cpu-share", "25"};
     if (name == hospitals.front())
-      append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door_offset), "--door-url",
-                       "http://" + address(door_offset)});
+      append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door_offset), "--door-url", gateway(), "--fhir",
+                       std::to_string(port_ + fhir_offset), "--mllp", address(mllp_offset)});
     TRY_VOID(serve(std::string(name), std::move(command)));
   }
   TRY_VOID(once_each("register-", &ExampleNetwork::open_account));
@@ -338,7 +339,19 @@ Result<std::string> ExampleNetwork::open_pages(const std::string& name, const st
   return link_in(path(name) / "page-link");  // each link works once, and this file has the next
 }
 
-std::string ExampleNetwork::chains() const { return "http://" + address(door_offset) + "/chain"; }
+std::string ExampleNetwork::gateway() const { return "http://" + address(door_offset); }
+std::string ExampleNetwork::fhir() const { return "http://" + address(fhir_offset) + "/fhir/R4"; }
+std::uint16_t ExampleNetwork::mllp_port() const { return static_cast<std::uint16_t>(port_ + mllp_offset); }
+std::uint16_t ExampleNetwork::start_page_port() const { return static_cast<std::uint16_t>(port_ + start_page_offset); }
+
+Result<std::string> ExampleNetwork::fhir_token() {
+  const std::filesystem::path file = path("fhir-token");
+  if (!std::filesystem::exists(file)) {
+    TRY(const json made, run("h1", {"hospital", "token", "make", "--name", "ehr"}));
+    TRY_VOID(write_durably(file, as_bytes(made.at("token").get<std::string>()), IfExists::replace));
+  }
+  return text_in_file(file);
+}
 
 void ExampleNetwork::stop() {
   while (!servers_.empty()) servers_.pop_back();

@@ -91,8 +91,13 @@ class ExampleNetwork {
                                     const std::vector<std::string>& who);
   // Opens the pages of a member who was invited, or of a hospital's desk, and returns the link.
   [[nodiscard]] Result<std::string> open_pages(const std::string& name, const std::string& party);
-  // Returns where everybody may look at both chains: the door of h1.
-  [[nodiscard]] std::string chains() const;
+  // Return where h1 has its public gateway, and takes FHIR and HL7 v2.
+  [[nodiscard]] std::string gateway() const;
+  [[nodiscard]] std::string fhir() const;
+  [[nodiscard]] std::uint16_t mllp_port() const;
+  // Returns a token that may write to fhir(). A kept folder keeps it.
+  [[nodiscard]] Result<std::string> fhir_token();
+  [[nodiscard]] std::uint16_t start_page_port() const;
   // Lists the servers that were started, by member.
   [[nodiscard]] const std::vector<std::pair<std::string, ChildProcess>>& servers() const { return servers_; }
   // Ends all servers, in order.

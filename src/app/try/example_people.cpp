@@ -1,7 +1,6 @@
 #include "app/try/example_people.h"
 
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "core/clinical/dates.h"
 #include "core/finger/invented_finger.h"
@@ -24,8 +23,8 @@ constexpr const char* heroine = "rosa";
 constexpr const char* family_doctor = "dr-lee";
 constexpr const char* emergency_doctor = "dr-okafor";
 
-// The chart ends a pregnancy after ten months, so this patient's records move with the calendar.
-constexpr const char* pregnant_patient = "mina";
+constexpr const char* record_number = "7007";  // of the heroine, at h1
+
 constexpr clinical::Seconds examples_written = 1'798'329'600;  // 2026-12-27
 
 // Makes each date that begins a string as old today as it was when the examples were written. Dates that were over a year old,
@@ -48,9 +47,7 @@ json records_in(Language language) {
   json all =
       is_chinese ? json::parse(caduceus_records_zh, caduceus_records_zh_end) : json::parse(caduceus_records_en, caduceus_records_en_end);
   const auto now = static_cast<clinical::Seconds>(wall_clock().value() / 1000);
-  for (json& record : all.at("records")) {
-    if (record.at("patient") == pregnant_patient) make_dates_current(record, now);
-  }
+  make_dates_current(all, now);
   return all;
 }
 
@@ -157,6 +154,37 @@ Result<void> ExamplePeople::settle() {
   });
 }
 
+Result<void> ExamplePeople::bind_record_number(const std::string& patient) {
+  TRY_VOID(network_.run("h1", {"hospital", "identifiers", "--system", "https://h1.example/mrn|H1"}));
+  TRY_VOID(network_.run("h1", {"hospital", "bind-number", "--patient", patient, "--number", record_number}));
+  return {};
+}
+
+Result<std::unique_ptr<DemoSession>> ExamplePeople::open_demo() {
+  TRY(const json status, as_patient("status", {{"offline", true}}));
+  const auto identity = status.at("identity").get<std::string>();
+  TRY_VOID(network_.once("record-number", [&] { return bind_record_number(identity); }));
+  TRY_VOID(as_patient("sync", json::object()));
+  // The phone becomes a second device, by the recovery code: web/src/wallet/demo_entrance.ts.
+  TRY(const json recovery, as_patient("recovery", json::object()));
+  const json phone{{"identity", identity}, {"code", recovery.at("qr")}};
+  TRY(std::string token, network_.fhir_token());
+  const json& person = find(all_->at("patients"), heroine);
+  DemoFacts facts{.patient_name = person.at("known_as").get<std::string>(),
+                  .patient_born = person.at("born").get<std::string>(),
+                  .patient_number = record_number,
+                  .doctor_name = name_of(emergency_doctor),
+                  .hospital_name = name_of("h1"),
+                  .phone = network_.gateway() + "/wallet/#demo=" + to_hex(as_bytes(phone.dump())),
+                  .chains = network_.gateway() + "/chain",
+                  .fhir = network_.fhir(),
+                  .fhir_token = std::move(token),
+                  .mllp_port = network_.mllp_port()};
+  DemoFiles files{network_.path(emergency_doctor) / "page-link", network_.path("h1") / "page-link",
+                  network_.path("emergency") / "emergency-card.txt"};
+  return std::make_unique<DemoSession>(language_, std::move(facts), std::move(files));
+}
+
 Result<json> ExamplePeople::as_patient(const std::string& operation, const json& input) {
   return network_.operate(heroine, "patient/" + operation, input);
 }
@@ -203,15 +231,6 @@ Result<void> ExamplePeople::ask_again() {
   return exchange_letters([&] { return network_.run(family_doctor, {"doctor", "sync"}); });
 }
 
-// What was handed in is found once MED has it in a final block.
-Result<void> ExamplePeople::wait_for_index() {
-  for (;;) {
-    TRY(const json synced, as_patient("sync", json::object()));
-    if (synced.at("not_in_index") == 0 && synced.at("locks_pending") == false) return {};
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-  }
-}
-
 Result<void> ExamplePeople::have_emergency() {
   const std::filesystem::path folder = network_.path("emergency");
   const json& person = find(all_->at("patients"), heroine);
@@ -220,7 +239,7 @@ Result<void> ExamplePeople::have_emergency() {
   TRY_VOID(as_patient("biometrics-enrol", {{"scan", enrolled}, {"finger", "right-index"}}));
   TRY(const json made, as_patient("emergency-card", {{"patience", 0}}));
   TRY_VOID(as_patient("emergency-lookup", {{"name", person.at("known_as")}, {"born", person.at("born")}}));
-  TRY_VOID(wait_for_index());
+  TRY_VOID(as_patient("sync", json::object()));
   TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
   TRY(const json scanned, draw_touches(folder, 5, 6));
   TRY_VOID(write_durably(folder / "emergency-card.txt", as_bytes(made.at("code").get<std::string>()), IfExists::replace));

@@ -2,6 +2,7 @@
 // was granted, one that waits for an answer, and an emergency. Names and records are invented too (records.*.json).
 #pragma once
 
+#include "app/start_page.h"
 #include "app/try/example_network.h"
 #include "client/words/phrases.h"
 
@@ -17,7 +18,9 @@ class ExamplePeople {
 
   // Invites everybody, and has the doctors write their records.
   [[nodiscard]] Result<void> settle();
-  // Does what takes a while, since records have to be on both chains: consent, and an emergency.
+  // Connects the first patient to h1's feeds, and returns the start page's session. REQUIRES: the pages of with_pages() are open.
+  [[nodiscard]] Result<std::unique_ptr<DemoSession>> open_demo();
+  // Plays the story: a consent, a request and an emergency.
   // REQUIRES: the pages of with_pages() are open.
   [[nodiscard]] Result<void> live();
 
@@ -37,7 +40,7 @@ class ExamplePeople {
   [[nodiscard]] Result<void> write(const std::string& doctor);
   [[nodiscard]] Result<void> consent();
   [[nodiscard]] Result<void> ask_again();
-  [[nodiscard]] Result<void> wait_for_index();
+  [[nodiscard]] Result<void> bind_record_number(const std::string& patient);
   [[nodiscard]] Result<void> have_emergency();
   // Lets the patient and a doctor hear of each other: a first letter takes both some turns.
   [[nodiscard]] Result<void> exchange_letters(const std::function<Result<nlohmann::json>()>& sync_doctor);

@@ -7,6 +7,8 @@
 #include "app/commands.h"
 #include "app/terminal.h"
 #include "app/try/example_people.h"
+#include "host/store/durable_file.h"
+#include "http/page_server.h"
 
 namespace caduceus {
 namespace {
@@ -74,8 +76,23 @@ Result<std::vector<Link>> open_pages(const TryOptions& options, ExampleNetwork& 
   }
   TRY(std::string desk, network.open_pages("h1", "hospital"));
   links.push_back({"desk", options.say(Phrase::try_desk, {people.name_of("h1")}), std::move(desk)});
-  links.push_back({"chains", options.say(Phrase::try_chains), network.chains()});
+  links.push_back({"chains", options.say(Phrase::try_chains), network.gateway() + "/chain"});
   return links;
+}
+
+Result<std::unique_ptr<PageServer>> open_start_page(DemoSession& demo, const ExampleNetwork& network) {
+  Pages<DemoSession> pages;
+  pages.operations = start_page_operations();
+  PageSettings settings;
+  settings.folder = network.path("start-page");
+  settings.who = {Role::hospital, {"demo"}, 1};
+  settings.face = "demo";
+  PagePlace place{{}, network.start_page_port(), {}, {}};
+  SystemRandom().fill(place.table_key.expose());
+  TRY_VOID(make_folder(settings.folder));
+  TRY(auto server, PageServer::open(demo, pages, std::move(settings), std::move(place)));
+  server->start();
+  return server;
 }
 
 void show_links(const TryOptions& options, const std::vector<Link>& links, const Folder& folder) {
@@ -102,14 +119,19 @@ Result<void> run_try(const TryOptions& options) {
   TRY_VOID(step(options, Phrase::try_hospitals, [&] { return network.start(); }));
   TRY_VOID(step(options, Phrase::try_people, [&] { return people.settle(); }));
   std::vector<Link> links;
+  std::unique_ptr<DemoSession> demo;
+  std::unique_ptr<PageServer> start_page;
   TRY_VOID(step(options, Phrase::try_pages, [&]() -> Result<void> {
-    auto opened = open_pages(options, network, people);
-    if (!opened) return tl::unexpected(opened.error());
-    links = *std::move(opened);
+    TRY(links, open_pages(options, network, people));
+    TRY(demo, people.open_demo());
+    TRY(start_page, open_start_page(*demo, network));
+    links.push_back({"start", options.say(Phrase::try_start_page), start_page->link()});
     return {};
   }));
   show_links(options, links, folder);
   const Result<void> lived = people.live();
+  demo->set_story(lived ? StoryState::ended : StoryState::failed);
+  start_page->pages().tell_news();
   if (!lived && !ChildProcess::is_interrupted()) {
     std::cerr << "caduceus: " << options.say(Phrase::try_story_failed, {options.say(lived.error())}) << '\n';
   }

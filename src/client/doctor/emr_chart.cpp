@@ -8,17 +8,6 @@
 namespace caduceus {
 namespace {
 
-struct FileRemark {
-  std::string source, text;
-  CADUCEUS_KEYS(FileRemark, source, text);
-};
-
-struct ChartOfFiles {
-  ChartSummary summary;
-  std::vector<FileRemark> warnings, failed;
-  CADUCEUS_KEYS(ChartOfFiles, summary, warnings, failed);
-};
-
 class FileCharter {
  public:
   FileCharter(const Session& session, Time now) : session_(session), input_{{}, {}, {}, session.language(), seconds_at(now)} {}
@@ -47,7 +36,7 @@ class FileCharter {
     }
   }
 
-  Result<Report> finish(std::size_t files) && {
+  Reported<ChartOfFiles> finish(std::size_t files) && {
     input_.read = [&](std::size_t source) { return std::move(entries_[source]); };
     const clinical::Chart chart = clinical::chart_of(std::move(input_));
     const clinical::ChartPresenter presenter(chart);
@@ -55,7 +44,7 @@ class FileCharter {
     say_chart(presenter, report_);
     if (const std::size_t failed = report_.output.failed.size(); failed > 0)
       report_.missing = session_.say(Phrase::some_not_imported, {std::to_string(failed), std::to_string(files)});
-    return untyped(Result<Reported<ChartOfFiles>>(std::move(report_)));
+    return std::move(report_);
   }
 
  private:
@@ -83,7 +72,7 @@ class FileCharter {
 
 }  // namespace
 
-Result<Report> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths, Time now) {
+Result<Reported<ChartOfFiles>> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths, Time now) {
   TRY(const auto units, files_in(session, paths).map(import_units));
   FileCharter charter(session, now);
   for (const ImportUnit& unit : units) charter.add(unit);

@@ -142,22 +142,26 @@
   X(chain_search_for, "search for a block's number, a hash of 64 digits, or a hospital's name")                                                            \
   X(chain_not_read, "the chains cannot be read just now: try again in a moment")                                                                           \
   /* caduceus try. */                                                                                                                                      \
-  X(try_chains, "both chains, open to everybody")
+  X(try_chains, "the chain explorer, which is public")
 
 // What `caduceus try` says.
-#define CADUCEUS_TRY_PHRASES(X)                                                                                               \
-  X(try_begins, "A whole consortium begins on this computer: an authority, four hospitals, two chains, and invented people.") \
-  X(try_hospitals, "the hospitals and both chains")                                                                           \
-  X(try_people, "patients and doctors, and their records")                                                                    \
-  X(try_pages, "the web apps")                                                                                                \
-  X(try_step, "  {0} … {1} s")                                                                                                \
-  X(try_ready, "Open these links in a browser:")                                                                              \
-  X(try_patient, "{0}, a patient")                                                                                            \
-  X(try_doctor, "{0}, an emergency doctor")                                                                                   \
-  X(try_desk, "the admin console of {0}")                                                                                     \
-  X(try_then, "While you look, a doctor asks, the patient says yes, and an emergency happens: it appears by itself.")         \
-  X(try_lived, "All of it has happened now. An emergency card and fingerprints for an emergency of your own: {0}")            \
-  X(try_keeps, "{0} keeps everything: the same command goes on with it.")                                                     \
-  X(try_ends, "Ctrl-C ends it.")                                                                                              \
-  X(try_busy, "the computer is busy, so this is tried again: {0}")                                                            \
+#define CADUCEUS_TRY_PHRASES(X)                                                                                      \
+  X(try_begins, "Starting four hospitals on this computer, with fictional patients and doctors.")                    \
+  X(try_hospitals, "the hospitals and both chains")                                                                  \
+  X(try_people, "patients and doctors, and their records")                                                           \
+  X(try_pages, "the web apps")                                                                                       \
+  X(try_step, "  {0} … {1} s")                                                                                       \
+  X(try_ready, "Open these links in a browser:")                                                                     \
+  X(try_patient, "{0}, a patient")                                                                                   \
+  X(try_doctor, "{0}, an emergency doctor")                                                                          \
+  X(try_desk, "the admin console of {0}")                                                                            \
+  X(try_start_page, "Start here: every role, the phone app, a lab result and your own file")                         \
+  X(try_potassium, "Potassium")                                                                                      \
+  X(try_haemoglobin, "Haemoglobin")                                                                                  \
+  X(try_result_refused, "The hospital did not accept the result. Try again. {0}")                                    \
+  X(try_then, "A short story now plays in the apps: a doctor asks, the patient consents, and an emergency follows.") \
+  X(try_lived, "The story has ended. To try emergency access yourself, use the card or fingerprints in {0}")         \
+  X(try_keeps, "The data is kept in {0}. Run the same command to continue with it.")                                 \
+  X(try_ends, "Press Ctrl-C to stop.")                                                                               \
+  X(try_busy, "the computer is busy, so this is tried again: {0}")                                                   \
   X(try_story_failed, "the story stopped: {0}")

@@ -25,6 +25,8 @@ import { loadTexts } from "./texts.ts";
 import { UnlockAgainDialog } from "./unlock_again.tsx";
 import { useUpdate } from "./update.tsx";
 
+let isOpeningDemo = location.hostname === "127.0.0.1" && location.hash.startsWith("#demo=");
+
 const plain = (page: ComponentChildren) => <Frame>{page}</Frame>;
 
 // Frames a page that is about one person, but outside their tabs.
@@ -44,7 +46,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
   const advice = adviceFor(navigator, isInstalled());
 
   if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} />) : personal(<FaultPage fault={fault} />);
-  if (!person) return plain(<Loading />);
+  if (!person || isOpeningDemo) return plain(<Loading />);
   if (advice && !isStaying && !family.people.some(hasBegun)) return plain(<Advice kind={advice} onStay={() => setStaying(true)} />);
   if (!person.standing.has_keys) return plain(<Entrance />);
   if (!family.unlock) return plain(<LockedPage person={person} />);
@@ -74,6 +76,12 @@ async function main(): Promise<void> {
   const again = draw(App);
   onLanguage(() => void loadTexts().then(again));
   await loadFamily(again);
+  if (isOpeningDemo) {
+    // If this fails, the usual first page appears.
+    await import("./demo_entrance.ts").then((one) => one.enterDemo()).catch(console.error);
+    isOpeningDemo = false;
+    again();
+  }
   watchDeskCodes();
   watchNotificationTaps();
   startRounds();

@@ -1,0 +1,164 @@
+// The start page of `caduceus try` (src/app/start_page.h).
+import "./style.css";
+import { useEffect, useState } from "preact/hooks";
+import { type Answer, client, upload } from "../api.ts";
+import type { ChartOfFiles, DemoFacts, DemoOperations, DemoStatus, SentLabResult } from "../api_types.ts";
+import { reports, useConnection } from "../live.ts";
+import { Button, Card, Details, Facts, FileField, Loading, Notice, Page, start, Troubles, useWork, WorkNews } from "../parts/index.ts";
+import { Frame } from "../parts/shell.tsx";
+import { ChartView } from "../records/chart_view.tsx";
+import { addressOf, go, usePath } from "../route.ts";
+import { say, tell } from "../words/demo.ts";
+import { demoPassword } from "./password.ts";
+
+const call = client<DemoOperations>("hospital");
+const useReport = reports<DemoOperations>("hospital");
+
+function Phone({ facts }: { facts: DemoFacts }) {
+  const openPhone = () => open(facts.phone, "_blank", `popup,width=390,height=780,left=${screen.availWidth - 410},top=20`);
+  return (
+    <Card title={say("phone_title")}>
+      <p>{say("phone_why", { name: facts.patient_name })}</p>
+      <Button kind="main" onPress={() => void openPhone()}>
+        {say("phone")}
+      </Button>
+      <p class="hint">{tell("password", { password: <code>{demoPassword}</code> })}</p>
+    </Card>
+  );
+}
+
+function Laboratory({ facts }: { facts: DemoFacts }) {
+  const [sent, setSent] = useState<SentLabResult>();
+  return (
+    <Card title={say("lab_title")}>
+      <p>{say("lab_why", { hospital: facts.hospital_name })}</p>
+      <Button onPress={async () => setSent((await call("send-result", {})).report)}>{say("lab")}</Button>
+      {sent && (
+        <>
+          <Notice tone="good">{say("lab_sent", { test: sent.test })}</Notice>
+          <Details summary={say("lab_message")}>
+            <pre>{`${sent.message}\r${sent.acknowledgement}`.replaceAll("\r", "\n")}</pre>
+          </Details>
+        </>
+      )}
+    </Card>
+  );
+}
+
+function OwnFile({ onChart }: { onChart: (chart: Answer<ChartOfFiles>) => void }) {
+  const work = useWork();
+  const read = async (files: File[]) => {
+    if (files.length === 0) return;
+    await work.run(async () => onChart(await call("chart", { files: await Promise.all(files.map((one) => upload(one))) })));
+  };
+  // A file that misses the field would replace the page.
+  useEffect(() => {
+    document.ondragover = (event) => event.preventDefault();
+    document.ondrop = (event) => {
+      event.preventDefault();
+      void read([...(event.dataTransfer?.files ?? [])]);
+    };
+  });
+  return (
+    <Card title={say("file_title")}>
+      <FileField label={say("file")} hint={say("file_why")} multiple onFiles={read} />
+      {work.isBusy && <Loading />}
+      <WorkNews of={work} />
+    </Card>
+  );
+}
+
+function Roles({ status }: { status: DemoStatus }) {
+  const { facts } = status;
+  const roles = [
+    ["doctor", status.doctor],
+    ["desk", status.desk],
+    ["chains", facts.chains],
+  ] as const;
+  return (
+    <div class="side-by-side">
+      {roles.map(([role, link]) => (
+        <Card key={role} title={say(`${role}_title`)}>
+          <p>{say(`${role}_why`, { doctor: facts.doctor_name, hospital: facts.hospital_name })}</p>
+          <a class="button" href={link} target="_blank" rel="noopener">
+            {say(role)}
+          </a>
+        </Card>
+      ))}
+    </div>
+  );
+}
+
+function Story({ status }: { status: DemoStatus }) {
+  const [isCopied, setCopied] = useState(false);
+  const copy = () => navigator.clipboard.writeText(status.emergency_card).then(() => setCopied(true));
+  return (
+    <Card title={say("story")} tone={status.story === "failed" ? "warning" : undefined}>
+      <p role="status">{say(`story_${status.story}`, { name: status.facts.patient_name, doctor: status.facts.doctor_name })}</p>
+      {status.story === "ended" && (
+        <Button icon={isCopied ? "good" : undefined} onPress={copy}>
+          {say("copy_card")}
+        </Button>
+      )}
+    </Card>
+  );
+}
+
+function Interfaces({ facts }: { facts: DemoFacts }) {
+  const rows = [
+    ["FHIR R4", facts.fhir],
+    [say("token"), facts.fhir_token],
+    [say("subject"), `Patient?identifier=https://h1.example/mrn|${facts.patient_number}`],
+    ["HL7 v2 (MLLP)", `127.0.0.1:${facts.mllp_port}`],
+    ["PID-3", `${facts.patient_number}^^^H1^MR`],
+    [say("born"), facts.patient_born],
+  ];
+  return (
+    <Card title={say("interfaces")}>
+      <Facts of={rows.map(([name, value]) => [name, <code key={name}>{value}</code>])} />
+    </Card>
+  );
+}
+
+function StartPage() {
+  const { report: status, ...rest } = useReport("status", {});
+  const [chart, setChart] = useState<Answer<ChartOfFiles>>();
+  const [place] = usePath();
+  const connection = useConnection();
+  const showChart = (made: Answer<ChartOfFiles>) => {
+    setChart(made);
+    go("chart");
+  };
+  if (chart && place === "chart") {
+    return (
+      <Page key="chart" title={say("chart")} lead={say("chart_why")} actions={<Button onPress={() => go()}>{say("back")}</Button>}>
+        <Troubles of={chart} />
+        <ChartView of={chart.report.summary} sourceAddress={() => addressOf("chart")} />
+      </Page>
+    );
+  }
+  return (
+    <Page title={say("title")} lead={say("lead")}>
+      {connection !== "open" && <Notice tone="warning">{say("stopped")}</Notice>}
+      <Troubles of={rest} />
+      {status && (
+        <>
+          <div class="side-by-side">
+            <Phone facts={status.facts} />
+            <Laboratory facts={status.facts} />
+            <OwnFile onChart={showChart} />
+          </div>
+          <Story status={status} />
+          <Roles status={status} />
+          <Interfaces facts={status.facts} />
+        </>
+      )}
+    </Page>
+  );
+}
+
+start(() => (
+  <Frame>
+    <StartPage />
+  </Frame>
+));

@@ -1,0 +1,2 @@
+// Locks the fictional patient's phone. The start page shows it.
+export const demoPassword = "caduceus-try";

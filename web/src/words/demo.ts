@@ -1,0 +1,53 @@
+// The start page of the demo.
+import { wordsOf } from "./table.ts";
+
+export const { say, tell, table } = wordsOf({
+  title: ["Try Caduceus", "试用 Caduceus"],
+  lead: ["Four hospitals are running on this computer. All the people are fictional.", "本机正在运行四家医院，所有人物均为虚构。"],
+  stopped: ["The demo has stopped. Start it again, and open its new link.", "演示已停止。请重新启动，并打开新的链接。"],
+  phone_title: ["1. Be the patient", "1. 扮演患者"],
+  phone_why: [
+    "{name} has records at two hospitals. This is the app that patients get.",
+    "{name}在两家医院有病历。这就是患者实际使用的应用。",
+  ],
+  phone: ["Open the phone app", "打开手机应用"],
+  password: ["If it asks, the password is {password}", "如需输入密码，请用 {password}"],
+  lab_title: ["2. Be the laboratory", "2. 扮演检验科"],
+  lab_why: ["Send an HL7 v2 message to {hospital}, and watch the phone.", "向{hospital}发送一条 HL7 v2 消息，然后留意手机。"],
+  lab: ["Send a lab result", "发送化验结果"],
+  lab_sent: ["{test} was sent. It appears on the phone's Home, under New records.", "已发送{test}结果，可在手机首页的新病历中看到。"],
+  lab_message: ["The message and the answer", "消息与应答"],
+  file_title: ["3. See a file as a chart", "3. 把文件变成病历摘要"],
+  file: ["Drop your own file", "拖入您自己的文件"],
+  file_why: [
+    "FHIR, CDA, HL7 v2 or a ZIP of them. It stays on this computer.",
+    "支持 FHIR、CDA、HL7 v2 及其 ZIP 压缩包。文件不会离开本机。",
+  ],
+  chart: ["Your file as a chart", "由您的文件生成的病历摘要"],
+  chart_why: ["This is what a doctor would see. The demo has not kept the file.", "这就是医生会看到的内容。演示程序没有保留该文件。"],
+  back: ["Back to the start page", "返回起始页"],
+  story: ["The story", "演示情节"],
+  story_running: [
+    "It is playing now: {doctor} asks, {name} consents, and an emergency follows.",
+    "正在进行：{doctor}提出请求，{name}同意，随后发生一次急诊。",
+  ],
+  story_ended: [
+    "{doctor} has read some records with consent, and all of them in an emergency. To open an emergency yourself, paste the card's code into the doctor's app.",
+    "{doctor}经同意查阅了部分病历，又在急诊时查阅了全部病历。如需亲自模拟急诊，请把急救卡的代码粘贴到医生应用中。",
+  ],
+  story_failed: ["The story stopped, and the terminal says why. The apps still work.", "情节已中断，原因见终端。各应用仍可使用。"],
+  copy_card: ["Copy the emergency card's code", "复制急救卡代码"],
+  doctor_title: ["Doctor", "医生"],
+  doctor_why: ["{doctor} works in the emergency department of a third hospital.", "{doctor}在另一家医院的急诊科工作。"],
+  doctor: ["Open the doctor's app", "打开医生应用"],
+  desk_title: ["Front desk and privacy officer", "前台与隐私专员"],
+  desk_why: ["Invite patients and review access at {hospital}.", "在{hospital}邀请患者、审核查阅记录。"],
+  desk: ["Open the admin console", "打开管理控制台"],
+  chains_title: ["The public", "公众"],
+  chains_why: ["Look at both blockchains, and verify a patient's receipt.", "查看两条区块链，并验证患者的凭证。"],
+  chains: ["Open the chain explorer", "打开区块链浏览器"],
+  interfaces: ["Send from your own system", "从您自己的系统发送"],
+  token: ["Bearer token", "Bearer 令牌"],
+  subject: ["The patient in FHIR", "FHIR 中的患者"],
+  born: ["Date of birth", "出生日期"],
+});
