@@ -142,6 +142,7 @@
   X(backing_other, "the signed request is not the one that was begun")                                            \
   X(records_loading, "the wallet is still loading records")                                                       \
   X(record_hidden, "the record is hidden")                                                                        \
+  X(record_not_held, "the record is not held, or has a newer version")                                            \
   X(record_damaged, "the stored record is damaged")                                                               \
   X(record_notice, "the record is a notice")                                                                      \
   X(record_erased, "the record was erased")                                                                       \

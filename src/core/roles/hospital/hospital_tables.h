@@ -99,6 +99,12 @@
   X(145, findable_since, backed_up)            \
   X(146, lookup_counts, backed_up)             \
   X(147, answered_lookups, backed_up)          \
+  X(153, record_holds, backed_up)              \
+  X(154, hold_lists, backed_up)                \
+  X(155, hold_deadlines, backed_up)            \
+  X(156, own_wallets, backed_up)               \
+  X(157, opaque_entries, backed_up)            \
+  X(158, opaque_heads, backed_up)              \
   X(166, authority_files, backed_up)           \
   X(162, successor_counts, backed_up)          \
   X(172, desk_codes, backed_up)                \

@@ -50,6 +50,10 @@
   X(71, log_letters, backed_up, per_device)                                                   \
   X(72, log_heads, backed_up, per_device)                                                     \
   X(250, author_reads, backed_up, per_device)                                                 \
+  X(195, opaque_entries, backed_up, per_device)                                               \
+  X(196, disclosed_entries, backed_up, per_device)                                            \
+  X(197, opaque_cursors, backed_up, per_device)                                               \
+  X(198, hold_news, backed_up, per_device)                                                    \
   X(166, earlier_logs, backed_up, per_device)                                                 \
   X(167, earlier_log_entries, backed_up, per_device)                                          \
   X(73, found_emergencies, backed_up, per_device)                                             \
