@@ -91,10 +91,10 @@ wallet_unit(linked client
   client/words/ columns refusals
   client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
-  client/directory/ directory_cache directory_operation front_desk_client
+  client/directory/ directory_cache directory_operation front_desk_client privacy_text
   client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
-  client/patient/ access_logs desk_code own_entry wallet_names
+  client/patient/ access_logs desk_code own_entry wallet_names patient_privacy pending_erasures
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity

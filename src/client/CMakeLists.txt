@@ -31,8 +31,8 @@ caduceus_library(network_client
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
 caduceus_library(directory_client
-  HEADERS directory/directory_cache.h directory/lost_period_text.h directory/directory_operation.h directory/front_desk_client.h
-  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp
+  HEADERS directory/directory_cache.h directory/lost_period_text.h directory/directory_operation.h directory/front_desk_client.h directory/privacy_text.h
+  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp directory/privacy_text.cpp
   USES operation network_client)
 
 caduceus_library(scan_client
@@ -46,7 +46,7 @@ caduceus_library(patient_client
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/author_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
-          patient/devices.h patient/wallet_names.h
+          patient/pending_erasures.h patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h patient/index_medicines.h patient/index_order.h patient/slot_holders.h
@@ -58,7 +58,7 @@ caduceus_library(patient_client
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
-          patient/staff_activity.cpp
+          patient/staff_activity.cpp patient/patient_privacy.cpp patient/pending_erasures.cpp
           patient/author_logs.cpp patient/earlier_keys.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
           patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
@@ -103,7 +103,7 @@ caduceus_library(hospital_client
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/record_transfer.h hospital/record_recovery.h hospital/trusted_state.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/journal_note.cpp hospital/journal_place.cpp
           hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
-          hospital/hospital_directory.cpp
+          hospital/hospital_directory.cpp hospital/privacy_commands.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
           hospital/error_work_list.cpp hospital/feed_counts.cpp hospital/intake_port.cpp
@@ -145,7 +145,7 @@ caduceus_test(client
           hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp network/silent_hosts_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
-          patient/sharing_offers_test.cpp
+          patient/sharing_offers_test.cpp directory/privacy_text_test.cpp
           patient/index_order_test.cpp patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
           words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/chart_coverage_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json)

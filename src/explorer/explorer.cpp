@@ -273,6 +273,11 @@ HttpResponse Explorer::answer_to(const HttpRequest& request) {
     const auto text = first_page();
     return text ? cached(request, json_text(*text), false) : unreadable(request, text.error());
   }
+  if (path == "/hospitals" && source_.profiles) {
+    auto text = source_.profiles();
+    if (!text) return unreadable(request, text.error());
+    return cached(request, json_text(std::make_shared<const std::string>(*std::move(text))), false);
+  }
   const auto view = look();
   if (!view) return unreadable(request, view.error());
   const auto found = page_at(*view, parts, request.argument("q").value_or(""));

@@ -4,9 +4,11 @@
 //
 //   GET /chain/…        the page, or with `Accept: application/json` or `.json` what the page shows there
 //   GET /chain/genesis  the consortium's genesis, as everybody has it
+//   GET /chain/hospitals.json  the hospitals' names, and this one's privacy notice
 #pragma once
 
 #include <boost/asio/thread_pool.hpp>
+#include <functional>
 #include <map>
 #include <mutex>
 
@@ -53,6 +55,7 @@ class Overview {
 
 class Explorer final : public HttpService {
  public:
+  using Profiles = std::function<Result<std::string>()>;  // returns JSON
   // REQUIRES: all that is referred to outlives the explorer.
   struct Source {
     const sup::Genesis& genesis;
@@ -60,6 +63,7 @@ class Explorer final : public HttpService {
     const store::Store& sup;  // has SupStore::columns
     const store::Store& med;  // has MedStore::columns
     std::filesystem::path folder{};  // has the ends of epochs
+    Profiles profiles{};
   };
   Explorer(const Source& source, Rng& rng);
   Explorer(const Explorer&) = delete;

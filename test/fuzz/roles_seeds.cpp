@@ -1,5 +1,6 @@
 // Writes the seeds of core/roles.
 #include "core/crypto/fuzzy_extractor.h"
+#include "core/roles/front_desk.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
@@ -67,6 +68,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   const EmergencyTerms emergency{EmergencyKind::open, seeds.w.doctor.signing.identity, seeds.hospital, {1}, {}, 3, now};
   const roles::StatedPerson numbered = roles::StatedPerson::of({{"Ann Lee"}, "1950-03-02", {}, {{"HOSP", "7", {}}}, {}});
   corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
+  const roles::PrivacyNotice privacy{{"a"}, {"b"}};
+  corpus.add_value("front_desk_request", roles::FrontDeskRequest(roles::SetPrivacyNotice{privacy}), "valid_privacy_notice");
   const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{Identity{Role::patient, {"ann"}, 1}, {"title"}, {"text/plain"}}};
   corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteIntake{{{"ehr"}}, {{change}}}), "valid_write");
   const roles::FeedEvents events{{roles::FeedEvent{{}, {"invalid"}, {"ORU^R01 7"}}}};

@@ -1,6 +1,7 @@
 // Fuzzes core/roles: what patients, doctors and hospitals send each other, and what stands in a hospital's tables.
 #include "core/roles/access_log.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/front_desk.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
@@ -117,6 +118,8 @@ FUZZ_DECODER(grant_content, roles::GrantContent) {
 
 // What anybody enrolled sends a hospital. What is signed in it was never signed by these: it must not verify.
 FUZZ_DECODER(record_request, roles::NumberedRequest) { CHECK(encode(value).size() <= roles::most_record_request * 2); }
+
+FUZZ_DECODER(front_desk_request, roles::FrontDeskRequest) {}
 
 FUZZ_DECODER(number_question, roles::NumberQuestion) {
   if (const auto* const merge = std::get_if<roles::MergeNumbers>(&value))

@@ -20,6 +20,7 @@
 #include "app/hospital/notification_options.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/public_gateway.h"
+#include "app/hospital/public_profiles.h"
 #include "app/hospital/scrub_setup.h"
 #include "app/hospital/storage_watch.h"
 #include "app/node/serve.h"
@@ -358,8 +359,9 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, JournalledStore::open(folder.records()));
-  TRY(const auto door, PublicDoor::open(options.door, proxies, {genesis, self.name.value, *sup_store, *med_store, options.directory},
-                                        network, secrets.credentials(), options));
+  const Explorer::Source public_data{genesis,    self.name.value,   *sup_store,
+                                     *med_store, options.directory, public_profiles(network, self, secrets.credentials())};
+  TRY(const auto door, PublicDoor::open(options.door, proxies, public_data, network, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY(const roles::Endpoints endpoints, own_endpoints(self, ports, wallet_link));

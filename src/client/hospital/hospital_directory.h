@@ -27,5 +27,6 @@ void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospita
                       Language language, std::vector<std::string>& troubles);
 
 void add_hospital_directory(std::vector<Operation<Desk>>& table);
+void add_privacy_commands(std::vector<Operation<Desk>>& table);
 
 }  // namespace caduceus

@@ -5,6 +5,7 @@
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/pending_erasures.h"
 #include "client/patient/record_pages.h"
 #include "client/patient/sharing_offers.h"
 #include "core/base/shown_text.h"
@@ -145,6 +146,15 @@ void warn_of_limits(const Wallet& wallet, const std::vector<ProposedRecord>& off
   }
 }
 
+void warn_of_pending_erasures(Wallet& wallet, const pat::RecordNames& chosen, std::vector<std::string>& troubles) {
+  const std::set<std::string> hidden = pending_erasures(wallet);
+  for (const pat::RecordName& one : chosen) {
+    if (!hidden.contains(to_string(one))) continue;
+    troubles.push_back(
+        wallet.say(Failure("The hospital plans to erase record {0}. Doctors cannot read it unless that is cancelled.", {to_string(one)})));
+  }
+}
+
 Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input, std::vector<std::string>& troubles) {
   // Nobody has seen a proposal yet, so this one may have the newest records.
   const bool is_unseen = input.question.empty() && input.choice.records.empty() && input.choice.seen.empty();
@@ -166,6 +176,7 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   } else if (plan.choice.chosen.empty()) {
     return wallet.fail(Phrase::nothing_chosen);
   }
+  warn_of_pending_erasures(wallet, plan.choice.chosen, troubles);
   plan.choice.patient = stated_name(wallet.step());
   return std::move(plan.choice);
 }

@@ -10,6 +10,7 @@ namespace caduceus {
 [[nodiscard]] std::vector<Operation<Wallet>> patient_operations();
 
 void add_visits(std::vector<Operation<Wallet>>& table);
+void add_privacy_notice(std::vector<Operation<Wallet>>& table);
 void add_status(std::vector<Operation<Wallet>>& table);
 void add_sync(std::vector<Operation<Wallet>>& table);
 void add_notifications(std::vector<Operation<Wallet>>& table);

@@ -4,6 +4,7 @@
 #include "client/patient/following.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/pending_erasures.h"
 #include "client/patient/record_pages.h"
 #include "client/patient/wallet_names.h"
 #include "core/base/shown_text.h"
@@ -11,6 +12,7 @@
 #include "core/clinical/proposal.h"
 #include "core/clinical/record_heading.h"
 #include "core/roles/consent_request.h"
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_succession.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -38,7 +40,8 @@ struct RecordProposal {
   std::vector<ProposedRecord> records;
   std::string seen;  // the newest record of each hospital, for `grant --seen`
   FollowingOptions following;
-  CADUCEUS_KEYS(RecordProposal, records, seen, following);
+  bool may_be_hidden = false;  // it was made offline, and a hospital may have an order to erase a record
+  CADUCEUS_KEYS(RecordProposal, records, seen, following, may_be_hidden);
 };
 
 struct SourceMarks {
@@ -225,6 +228,16 @@ Result<ProposalScope> scope_asked_for(const Wallet& wallet, const ProposalInput&
   return scope;
 }
 
+// A hidden record stays proposed, so that the reader gets it if the order is cancelled.
+void mark_pending_erasures(Wallet& wallet, std::vector<ProposedRecord>& records) {
+  constexpr Wording note = "The hospital plans to erase this record. Doctors cannot read it unless that is cancelled."_t;
+  const std::set<std::string> names = pending_erasures(wallet);
+  for (ProposedRecord& one : records) {
+    one.hidden = names.contains(one.record);
+    if (one.hidden) one.note = clinical::joined({std::string(note.in(wallet.language())), one.note}, " ");
+  }
+}
+
 Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& input) {
   if (input.question.empty() && !input.is_all) return wallet.fail(Phrase::which_request);
   Reported<RecordProposal> report;
@@ -234,6 +247,8 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
   report.output.seen = seen_text(wallet.step());
   report.output.records = proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
+  report.output.may_be_hidden = input.is_offline && !hospitals_with_orders(wallet.step(), wall_clock()).empty();
+  if (!input.is_offline) mark_pending_erasures(wallet, report.output.records);
   report.output.following = following_options(wallet, scope, report.output.records);
   for (const ProposedRecord& one : report.output.records) {
     report.say((one.proposed ? "[x] " : "[ ] ") + one.record + "  " + one.date + "  " + one.title);
@@ -265,6 +280,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
     const clinical::Source& source = summary.chart.sources[i];
     const pat::RecordName record = summary.records[i].name();
     if (!source.feeds_chart() || (scope.hospital && record.hospital != scope.hospital)) continue;
+    if (roles::is_desk_notice(summary.records[i].notice.terms.doctor)) continue;
     clinical::SourceProposal& one = proposals[i];
     const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
     ProposedRecord row{source.name,

@@ -22,8 +22,9 @@ struct ProposedRecord {
   std::vector<std::string> problems{}, dangers{};
   std::vector<std::string> topics{};  // as in clinical::topic_keys
   Omittable<std::string> caution{};  // why a proposed record may be sensitive all the same
+  bool hidden = false;  // from doctors, by an order to erase it
   CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
-                dangers, topics, caution);
+                dangers, topics, caution, hidden);
 
   // Such a record counts as withheld unless it is chosen.
   [[nodiscard]] bool is_at_stake() const { return proposed || sensitive; }

@@ -185,6 +185,7 @@ void add_visits(std::vector<Operation<Wallet>>& table) {
                             "Link to a hospital; if already linked, update your mailbox address there and have your records resent",
                             "patient visit --dir pat-a --hospital h2", visit));
   add_desk_codes(table);
+  add_privacy_notice(table);
 }
 
 Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,

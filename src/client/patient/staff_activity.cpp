@@ -31,7 +31,8 @@ struct StaffActivityRow {
   std::string who, role, kind, action, outcome, order;
   Time due;
   std::string sentence;
-  CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due, sentence);
+  std::string record;  // which a pending order would erase
+  CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due, sentence, record);
 };
 struct StaffActivityPage {
   bool supported = false;
@@ -68,7 +69,8 @@ Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const St
     TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
     for (const roles::StaffActivity& one : found.rows.items) {
       report.output.entries.push_back({one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value,
-                                       one.order.value, one.due, one.sentence.value});
+                                       one.order.value, one.due, one.sentence.value,
+                                       one.record ? to_string(roles::patient::RecordName{hospital, *one.record}) : ""});
     }
     report.output.next = found.next.value;
   }

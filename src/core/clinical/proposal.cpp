@@ -70,6 +70,8 @@ class Proposer {
       std::set<std::string> seen;
       Texts names;
       for (const std::size_t i : entries) {
+        // Bills contain orders that do not say what was ordered.
+        if (at(i).kind == Kind::other && at(i).type == "ServiceRequest" && at(i).type_name.empty() && entries.size() > 1) continue;
         if (topic_of(at(i)) != topic || !seen.insert(at(i).name).second || (!is_lasting(at(i)) && names.size() >= few)) continue;
         const std::string name = without_tag(at(i).name);
         const Texts& labels = last_version(i, entries).labels;

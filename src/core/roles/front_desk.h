@@ -4,6 +4,7 @@
 
 #include "core/roles/directory_excerpt.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/privacy_notice.h"
 #include "core/roles/representation.h"
 
 namespace caduceus::roles {
@@ -89,6 +90,7 @@ struct AskGiver {
   static auto fields(auto& self, auto visit) { return visit(self.policy, self.alpha); }
 };
 
-using FrontDeskRequest = std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver, AskNames>;
+using FrontDeskRequest =
+    std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver, AskNames, SetPrivacyNotice, AskPrivacyNotice>;
 
 }  // namespace caduceus::roles

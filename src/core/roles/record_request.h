@@ -283,7 +283,7 @@ struct AskNumbers {
 
 // A FrontDeskRequest (front_desk.h), which says who may send it. Answered by a HolderAnswer with the encoded answer.
 struct AskFrontDesk {
-  Blob<1, 8192> message;
+  Blob<1, 66'000> message;  // before protocol 4, at most 8,192 bytes
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 

@@ -4,6 +4,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/number.h"
+#include "core/crypto/key_agreement.h"
 
 namespace caduceus::roles {
 
@@ -20,9 +21,10 @@ struct StaffActivity {
   Name order{};  // a pending order's id
   Time due{};    // when that order takes effect without approval; 0: never
   Name sentence{};  // what that order would do
+  std::optional<RecordPlace> record{};  // which that order would erase
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.time, self.who, self.role, self.kind, self.action, self.outcome, self.order, self.due, self.sentence);
+    return visit(self.time, self.who, self.role, self.kind, self.action, self.outcome, self.order, self.due, self.sentence, self.record);
   }
 };
 struct StaffActivities {

@@ -9,6 +9,8 @@
 namespace caduceus {
 namespace {
 
+constexpr roles::Table<Byte, roles::PrivacyNotice> own_privacy_notice{roles::hospital_table::privacy_notice};  // one, under 0
+
 template <class... Requests>
 bool is_request_of(const roles::RecordRequest& request) {
   return (std::holds_alternative<Requests>(request) || ...);
@@ -83,6 +85,17 @@ void RecordFrontDesk::serve(const RecordCall& call, const roles::UseDeskCode& us
 
 void RecordFrontDesk::serve(const RecordCall& call, const roles::AskNames& ask) {
   context_.answer(call, front_desk_answer(names_.answer(context_.step(), ask)));
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::SetPrivacyNotice& order) {
+  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+  roles::WriteSet step = context_.step();
+  step.put(own_privacy_notice, Byte{0}, order.notice);
+  context_.write(step, [this, call] { context_.answer(call, front_desk_answer(roles::Done{})); });
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::AskPrivacyNotice& /*ask*/) {
+  context_.answer(call, front_desk_answer(context_.step().get(own_privacy_notice, Byte{0}).value_or(roles::PrivacyNotice{})));
 }
 
 void RecordFrontDesk::spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then) {

@@ -31,6 +31,8 @@ class RecordFrontDesk {
   void serve(const RecordCall& call, const roles::AskOwnEntry& ask);
   void serve(const RecordCall& call, const roles::AskGiver& ask);
   void serve(const RecordCall& call, const roles::AskNames& ask);
+  void serve(const RecordCall& call, const roles::SetPrivacyNotice& order);
+  void serve(const RecordCall& call, const roles::AskPrivacyNotice& ask);
 
   // Refuses the call, or calls `then` once the code is spent on disk, with its re-admission.
   void spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then);

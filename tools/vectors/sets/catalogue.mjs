@@ -111,7 +111,8 @@ function handover() {
 function questions({ policy, terms }, sealed) {
   const hashes = list([htxm]);
   const texts = (...all) => fields(...all.map((one) => variable(Buffer.from(one))));
-  const activity = fields(u64(asked), texts('who', 'clerk', 'order', 'erasure', 'objected', '01'), u64(9), texts('text'));
+  const order = texts('who', 'clerk', 'order', 'erasure', 'objected', '01');
+  const activity = fields(u64(asked), order, u64(9), texts('text'), optional(place(1, 2)));
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],

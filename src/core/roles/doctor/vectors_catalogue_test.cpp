@@ -124,7 +124,7 @@ TEST_F(CatalogueVectors, Questions) {
   expect_exchange(AskReading{later, htxm}, {2, {{1, 2, 3}}});
   expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1});
   expect_exchange(AskOwnPage{{{later}}, htxm}, {1, {{LetterContent(NotedRecord{htxm, {}})}}});
-  const StaffActivity row{now, {"who"}, {"clerk"}, {"order"}, {"erasure"}, {"objected"}, {"01"}, Time(9), {"text"}};
+  const StaffActivity row{now, {"who"}, {"clerk"}, {"order"}, {"erasure"}, {"objected"}, {"01"}, Time(9), {"text"}, RecordPlace{1, 2}};
   expect_exchange(AskStaffActivity{{"ab"}, true, false, {"01"}}, {{{row}}, {"cd"}});
   expect_exchange(SetCaseNumber{htxm, {"ED-1"}}, {"ED-1"});
 }

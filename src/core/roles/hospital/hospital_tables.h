@@ -143,6 +143,7 @@
   X(221, health_link_files, backed_up)         \
   X(222, links_of_patients, backed_up)         \
   X(223, links_by_expiry, backed_up)           \
+  X(223, privacy_notice, backed_up)            \
   X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \

@@ -133,6 +133,7 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
     row.due = order.due.value_or(Time());
     const auto* const erasure = std::get_if<EraseRecord>(&order.change);
     const auto record = erasure == nullptr ? std::nullopt : step.get(held_records, erasure->htxm);
+    if (record && record->patient == patient) row.record = record->place;
     const std::string title = record && !record->title.value.empty() ? record->title.value + ": " : "";
     row.sentence.value = shown_text(title + describe_to_patient(order, language), StaffActivity::longest_text);
   }
