@@ -117,6 +117,7 @@ std::string help_section(const std::string& heading, const std::string& rows, La
 std::string command_sections(const CommandDescription& parent, const std::string& path, Language language) {
   std::string text;
   for (const TaskGroup& group : task_groups(parent, path)) {
+    if (group.is_hidden) continue;
     std::string rows;
     for (const Command& one : group.commands) {
       std::string names = one.description().name;

@@ -49,11 +49,20 @@ TEST(help, lists_every_command_once_in_a_short_group) {
     for (const TaskGroup& group : groups) {
       listed += group.commands.size();
       EXPECT_LE(group.commands.size(), 12U) << group.heading;
-      EXPECT_TRUE(groups.size() == 1 || group.heading != "Commands")
+      EXPECT_TRUE(std::ranges::count(groups, false, &TaskGroup::is_hidden) == 1 || group.heading != "Commands")
           << group.commands.front().description().name << " needs a task in src/app/command_names.cpp";
     }
     EXPECT_EQ(listed, command.commands.size());
   });
+}
+
+TEST(help, hides_what_only_the_web_apps_use_and_the_reference_has_it_with_its_keys) {
+  EXPECT_EQ(printed_help("doctor").find("\n  draft "), std::string::npos);
+  EXPECT_NE(printed_help("doctor draft save").find("Usage: caduceus doctor draft save"), std::string::npos);
+  const std::string reference = reference_of(all_commands());
+  for (const char* const part : {"### doctor draft save", "JSON: `records` ([PatientRecordRow](#patientrecordrow) list), `as_of`",
+                                 "### PatientRecordRow\n\n`place`"})
+    EXPECT_NE(reference.find(part), std::string::npos) << part;
 }
 
 TEST(help, has_an_example_of_the_command_itself_that_parses) {

@@ -76,7 +76,7 @@ void add_commands(const CommandDescription& description, const std::string& path
   }
   if (!description.work) return;
   to.callback([&invocation, command = &description] {
-    const Result<void> done = within_edge(command->work);
+    const Result<void> done = read_typed_dates(*command).and_then([&] { return within_edge(command->work); });
     if (done) return;
     std::cerr << "caduceus: " << in_words(language_spoken_by(*command), done.error()) << '\n';
     invocation.status = 1;

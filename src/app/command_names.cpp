@@ -11,6 +11,8 @@ struct TaskRow {
   std::string_view parent, heading, commands;
 };
 
+constexpr std::string_view for_web_apps = "For the web apps";
+
 constexpr auto task_rows = std::to_array<TaskRow>({
     {"", "Getting started", "try"},
     {"", "Patients and doctors", "patient doctor emr verify"},
@@ -18,7 +20,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"", "Chains and nodes", "sup med miner light chain"},
     {"", "Reference and tools", "verify-wallet manual completion api"},
     {"patient", "Getting started", "start serve visit use-code check-code status sync directory privacy-notice init"},
-    {"patient", "Reading records", "records summary results seen show read receipt"},
+    {"patient", "Reading records", "records summary results show read receipt"},
     {"patient", "Corrections and your own documents", "error document"},
     {"patient", "Consent", "requests proposal grant deny grants shared extend take-back offers decline-offer revoke"},
     {"patient", "Access history", "accesses staff-activity object dispute"},
@@ -27,9 +29,9 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Backup and recovery", "devices recovery recover backup restore change-passphrase replace-keys"},
     {"doctor", "Getting started", "start serve status sync directory init"},
     {"doctor", "Patients and consent", "patients meet ask grants fetch"},
-    {"doctor", "Reading records", "chart results timeline show refresh seen"},
-    {"doctor", "Writing records", "note allergy prescribe stop resolve draft check write written correct withdraw"},
-    {"doctor", "Emergency access", "emergency finger pin"},
+    {"doctor", "Reading records", "chart results timeline show refresh"},
+    {"doctor", "Writing records", "note allergy prescribe stop resolve check write written correct withdraw"},
+    {"doctor", "Emergency access", "emergency pin"},
     {"doctor", "Connecting other systems", "token"},
     {"doctor", "Backup and recovery", "backup restore change-passphrase"},
     {"hospital", "Running the node", "found init serve status profile privacy-notice publish-privacy-notice identifiers accept-clock"},
@@ -38,10 +40,15 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Medical record numbers", "numbers bind-number unbind-number refused-merges dismiss-merge"},
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and error reports", "records import erase error-reports answer-report"},
-    {"hospital", "Logs and reviews", "log staff-log logged-doctors audit emergencies review disputes answer"},
+    {"hospital", "Logs and reviews", "log staff-log audit emergencies review disputes answer"},
     {"hospital", "Connecting other systems", "token feeds watch-feed follow"},
     {"hospital", "Backup and recovery", "backup backup-key restore reject-erasures restore-shares resume recover-records"},
     {"hospital", "Consortium membership", "members join apply admit hand-over expel rotate rules shares take-over close"},
+    {"patient", for_web_apps, "seen"},
+    {"patient error", for_web_apps, "seen"},
+    {"doctor", for_web_apps, "draft finger seen"},
+    {"hospital", for_web_apps, "logged-doctors"},
+    {"hospital finger", for_web_apps, "touch"},
     {"sup", "Running the node", "init serve"},
     {"sup", "Queries and transactions", "status block proof submit"},
     {"med", "Running the node", "init serve mine"},
@@ -99,7 +106,7 @@ std::vector<TaskGroup> task_groups(const CommandDescription& parent, const std::
   std::vector<Command> rest = parent.commands;
   for (const TaskRow& row : task_rows) {
     if (row.parent != path) continue;
-    groups.push_back({std::string(row.heading), {}});
+    groups.push_back({std::string(row.heading), {}, row.heading == for_web_apps});
     for (const std::string& name : split_names(row.commands, ' ')) {
       const auto found = std::ranges::find(rest, name, [](const Command& one) { return one.description().name; });
       if (found == rest.end()) continue;
@@ -107,7 +114,7 @@ std::vector<TaskGroup> task_groups(const CommandDescription& parent, const std::
       rest.erase(found);
     }
   }
-  groups.push_back({"Commands", std::move(rest)});
+  groups.insert(std::ranges::find_if(groups, &TaskGroup::is_hidden), TaskGroup{"Commands", std::move(rest)});
   std::erase_if(groups, [](const TaskGroup& group) { return group.commands.empty(); });
   return groups;
 }

@@ -13,6 +13,7 @@ namespace caduceus {
 struct TaskGroup {
   std::string heading;  // in English
   std::vector<Command> commands;
+  bool is_hidden = false;  // only the web apps need these: the reference lists them, and --help does not
 };
 
 // Returns the commands directly under `parent`, each once, in the order of the help. Those that have no task come last,

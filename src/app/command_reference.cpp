@@ -11,6 +11,7 @@
 #include "client/hospital/desk.h"
 #include "client/patient/patient_operations.h"
 #include "http/api_description.h"
+#include "http/output_description.h"
 
 namespace caduceus {
 namespace {
@@ -129,7 +130,9 @@ std::string markdown_section(const CommandDescription& command, const std::strin
       text += "| [`" + one.description().name + "`](#" + anchor + ") | " + one.description().description + " |\n";
     }
   }
-  return text + markdown_options(command, common) + below;
+  text += markdown_options(command, common);
+  if (command.output != nullptr) text += "\nJSON: " + markdown_keys(*command.output) + ".\n";
+  return text + below;
 }
 
 struct ManualOptions {
@@ -290,12 +293,19 @@ Result<std::string> manual_of(const Command& program, const std::string& party) 
 }
 
 std::string reference_of(const Command& program) {
-  const std::string common = common_rows(leaves_of(program.description(), ""));
+  const std::vector<Leaf> leaves = leaves_of(program.description(), "");
+  const std::string common = common_rows(leaves);
+  NamedOutputs outputs;
+  for (const Leaf& leaf : leaves) {
+    if (leaf.second->output != nullptr) outputs.add(*leaf.second->output);
+  }
   return "# Command reference\n\n"
          "<!-- Generated: caduceus manual --markdown >docs/command-reference.md -->\n\n"
          "This page lists every command with its usage, an example and its options, as `--help` does. An option marked `...`\n"
-         "takes several values. [commands.md](commands.md) explains how the commands work together, and their JSON output.\n" +
-         markdown_section(program.description(), "", common) + "\n## Common options\n" + std::string(option_table) + common;
+         "takes several values. [commands.md](commands.md) explains how the commands work together.\n\n"
+"\"JSON\" lists the keys that `--json` and the [API](api.md) return. A key marked ? may be null or absent, and a time is in\n"
+"milliseconds since 1970.\n" +
+         markdown_section(program.description(), "", common) + "\n## Common options\n" + std::string(option_table) + common + "\n## JSON objects\n" + outputs.markdown();
 }
 
 void add_manual(const Command& program, Command (*all)()) {

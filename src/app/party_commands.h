@@ -48,6 +48,7 @@ void add_operations(const Command& party, const std::vector<Operation<S>>& table
     const std::size_t space = one.name.find(' ');
     const Command group = space == std::string::npos ? party : party.add_group(one.name.substr(0, space), "");
     const Command command = group.add_command(one.name.substr(space + 1), one.description, one.example);
+    command.prints(one.output);
     auto access = std::make_shared<SessionOptions<S>>();
     access->declare(command);
     command.runs([access, run = one.begin(command)]() -> Result<void> {

@@ -73,7 +73,7 @@ wallet_unit(core chains
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
-  core/clinical/ folding frozen_folding
+  core/clinical/ folding frozen_folding search_terms typed_date
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary unconfirmed
@@ -88,8 +88,8 @@ wallet_unit(linked client
   host/net/ address certificate_name
   host/runtime/ epoch_files sealed_tables wall_clock
   host/store/ keystore_file store
-  client/words/ columns refusals
-  client/operation/ chart_report command output report results_report
+  client/words/ columns message_trace refusals
+  client/operation/ chart_report command message_codes output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client privacy_text
   client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client post receipt_file successions sup_client

@@ -9,6 +9,7 @@
 #include "browser/words.h"
 #include "browser/worker.h"
 #include "client/operation/command.h"
+#include "client/operation/message_codes.h"
 #include "client/patient/desk_code.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
@@ -16,6 +17,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "client/words/message_trace.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/record_queue.h"
 
@@ -31,7 +33,7 @@ constexpr std::string_view invitation_file = "/wallet/invitation", code_due_file
 std::unique_ptr<Wallet> wallet;
 bool has_written = false;  // the call was of an operation that writes, whether it succeeded or not
 
-void tell(const std::string& how_far) { worker::give(Gift::progress, as_bytes(how_far)); }
+void tell(const std::string& how_far) { worker::give(Gift::progress, as_bytes(json_line(progress_event(how_far)))); }
 
 void erase(const std::filesystem::path& file) {
   std::error_code none;
@@ -189,10 +191,11 @@ Result<Report> call(std::string_view name, ByteView input, SecretBytes passphras
 __attribute__((export_name("call"))) void exported_call(std::size_t name_size, std::size_t input_size, std::size_t passphrase_size,
                                                         Language language) {
   const SecretBytes name = worker::take(name_size), input = worker::take(input_size);
+  const MessageTrace trace;
   const auto done = call(as_text(name.expose()), input.expose(), worker::take(passphrase_size), language);
   nlohmann::json answer = done ? page_answer(*done) : nlohmann::json{{"error", in_words(language, done.error())}};
   answer["writes"] = std::exchange(has_written, false);
-  worker::give(Gift::answer, as_bytes(json_line(answer)));
+  worker::give(Gift::answer, as_bytes(json_line(with_message_codes(std::move(answer)))));
 }
 
 }  // namespace caduceus::browser

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "client/words/message_trace.h"
 #include "client/words/refusals.h"
 
 namespace caduceus {
@@ -29,12 +30,14 @@ void browser::take_words(ByteView file) {
 }
 
 std::string say(Language /*language*/, Phrase phrase, std::initializer_list<std::string> with) {
-  return fill_places(words[std::to_string(static_cast<int>(phrase))], with);
+  const std::string_view named = words[std::to_string(static_cast<int>(phrase))];
+  const std::string_view code = named.substr(0, named.find(' ')), pattern = named.substr(named.find(' ') + 1);
+  return MessageTrace::record(fill_places(pattern, with), "phrase", code, pattern, with);
 }
 std::span<const RefusalWords> all_refusal_words() { return refusal_words; }
 std::span<const FailureWords> all_failure_words() { return failure_words; }
 
-// Every Reject has a sentence in the file, and they stand first.
+// Every Reject has an entry in the file, and they stand first.
 std::string_view name(Reject reason) { return refusal_words[static_cast<std::size_t>(reason)].reason; }
 std::string_view explain(Reject /*reason*/) { return {}; }
 

@@ -1,6 +1,6 @@
 // write_words en|zh OUT MODULE SOURCE…: writes the words of the wallet in a browser (words.h), when it is built. A phrase
 // that the sources name has its number as its key, a refusal "r" and its reason, a failure that the module has "f" and its
-// pattern.
+// pattern. A phrase's text begins with its name and a space.
 #include <fstream>
 #include <map>
 
@@ -30,8 +30,9 @@ std::string words_of(Language language, const std::string& module, std::span<cha
     const std::string code = text_of(source);
     for (std::size_t at = code.find(before); at != std::string::npos; at = code.find(before, at)) {
       at += before.size();
-      const Phrase named = phrases.at(code.substr(at, code.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_", at) - at));
-      words[std::to_string(static_cast<int>(named))] = say(language, named);
+      const std::string phrase_name = code.substr(at, code.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_", at) - at);
+      const Phrase named = phrases.at(phrase_name);
+      words[std::to_string(static_cast<int>(named))] = phrase_name + " " + say(language, named);
     }
   }
   for (const RefusalWords& one : all_refusal_words()) words["r" + std::string(one.reason)] = is_chinese ? one.chinese : one.english;
@@ -41,7 +42,7 @@ std::string words_of(Language language, const std::string& module, std::span<cha
   std::string file;
   for (const Reject one : rejects) {
     const std::string key = "r" + std::string(name(one));
-    words.emplace(key, is_chinese ? "未通过核验" : "it does not pass its check");  // what only programs meet is told by its name
+    words.emplace(key, "");  // what only programs meet is told by its name
     file += key + '\0' + words.extract(key).mapped() + '\0';
   }
   for (const auto& [key, text] : words) file.append(key + '\0').append(text + '\0');

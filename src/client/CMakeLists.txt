@@ -1,18 +1,18 @@
 # What a person's program does, as functions that take and return values. A folder a party.
 
 caduceus_library(words
-  HEADERS words/bulk_phrases.h words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
+  HEADERS words/bulk_phrases.h words/catalogue.h words/message_trace.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h words/front_desk_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/founding_phrases.h words/submission_phrases.h words/scan_phrases.h
           words/directory_phrases.h words/sharing_phrases.h
-  SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
+  SOURCES words/columns.cpp words/catalogue.cpp words/message_trace.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
   HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/origin_output.h operation/output.h operation/report.h operation/start_output.h
-          operation/results_report.h
-  SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
+          operation/message_codes.h operation/results_report.h
+  SOURCES operation/chart_report.cpp operation/command.cpp operation/message_codes.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
 
 caduceus_library(member_client
@@ -142,7 +142,7 @@ caduceus_test(client
           doctor/doctor_folder_test.cpp doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
-          hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp
+          hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp operation/message_codes_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp network/silent_hosts_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/sharing_offers_test.cpp directory/privacy_text_test.cpp

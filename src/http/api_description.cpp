@@ -82,13 +82,20 @@ json schema_of(const CommandDescription& command) {
 
 json reference(const std::string& name) { return {{"$ref", "#/components/" + name}}; }
 
+json messages_schema() {
+  return {{"type", "object"}, {"description", "by the text of an error or warning: its kind, code, pattern and values"}};
+}
+
 json answer_with(const OutputType& output) {
   const json text{{"type", "string"}}, texts{{"type", "array"}, {"items", text}};
-  const json answer{
-      {"type", "object"},
-      {"required", {"report", "lines", "troubles", "missing"}},
-      {"properties",
-       {{"report", reference("schemas/" + std::string(output.name))}, {"lines", texts}, {"troubles", texts}, {"missing", text}}}};
+  const json answer{{"type", "object"},
+                    {"required", {"report", "lines", "troubles", "missing"}},
+                    {"properties",
+                     {{"report", reference("schemas/" + std::string(output.name))},
+                      {"lines", texts},
+                      {"troubles", texts},
+                      {"missing", text},
+                      {"messages", messages_schema()}}}};
   return {{"description", "done; \"report\" is what the command prints with --json"},
           {"content", {{"application/json", {{"schema", answer}}}}}};
 }
@@ -137,8 +144,10 @@ json components(NamedOutputs outputs) {
   const json text{{"type", "string"}};
   const OutputType& any = OutputTypeOf<NoOutput>::value;
   outputs.add(any);
-  const json problem{{"type", "object"},
-                     {"properties", {{"type", text}, {"title", text}, {"status", {{"type", "integer"}}}, {"detail", text}}}};
+  const json problem{
+      {"type", "object"},
+      {"properties",
+       {{"type", text}, {"title", text}, {"status", {{"type", "integer"}}}, {"detail", text}, {"messages", messages_schema()}}}};
   return {{"schemas", outputs.schemas()},
           {"responses",
            {{"Answer", answer_with(any)},

@@ -1,5 +1,8 @@
 #include "http/output_description.h"
 
+#include <cctype>
+#include <set>
+
 namespace caduceus {
 namespace {
 
@@ -68,7 +71,47 @@ std::string output_typescript(const OutputType& type) {
   }
 }
 
+// Returns the type that lists, maps and optional values hold.
+const OutputType& innermost_type(const OutputType& type) {
+  return type.kind == OutputKind::object || type.parts.empty() ? type : innermost_type(*type.parts.front());
+}
+
+// Returns nothing for plain texts, numbers and flags.
+std::string output_markdown(const OutputType& type) {
+  std::string text;
+  if (type.kind == OutputKind::object) {
+    for (const char one : type.name) text += static_cast<char>(std::tolower(static_cast<unsigned char>(one)));
+    return std::string("[").append(type.name) + "](#" + text + ")";
+  }
+  for (const std::string_view one : type.choices) text += (text.empty() ? "" : " / ") + json(one).dump();
+  if (!type.parts.empty()) text = output_markdown(*type.parts.front());
+  if (type.kind == OutputKind::list || type.kind == OutputKind::map)
+    text.append(text.empty() ? "" : " ").append(type.kind == OutputKind::list ? "list" : "map");
+  return type.kind == OutputKind::time ? "time" : text;
+}
+
 }  // namespace
+
+std::string markdown_keys(const OutputType& object) {
+  std::string text;
+  for (const OutputKey& one : keys_of(object)) {
+    text.append(text.empty() ? "`" : ", `").append(one.key).append(one.is_required && one.type->kind != OutputKind::nullable ? "`" : "`?");
+    if (const std::string type = output_markdown(*one.type); !type.empty()) text.append(" (").append(type).append(")");
+  }
+  return text.empty() ? "no keys" : text;
+}
+
+std::string NamedOutputs::markdown() const {
+  std::set<std::string_view> nested;
+  for (const auto& [name, type] : by_name_) {
+    for (const OutputKey& one : keys_of(*type)) nested.insert(innermost_type(*one.type).name);
+  }
+  std::string text;
+  for (const auto& [name, type] : by_name_) {
+    if (nested.contains(name)) text += "\n### " + name + "\n\n" + markdown_keys(*type) + ".\n";
+  }
+  return text;
+}
 
 void NamedOutputs::add(const OutputType& type) {
   if (type.kind == OutputKind::object) {

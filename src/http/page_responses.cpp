@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "client/operation/message_codes.h"
 #include "client/operation/report.h"
 #include "core/base/bounded_json.h"
 #include "http/byte_range.h"
@@ -111,7 +112,7 @@ HttpResponse json_response(const nlohmann::json& body) { return HttpResponse::of
 
 HttpResponse problem(unsigned status, const std::string& detail) {
   const nlohmann::json body{{"type", "about:blank"}, {"title", reason_of(status)}, {"status", status}, {"detail", detail}};
-  return HttpResponse::of(status, "application/problem+json", json_line(body));
+  return HttpResponse::of(status, "application/problem+json", json_line(with_message_codes(body)));
 }
 
 HttpResponse asset_response(std::string_view face, const HttpRequest& request, Language language) {

@@ -4,7 +4,9 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "client/operation/message_codes.h"
 #include "client/operation/report.h"
+#include "client/words/message_trace.h"
 #include "core/base/shown_text.h"
 #include "core/base/version.h"
 #include "host/runtime/system.h"
@@ -75,7 +77,7 @@ std::string PageEvents::news() {
   return news_of(++number_);
 }
 
-std::string PageEvents::progress(const std::string& text) { return event("progress", {{"text", text}}); }
+std::string PageEvents::progress(const std::string& text) { return event("progress", progress_event(text)); }
 
 PageFiles::PageFiles(const fs::path& folder) : sent_(folder / "sent-files"), received_(folder / "received") {
   remove_old(sent_);
@@ -260,7 +262,7 @@ void PageService::send_content(const HttpRequest& request, const Answer& answer)
   auto job = [this, language, is_download, answer, what = request.path.substr(9)](const Result<void>& taken) {
     served_.session.speak(language);
     auto content = taken ? without_throwing<RecordContent>([&] { return served_.content(what); }) : tl::unexpected(taken.error());
-    answer(content ? content_response(*std::move(content), is_download) : problem(409, content.error().message));
+    answer(content ? content_response(*std::move(content), is_download) : problem(409, in_words(language, content.error())));
   };
   const auto needs = served_.is_content_here ? SessionWork::Needs::folder : SessionWork::Needs::network;
   if (!work_.add(needs, std::move(job))) answer(problem(429, say(language, Phrase::page_too_much)));
@@ -276,6 +278,7 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   const ServedOperation& operation = served_.operations[static_cast<std::size_t>(found - all.begin())];
   const Command command;
   const Run run = operation.begin(command);
+  const MessageTrace input_trace;
   const auto filled = fill_input(command, request.body, language, files_);
   wipe(request.body.data(), request.body.size());  // which may hold a PIN
   const LeastRole needed = role_needed(operation.least_role, command.description());
@@ -289,7 +292,8 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
     served_.session.speak(language);
     const Result<Report> done = taken ? without_throwing<Report>(run) : tl::unexpected(taken.error());
     remove_secret_uploads(command);
-    answer(done ? json_response(page_answer(*done)) : problem(settings_.allows(needed) ? 409 : 403, done.error().message));
+    answer(done ? json_response(with_message_codes(page_answer(*done)))
+                : problem(settings_.allows(needed) ? 409 : 403, in_words(language, done.error())));
     // What failed half way may have changed something, too.
     if (taken && is_change) server_.tell(events_.news(), channel_);
   };

@@ -1,5 +1,7 @@
 #include "http/session_work.h"
 
+#include "client/words/message_trace.h"
+
 namespace caduceus {
 namespace {
 
@@ -70,6 +72,7 @@ void SessionWork::work(Queue& queue) {
 }
 
 void SessionWork::do_one(const Job& job) {
+  const MessageTrace trace;
   Result<void> taken;
   {
     const std::scoped_lock lock(folder_use_);

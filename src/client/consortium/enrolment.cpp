@@ -1,5 +1,6 @@
 #include "client/consortium/enrolment.h"
 
+#include "core/base/half_width.h"
 #include "core/crypto/vault.h"
 #include "host/store/public_file.h"
 
@@ -91,6 +92,8 @@ std::string invitation_text(const StartInvitation& invitation) {
 }
 
 Checked<StartInvitation> read_invitation(std::string_view text) {
+  const SecretBytes plain = half_width(as_bytes(text));
+  text = as_text(plain.expose());
   const std::size_t link = text.find_last_of("#:");
   const SecretBytes bytes = from_digits(link == std::string_view::npos ? text : text.substr(link + 1));
   if (bytes.size() <= 1 + check_size) return reject(Reject::invitation_damaged);

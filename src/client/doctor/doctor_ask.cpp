@@ -67,8 +67,8 @@ struct AskInput {
             .delimiter(',')
             .excludes(one_hospital);
     std::apply([&](auto... keys) { by_topic.one_of({"summary", "all", std::string(keys)...}); }, clinical::topic_keys);
-    command.add_option("--from", from, "The period's first year, month or day: 2020-03").excludes(one_hospital);
-    command.add_option("--to", to, "The period's last year, month or day").excludes(one_hospital);
+    command.add_option("--from", from, "The period's first year, month or day: 2020-03").may_be_date().excludes(one_hospital);
+    command.add_option("--to", to, "The period's last year, month or day").may_be_date().excludes(one_hospital);
     const Option passed_on =
         command.add_option("--colleague", colleague, "Pass the request on to this doctor, who gets the answer: dr-chen.h2")
             .excludes(one_hospital);

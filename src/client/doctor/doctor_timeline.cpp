@@ -28,8 +28,9 @@ struct TimelineRecord {
   RecordStatusName status;
   std::string status_text;
   std::optional<std::string> corrected_by;  // a record of this timeline
+  Omittable<std::string> instant;  // the time behind `date`
   CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, origin, written, is_own,
-                is_delivered, verified, status, status_text, corrected_by);
+                is_delivered, verified, status, status_text, corrected_by, instant);
 };
 struct Timeline {
   std::vector<TimelineRecord> records;
@@ -44,6 +45,7 @@ struct Timeline {
 
 struct TimelineInput : ChartScopeInput {
   std::string search, hospital;
+  int utc_offset = 0;
   bool is_own = false;
   std::uint32_t most = 0;
   std::vector<std::string> also;
@@ -51,6 +53,7 @@ struct TimelineInput : ChartScopeInput {
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
     command.add_option("--search", search, "Only the records that contain all of these words");
+    command.add_option("--utc-offset", utc_offset, "For dates in --search: how many minutes your time zone is ahead of UTC");
     command.add_option("--hospital", hospital, "Only the records at this hospital");
     command.add_flag("--own", is_own, "Only the records that you wrote");
     command.add_option("--most", most, "Only the newest records, up to this number");
@@ -66,6 +69,8 @@ TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecor
   made.record = source.name;
   made.hospital = source.hospital;
   made.date = clinical::first_of({source.date, source.written == 0 ? "" : clinical::day_at(source.written)});
+  if (const std::string instant = record_instant(source.title, made.date, source.written, entries); !instant.empty())
+    made.instant.emplace(instant);
   made.title = std::move(heading.title);
   made.contents = entries.empty() ? format.clauses(source.keywords) : std::move(heading.contents);
   made.content = source.content;
@@ -142,6 +147,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   Reported<Timeline> report;
   TRY(const auto chart, input.read(session, report));
   const auto entries = entries_by_source(chart->chart);
+  const clinical::RecordSearch query(input.search, input.utc_offset);
   std::map<std::string, std::string> names;
   for (const clinical::Source& source : chart->chart.sources) names.emplace(source.id, source.name);
   for (std::size_t i = 0; i < chart->records.size(); ++i) {
@@ -155,7 +161,8 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
         is_read_here ? clinical::record_entries(chart->json_of(i), session.language(), chart->chart.now) : clinical::RecordEntries();
     TimelineRecord row = timeline_record(session, record, source, is_read_here ? ended.entries : entries[i]);
     if (record.corrected_by && names.contains(to_hex(*record.corrected_by))) row.corrected_by = names[to_hex(*record.corrected_by)];
-    if (clinical::RecordSearch search(input.search); !search.is_match()) {
+    if (clinical::RecordSearch search = query; !search.is_match()) {
+      search.add_time(row.instant.value_or(""));
       search.add_heading(clinical::joined({row.date, row.title, row.contents, source.hospital_name}, " "));
       search_contents(*chart, i, entries[i], search);
       if (!search.is_match() && search.has_skipped()) ++report.output.not_searched;

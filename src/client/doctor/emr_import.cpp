@@ -228,7 +228,7 @@ Result<void> copy_durably(const std::filesystem::path& from, const std::filesyst
 
 void EmrWords::declare(const Command& command) {
   command.add_option("--title", title, "The title of a file that is not FHIR, such as a text or an image");
-  command.add_option("--date", date, "The date to put before the title: 2023, 2023-05 or 2023-05-17");
+  command.add_option("--date", date, "The date to put before the title: 2023, 2023-05 or 2023-05-17").may_be_date();
   command.add_option("--keyword", keywords, "A keyword by which emergency doctors can find the record, such as an allergy").one_each_time();
 }
 

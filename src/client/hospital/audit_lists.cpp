@@ -35,8 +35,8 @@ Result<std::string> filtered_name(const Session& session, Role role, const std::
 }  // namespace
 
 void AuditFilterInput::declare_period(const Command& command) {
-  command.add_option("--from", from, "The first day, in local time: 2026-12-01; or milliseconds since 1970");
-  command.add_option("--to", to, "The last day, in local time; or milliseconds since 1970");
+  command.add_option("--from", from, "The first day, in local time: 2026-12-01; or milliseconds since 1970").may_be_date();
+  command.add_option("--to", to, "The last day, in local time; or milliseconds since 1970").may_be_date();
 }
 
 void AuditFilterInput::declare(const Command& command) {

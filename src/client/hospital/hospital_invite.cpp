@@ -255,7 +255,7 @@ struct NameInput {
   void declare(const Command& command) {
     command.add_option("--patient", patient, "The full patient id, as on the patient's card").required();
     command.add_option("--known-as", name.known_as.value, "The patient's name, for this hospital's staff").required();
-    command.add_option("--born", name.born.value, "The patient's date of birth: 1950-03-02");
+    command.add_option("--born", name.born.value, "The patient's date of birth: 1950-03-02").is_date();
   }
 };
 
@@ -372,6 +372,7 @@ void InviteInput::declare(const Command& command) {
       .for_operator();
   const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
   command.add_option("--born", person.born.value, "The patient's date of birth, such as 1950-03-02, which only this hospital sees")
+      .is_date()
       .needs(known_as);
   const auto registered = command
                               .add_option("--patient", patient,

@@ -68,7 +68,7 @@ struct RotateInput {
   bool cancels = false;
 
   void declare(const Command& command) {
-    const Option on = command.add_option("--on", day, "Rotate at 00:00 UTC on this date, such as 2027-01-31; by default now");
+    const Option on = command.add_option("--on", day, "Rotate at 00:00 UTC on this date, such as 2027-01-31; by default now").may_be_date();
     command.add_flag("--cancel", cancels, "Cancel a scheduled rotation").excludes(on);
   }
 };

@@ -13,7 +13,7 @@ struct NamesakesInput {
 
   void declare(const Command& command) {
     command.add_option("--known-as", name.known_as.value, "The name to look for; case, accents and word order are ignored").required();
-    command.add_option("--born", name.born.value, "The birth date to look for: 1950-03-02").required();
+    command.add_option("--born", name.born.value, "The birth date to look for: 1950-03-02").is_date().required();
   }
 };
 

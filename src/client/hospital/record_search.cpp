@@ -69,7 +69,7 @@ struct RecordsInput {
   void declare(const Command& command) {
     command.add_option("--patient", patient, "Only this patient: a patient id or its prefix");
     command.add_option("--doctor", doctor, "Only this author: an account name or its prefix");
-    command.add_option("--since", since, "Only records written on or after this date: 2026-12-01");
+    command.add_option("--since", since, "Only records written on or after this date: 2026-12-01").may_be_date();
     command.add_option("--title", title, "Only records with this word in the title");
     const Option limit = command.add_option("--newest", paging.most, "Show at most this many, newest first").positive();
     paging.declare(command, limit);

@@ -55,6 +55,7 @@ void RepresentativeInput::declare(const Command& command) {
       .one_of({"parent", "guardian", "carer", "spouse", "relative", "other"})
       .needs(named);
   command.add_option("--until", until, "The day on which the representation ends, such as 2030-01-31; for a child, majority at the latest")
+      .may_be_date()
       .needs(named);
   command.add_option("--majority", majority, "The age at which a child takes over; 18 by default").range(12, 25).needs(named);
 }

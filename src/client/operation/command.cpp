@@ -4,8 +4,11 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "client/words/refusals.h"
 #include "core/base/bounded_json.h"
 #include "core/base/secret.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/typed_date.h"
 
 namespace caduceus {
 namespace {
@@ -202,6 +205,16 @@ Option& Option::one_each_time() {
   return *this;
 }
 
+Option& Option::is_date() {
+  description_->date = OptionDescription::Date::day;
+  return *this;
+}
+
+Option& Option::may_be_date() {
+  description_->date = OptionDescription::Date::perhaps;
+  return *this;
+}
+
 Option& Option::shows_default() {
   description_->shows_default = true;
   return *this;
@@ -238,6 +251,21 @@ Option Command::add(const std::string& names, OptionDescription::Value value, co
 
 void Command::runs(std::function<Result<void>()> work) const { description_->work = std::move(work); }
 
+void Command::prints(const OutputType* output) const { description_->output = output; }
+
+Result<void> read_typed_dates(const CommandDescription& command) {
+  for (const OptionDescription& option : command.options) {
+    if (option.date == OptionDescription::Date::no) continue;
+    std::string& text = *std::get<std::string*>(option.value);
+    const bool needs_day = option.date == OptionDescription::Date::day;
+    const auto date = needs_day ? clinical::typed_day(text) : clinical::typed_date(text);
+    if (!date && needs_day && !text.empty())
+      return failure("--{0} cannot be {1}: write a date like 1950-03-02 or 2 Mar 1950", {option.key(), shown_text(text, 40)});
+    if (date) text = *date;
+  }
+  return {};
+}
+
 Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files) {
   const std::list<OptionDescription>& options = command.description().options;
   const Input input(body);
@@ -261,6 +289,7 @@ Result<void> fill_input(const Command& command, const std::string& body, Languag
       if (other->is_sent) return failure(say(language, Phrase::page_key_excludes, {option.key(), other->key()}));
     }
   }
+  if (const auto read = read_typed_dates(command.description()); !read) return failure(in_words(language, read.error()));
   return {};
 }
 

@@ -25,6 +25,7 @@ struct OptionDescription {
                              std::vector<std::uint64_t>*, int*, std::uint16_t*, std::uint32_t*, std::uint64_t*,
                              std::optional<std::uint32_t>*, std::optional<std::uint64_t>*>;
   enum class Numbers : std::uint8_t { any, positive, not_negative };
+  enum class Date : std::uint8_t { no, perhaps, day };
 
   std::string names;  // "--records"; "--question,question" may also be given without its name
   Value value;
@@ -32,6 +33,7 @@ struct OptionDescription {
   bool is_required = false;
   std::vector<const OptionDescription*> needs, excludes;
   Numbers numbers = Numbers::any;
+  Date date = Date::no;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> range;  // the least and the most
   std::vector<std::string> choices;  // empty: any
   std::optional<std::pair<int, int>> expected;  // how many values: the least and the most
@@ -65,6 +67,10 @@ class Option {
   Option& delimiter(char between);
   // Of an option that takes several values: one each time that it is given, so that a file's name can follow.
   Option& one_each_time();
+  // The text is empty, or a day as people type it (core/clinical/typed_date.h). The command gets "1941-05-14".
+  Option& is_date();
+  // The same for a day or a month; any other text reaches the command as it is.
+  Option& may_be_date();
   // The help text names the default.
   Option& shows_default();
   // The value names a file or folder that the command makes. Any other path is one that it reads.
@@ -79,6 +85,7 @@ class Option {
 };
 
 struct CommandDescription;
+struct OutputType;
 
 // A command that has options, or others under it. What the options say is in their variables when the command runs.
 // Copies are the same command.
@@ -101,6 +108,8 @@ class Command {
   }
   // What fails is said on standard error, and the status is 1.
   void runs(std::function<Result<void>()> work) const;
+  // Declares what the command prints with --json.
+  void prints(const OutputType* output) const;
 
  private:
   [[nodiscard]] Option add(const std::string& names, OptionDescription::Value value, const std::string& description) const;
@@ -115,6 +124,7 @@ struct CommandDescription {
   std::list<OptionDescription> options;
   std::vector<Command> commands;  // under it
   std::function<Result<void>()> work;  // of one that runs
+  const OutputType* output = nullptr;  // of an operation
 };
 
 // Adds a command whose options declare() themselves.
@@ -142,6 +152,9 @@ class InputFiles {
 // Fills the variables of the command's options from a JSON object, whose keys are the options' long names. Errors, in
 // this language: the body is none; a key is unknown; a value is of another type, or breaks a rule of its option.
 [[nodiscard]] Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files);
+
+// Rewrites the dates that the options were given. Errors: an option that takes a day has something else.
+[[nodiscard]] Result<void> read_typed_dates(const CommandDescription& command);
 
 // Removes the uploads that fill_input() has put into secret options.
 void remove_secret_uploads(const Command& command);

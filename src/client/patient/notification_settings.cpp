@@ -3,6 +3,7 @@
 
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "core/base/half_width.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/patient_notifications.h"
 
@@ -103,6 +104,7 @@ class HostedChannels {
   }
 
   Result<roles::ChannelList> confirm(std::string code) {
+    code = half_width_text(code);
     std::erase(code, ' ');
     const auto sent = wallet_.step().get(pat::email_codes, Byte{0});
     if (!sent || std::to_string(sent->code) != code) return wallet_.fail(Phrase::notify_wrong_code);

@@ -17,7 +17,7 @@ struct AddDocumentInput {
     command.add_option("--file,file", file, "A JPEG, PNG or PDF file of up to 25 MiB").required().is_secret();
     command.add_option("--hospital", hospital, "Which of your hospitals is to store it").required();
     command.add_option("--title", title, "What it is, in a few words").required();
-    command.add_option("--date", date, "The day that it is about, such as 2024-03-15; today by default");
+    command.add_option("--date", date, "The day that it is about, such as 2024-03-15; today by default").may_be_date();
   }
 };
 

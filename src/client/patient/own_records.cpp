@@ -33,6 +33,7 @@ struct RecordsInput : ListInput {
   bool verify = false;
   std::optional<std::uint64_t> newest;
   std::string search;
+  int utc_offset = 0;
   std::vector<std::string> only;
   bool is_new = false, describe = false;
 
@@ -41,6 +42,7 @@ struct RecordsInput : ListInput {
     command.add_flag("--verify", verify, "Fail if the records' status cannot be checked on MED").excludes(offline);
     command.add_option("--newest", newest, "Show at most this many, newest first").positive();
     command.add_option("--search", search, "Only the records that contain all of these words");
+    command.add_option("--utc-offset", utc_offset, "For dates in --search: how many minutes your time zone is ahead of UTC");
     command.add_option("--only", only, "Only these records, such as h1:1.1,h2:1.2").delimiter(',');
     command.add_flag("--new", is_new, "Only recent records that you have not marked as seen");
     command.add_flag("--describe", describe, "Also say what each record contains");
@@ -66,15 +68,17 @@ struct PatientRecordRow {
   bool is_new = false;
   std::string contents{};  // with --describe or --search
   std::vector<std::string> excerpts{};  // where the search found its words
+  Omittable<std::string> instant{};  // the time behind `date`
   CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state,
-                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts);
+                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts, instant);
 };
 
 struct PatientRecordsOutput {
   std::vector<PatientRecordRow> records;
   std::optional<Time> as_of;
   std::size_t not_searched = 0;  // records that do not match, but could not be searched whole
-  CADUCEUS_KEYS(PatientRecordsOutput, records, as_of, not_searched);
+  bool is_approximate = false;  // nothing matched, and these have a word with a similar spelling
+  CADUCEUS_KEYS(PatientRecordsOutput, records, as_of, not_searched, is_approximate);
 };
 
 // Null of what is no FHIR, or too long to lie in the wallet.
@@ -101,7 +105,10 @@ void describe_row(const Wallet& wallet, const pat::HeldRecord& record, const Lon
   clinical::RecordHeading heading = record_heading(format, source, entries);
   row.heading = std::move(heading.title);
   if (reads_all) row.contents = std::move(heading.contents);
+  const std::string instant = record_instant(row.title, row.date, seconds_at(row.written), entries);
+  if (!instant.empty()) row.instant.emplace(instant);
   if (search.is_match()) return;
+  search.add_time(instant);
   search.add_heading(clinical::joined(
       {row.date, row.title, row.heading, wallet.display_name(record.name().hospital), wallet.display_name(record.notice.terms.doctor)},
       " "));
@@ -176,7 +183,8 @@ void say_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& shown
 }
 
 PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& all, const RecordsInput& input,
-                                      const Corrections& corrections, const LongRecords& long_records) {
+                                      const Corrections& corrections, const LongRecords& long_records,
+                                      const clinical::RecordSearch& query) {
   const roles::WriteSet step = wallet.step();
   const roles::Revisions revisions = pat::revisions_of(step);
   const std::set<TransactionHash> excluded = pat::excluded_records(step);
@@ -190,7 +198,7 @@ PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pa
     if (input.is_new && !is_new) continue;
     PatientRecordRow row = record_row(step, record, corrections, state, excluded.contains(record.htxm()));
     row.is_new = is_new;
-    clinical::RecordSearch search(input.search);
+    clinical::RecordSearch search = query;
     describe_row(wallet, record, long_records, input.reads_all(), row, search);
     if (search.is_match()) {
       found.records.push_back(std::move(row));
@@ -209,7 +217,14 @@ Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInpu
   std::vector<pat::HeldRecord> all = pat::records_of(wallet.step());
   if (input.newest) put_newest_first(all);
   const Corrections corrections = corrections_of(wallet.step());
-  Reported report(matching_records(wallet, all, input, corrections, long_records));
+  clinical::RecordSearch query(input.search, input.utc_offset);
+  Reported report(matching_records(wallet, all, input, corrections, long_records, query));
+  if (report.output.records.empty() && !input.search.empty()) {
+    query.forgive_typing();
+    report.output = matching_records(wallet, all, input, corrections, long_records, query);
+    report.output.is_approximate = !report.output.records.empty();
+    if (report.output.is_approximate) report.say(wallet.say(Phrase::search_approximate));
+  }
   // People read a whole list to its end, so the newest comes last.
   if (!input.newest) {
     put_newest_first(all);

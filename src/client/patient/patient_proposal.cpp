@@ -298,6 +298,8 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
                                  content_note(language, partly_read.contains(i), one.has_text)},
                                 " ");
     if (row.proposed && !caution.empty()) row.caution = caution;
+    const std::string instant = record_instant(summary.records[i].notice.title.value, source.date, source.written, entries[i]);
+    if (!instant.empty()) row.instant.emplace(instant);
     row.topics = clinical::topic_keys_of(one.topics);
     row.problems = std::move(one.problems);
     row.dangers = std::move(one.dangers);

@@ -22,9 +22,10 @@ struct ProposedRecord {
   std::vector<std::string> problems{}, dangers{};
   std::vector<std::string> topics{};  // as in clinical::topic_keys
   Omittable<std::string> caution{};  // why a proposed record may be sensitive all the same
+  Omittable<std::string> instant{};  // the time behind `date`
   bool hidden = false;  // from doctors, by an order to erase it
   CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
-                dangers, topics, caution, hidden);
+                dangers, topics, caution, instant, hidden);
 
   // Such a record counts as withheld unless it is chosen.
   [[nodiscard]] bool is_at_stake() const { return proposed || sensitive; }

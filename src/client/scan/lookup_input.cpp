@@ -1,6 +1,7 @@
 #include "client/scan/lookup_input.h"
 
 #include "core/base/shown_text.h"
+#include "core/clinical/typed_date.h"
 
 namespace caduceus {
 
@@ -14,7 +15,7 @@ Result<LookupInput::Handles> LookupInput::read(const Session& session, const Net
   if (name.empty() != born.empty() || (name.empty() && number.empty())) return session.fail(Phrase::lookup_by_what);
   Handles handles;
   if (!name.empty()) {
-    const auto date = roles::birth_date_in(born);
+    const auto date = clinical::typed_day(born);
     if (!date) return session.fail(Phrase::bad_birth_date, {one_line(born)});
     const auto handle = roles::handle_of_name(net, name, *date);
     if (!handle) return session.fail(Phrase::bad_lookup_name);

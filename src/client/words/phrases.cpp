@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "client/words/catalogue.h"
+#include "client/words/message_trace.h"
 #include "core/base/result.h"
 
 namespace caduceus {
@@ -33,7 +34,8 @@ Language language_of(const std::string& option) {
 
 std::string say(Language language, Phrase phrase, std::initializer_list<std::string> with) {
   const PhraseText& wording = wordings.at(static_cast<std::size_t>(phrase));
-  return fill_places(translated(language, wording.context, wording.english), with);
+  const std::string_view pattern = translated(language, wording.context, wording.english);
+  return MessageTrace::record(fill_places(pattern, with), "phrase", wording.context.substr(wording.context.find(' ') + 1), pattern, with);
 }
 
 }  // namespace caduceus

@@ -1,7 +1,7 @@
 # test/secrets links its own declassify() in place of this one, which therefore is an object by itself. So is rng.cpp,
 # whose seeded generator must not be linked into the product.
 caduceus_library(base
-  HEADERS bytes.h check.h codec.h identity.h language.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h signed_part.h
+  HEADERS bytes.h check.h codec.h half_width.h identity.h language.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h signed_part.h
           sort_by.h bounded_json.h json_limits.h large_variant.h wording.h zip_writer.h
   SOURCES bounded_json.cpp bytes.cpp check.cpp codec.cpp identity.cpp json_limits.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
           zip_writer.cpp

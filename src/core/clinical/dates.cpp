@@ -40,6 +40,8 @@ std::optional<Seconds> seconds_of(std::string_view date) {
   return Seconds{sys_days(when).time_since_epoch().count()} * one_day + hour * 3600 + minute * 60 + second - zone;
 }
 
+bool is_instant(std::string_view date) { return date.find_first_of("Z+-", 16) != std::string_view::npos && seconds_of(date).has_value(); }
+
 std::optional<Seconds> end_of(std::string_view date) {
   const auto start = seconds_of(date);
   if (!start || date.size() > 10) return start;

@@ -13,6 +13,8 @@ inline constexpr Seconds one_day = 86'400;
 
 // Returns the moment at which a date, dateTime or instant begins; a missing zone is UTC. Any other text gives nothing.
 [[nodiscard]] std::optional<Seconds> seconds_of(std::string_view date);
+// Says whether a date has a time of day and a zone, so that it can be shown in another zone.
+[[nodiscard]] bool is_instant(std::string_view date);
 // Returns the moment by which it is over in every time zone: a course that ends on a day includes that day.
 [[nodiscard]] std::optional<Seconds> end_of(std::string_view date);
 

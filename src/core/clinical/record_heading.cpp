@@ -64,6 +64,19 @@ RecordHeading record_heading(const Formatter& format, const Source& source, std:
   return {format.labelled(stored, topics.front()), format.clauses({topics.begin() + 1, topics.end()})};
 }
 
+std::string record_instant(std::string_view title, std::string_view day, Seconds written, std::span<const Entry> entries) {
+  if (day.size() < std::string_view("2026-12-15").size()) return {};
+  const Entry* dating = nullptr;
+  for (const Entry& entry : entries) {
+    if (entry.time.starts_with(day) && (dating == nullptr || entry.kind == Kind::encounter)) dating = &entry;
+  }
+  if (dating != nullptr) return is_instant(dating->time) ? dating->time : std::string();
+  if (title.starts_with(day) || day_at(written) != day) return {};
+  const auto two_digits = [](Seconds number) { return std::to_string(100 + number).substr(1); };
+  return std::string(day) + "T" + two_digits(written / 3600 % 24) + ":" + two_digits(written / 60 % 60) + ":" + two_digits(written % 60) +
+         "Z";
+}
+
 std::vector<std::span<const Entry>> entries_by_source(const Chart& chart) {
   std::vector<std::span<const Entry>> all(chart.sources.size());
   for (auto first = chart.entries.begin(); first != chart.entries.end();) {

@@ -28,12 +28,14 @@ std::string everyday_words(const Entry& entry) {
 
 }  // namespace
 
-RecordSearch::RecordSearch(std::string_view query) : words_(1) {
-  for (const char32_t c : folded_text(query)) {
-    if (c == U' ') words_.emplace_back();
-    if (c != U' ') words_.back().first += c;
-  }
-  std::erase_if(words_, [](const auto& word) { return word.first.empty(); });
+RecordSearch::RecordSearch(std::string_view query, int utc_offset) : utc_offset_(utc_offset) {
+  if (query.empty()) return;  // The browser loads search_terms() only when it is called.
+  for (SearchTerm& term : search_terms(query)) words_.emplace_back(std::move(term), false);
+}
+
+void RecordSearch::add_time(std::string_view time) {
+  const auto moment = is_instant(time) ? seconds_of(time) : std::nullopt;
+  if (moment) add_heading(day_at(*moment + Seconds{60} * utc_offset_));
 }
 
 bool RecordSearch::is_match() const {
@@ -44,7 +46,7 @@ bool RecordSearch::take(std::string_view text) {
   const std::u32string folded = folded_text(text);
   bool has_any = false;
   for (auto& [word, is_found] : words_) {
-    if (folded.find(word) != std::u32string::npos) has_any = is_found = true;
+    if (word.is_in(folded) || (is_forgiving_ && word.is_close_to_word_in(folded))) has_any = is_found = true;
   }
   return has_any;
 }

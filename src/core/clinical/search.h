@@ -1,13 +1,19 @@
-// Searches the contents of one record. It matches if it has every word of the query, in any case and with any accents.
+// Searches the contents of one record. It matches if it has every term of the query, in any case and with any accents.
 #pragma once
 
 #include "core/clinical/entry.h"
+#include "core/clinical/search_terms.h"
 
 namespace caduceus::clinical {
 
 class RecordSearch {
  public:
-  explicit RecordSearch(std::string_view query);
+  explicit RecordSearch(std::string_view query, int utc_offset = 0);
+
+  // Also takes words that are one typing error away.
+  void forgive_typing() { is_forgiving_ = true; }
+  // Searches the day on which a time falls for a reader who is `utc_offset` minutes ahead of UTC.
+  void add_time(std::string_view time);
 
   // Searches what the reader sees anyway, such as a title. It gives no excerpt.
   void add_heading(std::string_view text) { static_cast<void>(take(text)); }
@@ -29,9 +35,10 @@ class RecordSearch {
   void add_sentences(std::string_view text);
   void add_excerpt(std::string_view text);
 
-  std::vector<std::pair<std::u32string, bool>> words_;  // each with whether it was found
+  std::vector<std::pair<SearchTerm, bool>> words_;  // each with whether it was found
   Texts excerpts_;
-  bool has_skipped_ = false;
+  int utc_offset_;
+  bool has_skipped_ = false, is_forgiving_ = false;
 };
 
 }  // namespace caduceus::clinical

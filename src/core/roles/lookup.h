@@ -12,9 +12,7 @@ using Handle = Bytes32;
 
 // Only digits and letters count, in either case and width. Errors: Reject::too_short for fewer than five of them.
 [[nodiscard]] Checked<Handle> handle_of_number(const NetworkId& net, std::string_view number);
-// Returns "1948-01-31" for a date whose year comes first: "1948/1/31", "19480131", "1948年1月31日". Other orders are ambiguous.
-[[nodiscard]] std::optional<std::string> birth_date_in(std::string_view text);
-// REQUIRES: the date is one of birth_date_in(). Errors: Reject::too_short for a name without a letter.
+// REQUIRES: the date is one of clinical::typed_day(). Errors: Reject::too_short for a name without a letter.
 [[nodiscard]] Checked<Handle> handle_of_name(const NetworkId& net, std::string_view name, const std::string& born);
 
 // A lookup is an opening whose scope has this identity in the patient's place. No patient has its role.

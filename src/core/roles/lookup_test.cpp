@@ -22,12 +22,5 @@ TEST(lookup, a_name_has_one_handle_however_it_is_typed) {
   EXPECT_EQ(handle_of_name({}, "123 -", "1948-01-31").error(), Reject::too_short);
 }
 
-TEST(lookup, a_birth_date_is_never_guessed) {
-  for (const char* const text : {"1948-01-02", "1948/1/2", "19480102", "1948年1月2日", "１９４８．０１．０２"})
-    EXPECT_EQ(birth_date_in(text), "1948-01-02") << text;
-  for (const char* const text : {"", "01/02/1948", "02011948", "1948", "1948-02-30", "1948-13-01", "48-01-02", "1948-001-2"})
-    EXPECT_EQ(birth_date_in(text), std::nullopt) << text;
-}
-
 }  // namespace
 }  // namespace caduceus::roles

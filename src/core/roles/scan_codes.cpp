@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "core/base/half_width.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus::roles {
@@ -42,7 +43,7 @@ SecretBytes visible_part(ByteView text) {
 // Returns the head, which ends with the last colon, and what the digits after it encode.
 template <class Digits>
 Checked<std::pair<std::string, Digits>> read_code(ByteView typed, std::string_view prefix) {
-  const SecretBytes plain = visible_part(typed);
+  const SecretBytes plain = visible_part(half_width(typed).expose());
   const std::string_view text = as_text(plain.expose());
   if (!text.starts_with(prefix)) return reject(Reject::scan_kind);
   const std::string_view head = text.substr(0, text.rfind(':') + 1);

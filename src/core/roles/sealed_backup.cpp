@@ -4,6 +4,7 @@
 #include <array>
 #include <bit>
 
+#include "core/base/half_width.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
 
@@ -98,7 +99,8 @@ SecretBytes text_of(const RecoveryCode& code) {
 tl::expected<RecoveryCode, Mistyped> read_code(ByteView text) {
   Word word{};
   Mistyped wrong;
-  for (const Byte character : text) {
+  const SecretBytes plain = half_width(text);
+  for (const Byte character : plain.expose()) {
     if (separates(character)) continue;
     const std::size_t place = wrong.characters++;
     if (place >= word.size()) continue;
@@ -132,6 +134,8 @@ SecretBytes text_of(const RecoveryCode& code, const std::vector<std::string>& ad
 
 RecoveryText read_recovery_text(ByteView text) {
   RecoveryText read;
+  const SecretBytes plain = half_width(text);
+  text = plain.expose();
   const auto is_blank = [](Byte character) { return character <= ' ' || character == ',' || character == ';'; };
   while (!text.empty()) {
     const auto end = static_cast<std::size_t>(std::ranges::find_if(text, is_blank) - text.begin());

@@ -48,6 +48,13 @@ TEST(recovery_code, is_read_however_people_write_it) {
   }
 }
 
+TEST(recovery_code, is_read_in_full_width) {
+  const RecoveryText typed =
+      read_recovery_text(as_bytes("０００Ｇ－４０ｒ４　０Ｍ３０－Ｅ２０９－１８５Ｇ－Ｒ３８Ｅ－１ＷＨＱ，ｈ１：７０１３"));
+  EXPECT_EQ(written(read_code(typed.code.expose()).value()), "000G-40R4-0M30-E209-185G-R38E-1WHQ");
+  EXPECT_EQ(typed.addresses, std::vector<std::string>{"h1:7013"});
+}
+
 TEST(recovery_code, one_wrong_character_is_found) {
   SeededRng rng(2);
   const std::string right = written(RecoveryCode(rng.bytes<16>()));
