@@ -101,7 +101,7 @@ wallet_unit(linked client
     error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder gateways med_batches module shut_out system unicode words
+  browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
   browser/ current_reading fhir_definitions)

@@ -2,9 +2,11 @@
 // `caduceus patient serve` have, and the ways into a wallet.
 #include <nlohmann/json.hpp>
 
+#include "browser/family.h"
 #include "browser/fhir_definitions.h"
 #include "browser/folder.h"
 #include "browser/gateways.h"
+#include "browser/password_change.h"
 #include "browser/shut_out.h"
 #include "browser/words.h"
 #include "browser/worker.h"
@@ -55,6 +57,7 @@ bool has_keys() { return exists(MemberFolder(folder).keystore()); }
 Report standing() {
   Report report{
       {"invitation", "", begun_invitation()}, {"has_keys", "", has_keys()}, {"is_code_due", "", std::filesystem::exists(code_due_file)}};
+  report.add({"staged_password", "", staged_password()});
   if (wallet) add_shut_out_standing(*wallet, report);
   return report;
 }
@@ -168,9 +171,13 @@ Result<Report> call(std::string_view name, ByteView input, SecretBytes passphras
   if (name == "recover") return recover(input, std::move(passphrase), language);
   if (name == "restore") return restore_from_file(input, std::move(passphrase), language);
   if (name == "open") return open(std::move(passphrase), language);
+  if (name == "password-commit" || name == "password-drop") return settle_password(name == "password-commit").map(standing);
   CHECK(wallet);
   wallet->speak(language);
   if (name == "code-written") return erase(code_due_file), standing();
+  if (name == "password-stage") return stage_password(input, wallet->passphrase(), passphrase).map(standing);
+  if (name == "family") return list_family(*wallet, !input.empty());
+  if (name == "family-note") return note_family_member(*wallet, input).map(standing);
   if (name == "what-ends") return what_ends(*wallet);
   if (name == "shut-out") return begin_shut_out(), standing();
   if (name == "shut-out-step") return shut_out_step();

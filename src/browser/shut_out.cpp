@@ -1,7 +1,9 @@
 #include "browser/shut_out.h"
 
 #include "browser/folder.h"
+#include "browser/password_change.h"
 #include "client/patient/replaced_keys.h"
+#include "core/roles/patient/family_members.h"
 #include "core/roles/patient/patient_succession.h"
 #include "host/store/durable_file.h"
 #include "host/store/public_file.h"
@@ -65,11 +67,23 @@ Result<void> enrol_and_switch(std::unique_ptr<Wallet>& wallet) {
   return {};
 }
 
+// The list names whoever is still exposed, and has the code for another attempt.
+Result<void> carry_family(const Wallet& old, Wallet& wallet) {
+  using roles::patient::family_members;
+  roles::WriteSet step = wallet.step();
+  old.step().for_each_under(family_members, {}, [&](const auto& id, const auto& member) {
+    step.put(family_members, id, member);
+    return true;
+  });
+  return wallet.commit(step);
+}
+
 Result<std::vector<std::string>> move_records(Wallet& wallet) {
   if (!old_wallet) {
     TRY(old_wallet, Wallet::open(old_folder, SecretBytes(wallet.passphrase().expose()), wallet.language()));
   }
   old_wallet->speak(wallet.language());
+  if (!stored_replacement(wallet)) TRY_VOID(carry_family(*old_wallet, wallet));
   TRY(Report report, replace_keys(*old_wallet, wallet));
   if (!report.missing.empty()) return std::move(report.troubles);
   old_wallet.reset();
@@ -90,6 +104,7 @@ void begin_shut_out() {
 std::vector<std::string> resume_shut_out(std::unique_ptr<Wallet>& wallet) {
   using Troubles = std::vector<std::string>;
   if (!is_moving() && !std::filesystem::exists(enrolling_file)) return {};
+  if (!staged_password().empty()) return {};
   const auto done = is_moving() ? move_records(*wallet) : enrol_and_switch(wallet).map([] { return Troubles(); });
   return done ? *done : Troubles{wallet->say(done.error())};
 }

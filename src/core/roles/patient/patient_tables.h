@@ -31,6 +31,7 @@
   X(153, devices, local, shared)                                                              \
   X(251, catalogue_devices, local, shared)                                                    \
   X(157, newest_code, local, shared)                                                          \
+  X(158, family_members, local, shared)                                                       \
   X(194, email_choices, local, shared)                                                        \
   /* Accesses and consents under earlier keys, and error reports. */                          \
   X(160, earlier_accesses, backed_up, shared)                                                 \

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/patient/consents.h"
+#include "core/roles/patient/family_members.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_grants.h"
