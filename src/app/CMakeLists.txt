@@ -1,9 +1,9 @@
 # The command line: options in, text or one JSON object out. A folder a party; the binary is these and a main.
 
 caduceus_library(app
-  HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
+  HEADERS command_help.h command_line.h command_names.h command_reference.h paper_enrolment.h commands.h party_commands.h serve_pages.h terminal.h
           config_file.h installed_hospital.h fhir_options.h start_page.h
-  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp fhir_options.cpp serve_pages.cpp terminal.cpp
+  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp paper_enrolment.cpp fhir_options.cpp serve_pages.cpp terminal.cpp
           config_file.cpp installed_hospital.cpp start_page.cpp
   USES formats store operation patient_client http mllp CLI11::CLI11 nlohmann_json::nlohmann_json)
 

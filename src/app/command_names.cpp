@@ -37,6 +37,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Running the node", "found init serve status profile privacy-notice publish-privacy-notice identifiers accept-clock"},
     {"hospital", "Front desk", "invite invitations cancel-invitation patients namesakes name-patient represent finger readmit directory"},
     {"hospital", "Approvals", "orders approve cancel-order"},
+    {"hospital", "Patients without a smartphone", "enrol-on-paper paper-card paper-done paper-patients"},
     {"hospital", "Medical record numbers", "numbers bind-number unbind-number refused-merges dismiss-merge"},
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and error reports", "records import erase error-reports answer-report"},

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "app/command_help.h"
+#include "app/paper_enrolment.h"
 #include "app/serve_pages.h"
 #include "app/start_page.h"
 #include "client/doctor/doctor_operations.h"
@@ -267,7 +268,7 @@ struct CompletionOptions {
 
 Result<void> print_types(const NoInput& /*input*/) {
   std::cout << typescript({described("patient", patient_operations()), described("doctor", doctor_operations()),
-                           described("hospital", desk_operations()), described("demo", start_page_operations()),
+                           described("hospital", desk_and_paper_operations()), described("demo", start_page_operations()),
                            described("welcome", welcome_operations({Role::patient, {}, {}}, {}, {}))})
             << std::flush;
   return {};

@@ -6,6 +6,7 @@
 #include "app/commands.h"
 #include "app/hospital/command_logging.h"
 #include "app/node/member_options.h"
+#include "app/paper_enrolment.h"
 #include "app/party_commands.h"
 #include "app/terminal.h"
 #include "client/hospital/desk.h"
@@ -115,7 +116,7 @@ void add_hospital(const Command& app) {
   log_commands_of(hospital);  // those below log themselves
   add_hospital_follow(hospital);
   static_cast<void>(hospital.add_group("finger", "Take a patient's fingerprint"));
-  add_operations(hospital, desk_operations());
+  add_operations(hospital, desk_and_paper_operations());
   static_cast<void>(hospital.add_group("token", "Manage FHIR API tokens for other programs, such as an EHR"));
   add_operations(hospital, dispatched(system_token_operations()));
 }

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "app/doctor/doctor_commands.h"
+#include "app/paper_enrolment.h"
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
 #include "client/hospital/console_client.h"
@@ -40,7 +41,7 @@ Result<Report> look_around(Desk& desk) {
 // What a clerk sees in a browser. It asks the node by the records port, as the desk's commands do.
 Pages<Desk> desk_pages() {
   Pages<Desk> pages;
-  pages.operations = desk_operations();
+  pages.operations = desk_and_paper_operations();
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.least_role == LeastRole::command_line; });
   pages.round = look_around;
   return pages;

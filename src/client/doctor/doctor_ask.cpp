@@ -144,11 +144,11 @@ Result<void> post_request(DoctorSession& session, const Identity& patient, const
   DoctorSession::Posted posted;
   if (const auto sent = session.post(&posted); !sent) report.troubles.push_back(session.say(sent.error()));
   std::ranges::move(posted.troubles, std::back_inserter(report.troubles));
-  if (!posted.moved.contains(patient)) return {};
+  if (!posted.unreachable.contains(patient)) return {};
   roles::WriteSet change = session.step();
   change.erase(roles::doctor_questions, id);
   TRY_VOID(session.write(change));
-  return session.refused(Phrase::the_request, Reject::patient_moved);
+  return session.refused(Phrase::the_request, posted.unreachable.at(patient));
 }
 
 Result<Reported<SentRequest>> ask_by_card(DoctorSession& session, const AskInput& input, const roles::Card& card) {

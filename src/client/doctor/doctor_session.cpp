@@ -111,7 +111,7 @@ Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
 Result<void> DoctorSession::post(Posted* outcome, const Identity* only) {
   TRY(PostedMail posted, post_.send(only));
   if (outcome != nullptr) {
-    outcome->moved = std::move(posted.moved);
+    outcome->unreachable = std::move(posted.unreachable);
     std::set<Identity> hosts;
     for (const auto& [recipient, host] : posted.diverted) {
       if (hosts.insert(host).second) outcome->troubles.push_back(say(Phrase::mail_diverted, {display_name(host)}));

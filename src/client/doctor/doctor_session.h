@@ -71,7 +71,7 @@ class DoctorSession final : public Session {
   [[nodiscard]] Result<MemberAccount> account_of(const Identity& identity);
 
   struct Posted {
-    std::set<Identity> moved;  // see PostedMail
+    std::map<Identity, Reject> unreachable;  // see PostedMail
     std::vector<std::string> troubles;  // about messages that only a fallback has
   };
   // Does Post::send(). Failure: nobody has taken some message; the others are sent.

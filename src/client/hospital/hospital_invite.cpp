@@ -492,6 +492,16 @@ Result<Reported<MadeInvitation>> invite_approved_doctor(const Desk& desk, const 
   return invite(desk.folder(), desk.member(), input, Speaker(desk.language()));
 }
 
+Result<std::pair<StartInvitation, Time>> new_patient_token(const Desk& desk) {
+  TRY(const auto known, find_network(desk.folder(), desk.self()));
+  TRY(GivenToken found, get_token(known, desk.member(), InviteInput(), Speaker(desk.language())));
+  Invitation& given = found.token;
+  StartInvitation made{
+      given.identity,           desk.self(), {found.address}, given.server, std::move(given.secret), {known.value().records},
+      desk.genesis().network(), {}};
+  return std::pair(std::move(made), given.expires);
+}
+
 Operation<Desk> invite_operation() {
   return operation(Effect::writes, "invite", "Create an invitation for a patient or a doctor",
                    "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk)

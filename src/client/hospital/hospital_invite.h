@@ -49,6 +49,9 @@ struct MadeInvitation {
                                                       const Speaker& speaker, Desk* account = nullptr);
 [[nodiscard]] Result<Reported<MadeInvitation>> invite_approved_doctor(const Desk& desk, const roles::InviteDoctor& order);
 
+// Returns a new patient's token and its expiry. The node has no code for it yet. REQUIRES: the desk has a node.
+[[nodiscard]] Result<std::pair<StartInvitation, Time>> new_patient_token(const Desk& desk);
+
 // The same as an operation.
 [[nodiscard]] Operation<Desk> invite_operation();
 

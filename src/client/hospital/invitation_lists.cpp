@@ -52,7 +52,7 @@ Result<std::map<Identity, roles::Order>> orders_by_newcomer(Desk& desk) {
     for (const auto& [order, title] : orders) {
       if (const auto* const invitation = std::get_if<roles::InvitePatient>(&order.change)) {
         found.insert_or_assign(invitation->newcomer, order);
-      } else if (list == roles::OrderList::codes) {
+      } else if (list == roles::OrderList::codes && order.subject.role == Role::doctor) {
         found.insert_or_assign(order.subject, order);
       }
     }

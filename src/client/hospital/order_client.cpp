@@ -14,6 +14,12 @@ std::string actor_in_words(const Desk& desk, const roles::StaffActor& actor) {
 
 }  // namespace
 
+Result<roles::OrderId> order_id_in(const std::string& text) {
+  const auto id = decode<roles::OrderId>(from_hex(trimmed_id(text)).value_or(Bytes()));
+  if (!id) return tl::unexpected(Failure::of(Reject::order_unknown));
+  return *id;
+}
+
 OrderRow order_row(const Desk& desk, const roles::Order& order) {
   OrderRow row;
   row.order = to_hex(encode(order.id));
@@ -25,6 +31,8 @@ OrderRow order_row(const Desk& desk, const roles::Order& order) {
     row.sentence = fill_places(warning.in(desk.language()), std::array{plain_name(*order.namesake), row.sentence});
   }
   (order.subject.role == Role::patient ? row.patient : row.doctor) = to_string(order.subject);
+  if (const auto* const paper = std::get_if<roles::EnrolOnPaper>(&order.change); paper != nullptr && paper->name && !paper->keys)
+    row.patient.clear();
   if (order.known_as) {
     row.known_as = order.known_as->known_as.value;
     row.born = order.known_as->born.value;

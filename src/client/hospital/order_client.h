@@ -9,7 +9,8 @@ namespace caduceus {
 
 struct OrderRow {
   std::string order;
-  OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure"> kind;
+  OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper">
+      kind;
   OneOf<"pending", "approved", "done", "cancelled", "expired", "outdated"> state;
   std::string sentence;
   std::string patient, known_as, born, doctor;
@@ -22,6 +23,7 @@ struct OrderRow {
   CADUCEUS_KEYS(OrderRow, order, kind, state, sentence, patient, known_as, born, doctor, record, title, by, account, made, expires, due,
                 objected, decided_by, may_approve);
 };
+[[nodiscard]] Result<roles::OrderId> order_id_in(const std::string& text);
 [[nodiscard]] OrderRow order_row(const Desk& desk, const roles::Order& order);
 void say_order(const Desk& desk, const OrderRow& row, Report& report);
 

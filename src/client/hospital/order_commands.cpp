@@ -7,12 +7,6 @@
 namespace caduceus {
 namespace {
 
-Result<roles::OrderId> order_id_in(const std::string& text) {
-  const auto id = decode<roles::OrderId>(from_hex(trimmed_id(text)).value_or(Bytes()));
-  if (!id) return tl::unexpected(Failure::of(Reject::order_unknown));
-  return *id;
-}
-
 struct ListOrdersInput {
   std::string order;
   bool is_all = false;
@@ -39,7 +33,8 @@ Result<Reported<HospitalOrders>> show_orders(Desk& desk, const ListOrdersInput& 
   for (const roles::ListOrders& question : questions) {
     TRY(const auto found, all_orders(desk, question));
     for (const auto& [order, title] : found) {
-      if (!order.needs_approval || (question.list == roles::OrderList::codes && !input.is_all && !order.objected)) continue;
+      const bool needs_work = order.objected || std::holds_alternative<roles::EnrolOnPaper>(order.change);
+      if (!order.needs_approval || (question.list == roles::OrderList::codes && !input.is_all && !needs_work)) continue;
       OrderRow& row = report.output.orders.emplace_back(order_row(desk, order));
       row.title = title.value;
       say_order(desk, row, report);

@@ -89,9 +89,10 @@ Result<PostedMail> Post::send(const Identity* only) {
     roles::WriteSet step = owner_.step();
     if (is_mail_taken(response)) {
       owner_.outbox.note_delivered(step, number, wall_clock());
-    } else if (is_mail_refused_as(response, Reject::patient_moved)) {
+    } else if (const bool has_moved = is_mail_refused_as(response, Reject::patient_moved);
+               has_moved || is_mail_refused_as(response, Reject::patient_on_paper)) {
       if (!owner_.outbox.posting(step, number).delivered) posted.failures.emplace(host, mail_failure(host, response));
-      posted.moved.insert(recipient);
+      posted.unreachable.emplace(recipient, has_moved ? Reject::patient_moved : Reject::patient_on_paper);
       owner_.outbox.drop(step, number);
     } else {
       posted.failures.emplace(host, mail_failure(host, response));

@@ -11,7 +11,7 @@ namespace caduceus {
 struct PostedMail {
   std::map<Identity, Failure> failures{};   // by host, for messages that nobody has taken
   std::map<Identity, Identity> diverted{};  // recipients whose messages only a fallback has, with their own hosts
-  std::set<Identity> moved{};               // patients who have replaced their keys; messages to them are dropped
+  std::map<Identity, Reject> unreachable{};  // patients who have replaced their keys, or have none; messages to them are dropped
 };
 
 struct CollectedMail {

@@ -205,6 +205,12 @@ Result<void> add_lock(Wallet& wallet, const threshold::Scan& scan, ReplaceOption
   return change.finish(std::move(first));
 }
 
+Result<void> add_card_lock(Wallet& wallet) {
+  TRY(LockChange change, LockChange::begin(wallet, {}));
+  pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
+  return change.finish();
+}
+
 Result<void> follow_other_devices(Wallet& wallet) {
   constexpr std::uint64_t pause = 30'000;  // ms
   const auto vault = pat::vault_of(wallet.step());

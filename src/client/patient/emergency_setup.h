@@ -24,6 +24,9 @@ struct ReplaceOption {
 // Stores a new keyslot with a lock for this scan. `first` are hospitals that get it before the others, if any.
 [[nodiscard]] Result<void> add_lock(Wallet& wallet, const threshold::Scan& scan, ReplaceOption replace, std::vector<Identity> first);
 
+// Stores a new keyslot with a new card, for publish_slot().
+[[nodiscard]] Result<void> add_card_lock(Wallet& wallet);
+
 // Takes over a keyslot that another device has made, so that this one neither shows a cancelled card nor publishes an older
 // slot. It looks at most every half minute. Failure: as check_slot().
 [[nodiscard]] Result<void> follow_other_devices(Wallet& wallet);

@@ -46,6 +46,8 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"keystore_passphrase", "wrong passphrase, or the file was changed: type it again, or use your backup"},
     {"wallet_backup", "this is not a backup of this wallet, or it is incomplete: choose another file"},
     {"backup_older", "the hospital has a newer backup of your wallet, from another phone or computer: try again to merge the two"},
+    {"patient_on_paper",
+     "this patient has no app, and cannot answer requests: ask their hospital for the records, or use their card in an emergency"},
     {"patient_moved", "this patient has a new card, for example after losing a phone: scan the new code in their app, and send this again"},
     {"successor_limit", "too many new keys were requested today: try again tomorrow, or go to the hospital's front desk"},
     {"name_replaced", "these keys were replaced: use your new wallet. If you did not replace them, go to the hospital's front desk"},

@@ -17,7 +17,7 @@ caduceus_library(roles
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/kept_calls.h hospital/hospital_enrolment.h
           hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
-          hospital/invitations.h hospital/order_texts.h hospital/ordered_changes.h hospital/orders.h
+          hospital/invitations.h hospital/paper_entries.h hospital/order_texts.h hospital/ordered_changes.h hospital/orders.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/record_mail.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
@@ -35,7 +35,7 @@ caduceus_library(hospital_roles
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
-          hospital/invitations.cpp hospital/order_texts.cpp hospital/ordered_changes.cpp hospital/orders.cpp
+          hospital/invitations.cpp hospital/paper_entries.cpp hospital/order_texts.cpp hospital/ordered_changes.cpp hospital/orders.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/record_mail.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
@@ -71,7 +71,7 @@ caduceus_library(patient_roles
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/author_reads.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
           patient/patient_error_reports.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
-          patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
+          patient/patient_letters.h patient/family_members.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/earlier_logs.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp

@@ -34,8 +34,19 @@ struct InviteDoctor {
   static auto fields(auto& self, auto visit) { return visit(self.doctor, self.days, self.profile, self.profession); }
 };
 
-using OrderedChange =
-    std::variant<InvitePatient, NamePatient, BindNumber, UnbindNumber, SetRepresentative, InviteDoctor, ResetPinKey, EraseRecord>;
+// Gives a person's entry and records to keys that the desk makes and destroys. The node updates both identities at each attempt.
+struct EnrolOnPaper {
+  Identity patient;  // for a new person, a random one that is never registered
+  Text<1, 256> reason{};
+  std::optional<PatientName> name{};  // of a new person
+  MedicalRecordNumbers numbers{};
+  std::optional<Identity> keys{};  // of the last attempt
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.reason, self.name, self.numbers, self.keys); }
+};
+
+using OrderedChange = std::variant<InvitePatient, NamePatient, BindNumber, UnbindNumber, SetRepresentative, InviteDoctor, ResetPinKey,
+                                   EraseRecord, EnrolOnPaper>;
 
 // Rises with the time at which the order was made, so a restored node gives none out twice.
 using OrderId = std::uint64_t;
@@ -145,6 +156,61 @@ struct ListOrders {
   static auto fields(auto& self, auto visit) { return visit(self.list, self.first); }
 };
 
-using OrderRequest = std::variant<PlaceOrder, ApproveOrder, CancelOrder, CancelInvitation, ListOrders>;
+// From the maker or the approver of an approved EnrolOnPaper.
+struct BeginPaperAttempt {
+  using Answer = OrderOutcome;
+
+  StaffActor by;
+  OrderId id = 0;
+  Identity keys{};
+  SecretKey code{};  // desk_code_key() of their token
+  Time expires{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.by, self.id, self.keys, self.code, self.expires); }
+};
+
+enum class PaperState : Byte { needs_card, has_card };
+constexpr bool is_known(PaperState state) { return state <= PaperState::has_card; }
+
+struct FinishPaperOrder {
+  using Answer = OrderOutcome;
+
+  StaffActor by;
+  OrderId id = 0;
+  Identity keys{};
+  PaperState state = PaperState::has_card;
+
+  static auto fields(auto& self, auto visit) { return visit(self.by, self.id, self.keys, self.state); }
+};
+
+struct PaperPatient {
+  Identity patient;
+  PatientName name{};
+  PaperState state = PaperState::needs_card;
+  bool has_exclusions = false;  // from the time with an app
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.name, self.state, self.has_exclusions); }
+};
+
+struct PaperPage {
+  static constexpr std::size_t most = 64;
+
+  List<PaperPatient, most> patients{};
+  std::optional<Identity> next{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patients, self.next); }
+};
+
+struct ListPaperPatients {
+  using Answer = PaperPage;
+
+  std::optional<PaperState> state{};  // none: only the patient `first`
+  std::optional<Identity> first{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.state, self.first); }
+};
+
+using OrderRequest = std::variant<PlaceOrder, ApproveOrder, CancelOrder, CancelInvitation, ListOrders, BeginPaperAttempt, FinishPaperOrder,
+                                  ListPaperPatients>;
 
 }  // namespace caduceus::roles

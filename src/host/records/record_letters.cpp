@@ -11,6 +11,7 @@
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/retired_names.h"
@@ -328,7 +329,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   CHECK(to.has_value());  // Only doctors with an account, and patients who were here or left a keyslot, have notices.
   // The mailbox host may not know of the retirement. An access still goes there, since it notifies the successor.
   const bool is_retired = roles::retirement_of(step, notice.patient) && !std::holds_alternative<roles::NewAccess>(notice.what);
-  if (is_retired || step.get(roles::ended_agreements, notice.patient) ||
+  if (is_retired || roles::paper_state_of(step, notice.patient) || step.get(roles::ended_agreements, notice.patient) ||
       roles::has_representation_ended(step, notice.patient, context_.now()))
     return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {

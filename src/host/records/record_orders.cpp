@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/order_texts.h"
+#include "core/roles/hospital/paper_entries.h"
 
 namespace caduceus {
 
@@ -67,6 +68,12 @@ void RecordOrders::on(const RecordCall& call, roles::AskOrders ask) {
   if (const auto* const one = std::get_if<roles::CancelOrder>(&*request)) return finish(call, step, cancel_order(step, orders, *one));
   if (const auto* const one = std::get_if<roles::CancelInvitation>(&*request))
     return finish(call, step, cancel_invitation(step, orders, *one));
+  if (const auto* const one = std::get_if<roles::BeginPaperAttempt>(&*request))
+    return finish(call, step, attempt_paper_order(step, orders, *one));
+  if (const auto* const one = std::get_if<roles::FinishPaperOrder>(&*request))
+    return finish(call, step, finish_paper_order(step, orders, *one));
+  if (const auto* const one = std::get_if<roles::ListPaperPatients>(&*request))
+    return finish<roles::PaperPage>(call, step, list_paper_patients(step, *one));
   finish<roles::OrderPage>(call, step, list_orders(step, orders, std::get<roles::ListOrders>(*request)));
 }
 

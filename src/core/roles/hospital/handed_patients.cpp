@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -43,6 +44,7 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
       if (handed.exclusions.items.size() < Exclusion::most) handed.exclusions.items.push_back(one);
     }
   }
+  handed.is_on_paper = paper_state_of(step, holder).has_value();
   if (with_numbers) {
     HeldNumbers held = NumberTable(step).held_by(holder);
     handed.numbers = std::move(held.numbers);
@@ -100,6 +102,8 @@ std::vector<HeldRecord> records_to_transfer(const WriteSet& step, const Identity
 
 Checked<bool> take_handed_patient(WriteSet& step, const Identity& self, const HandedPatient& handed, Time now, Rng& rng) {
   if (handed.patient.role != Role::patient) return reject(Reject::delivery_records);
+  if (handed.is_on_paper && !active_visit_of(step, handed.patient) && !step.get(replaced_patients, handed.patient))
+    set_paper_state(step, handed.patient, PaperState::needs_card);
   const Identity patient = present_name(step, handed.patient);
   if (handed.name && !step.get(names_of_patients, patient)) set_registered_name(step, patient, handed.name);
   // No later choice could replace one that is dated in the future.

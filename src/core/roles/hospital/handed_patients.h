@@ -16,9 +16,10 @@ struct HandedPatient {
   List<Exclusion, Exclusion::most> exclusions{};
   MedicalRecordNumbers numbers{};
   MedicalRecordNumbers former_numbers{};
+  bool is_on_paper = false;
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers);
+    return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper);
   }
 };
 

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/orders.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -212,6 +213,7 @@ void pass_entry_on(WriteSet& step, const Identity& before, const Identity& succe
   if (name && (!own || own->born.value.empty())) set_registered_name(step, successor, name);
   pass_representation_on(step, before, successor, is_desks_order, now);
   pass_numbers_with_name(step, before, before, successor, now);
+  set_paper_state(step, before, std::nullopt);
   cancel_desk_code(step, before);
 }
 

@@ -17,6 +17,7 @@
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/retirement_notices.h"
 #include "core/roles/hospital/rights.h"
@@ -384,6 +385,7 @@ void bring_waiting_records(WriteSet& step, const Identity& patient, Time now) {
 void end_agreement(WriteSet& step, const Identity& patient) {
   end_grants(step, patient);
   end_notifications(step, patient);
+  if (paper_state_of(step, patient)) set_paper_state(step, patient, PaperState::needs_card);
   step.put(ended_agreements, patient, Byte{1});
   erase_readmission(step, patient);
 }

@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
@@ -49,6 +50,9 @@ Checked<void> check_not_replaced(const WriteSet& step, const Identity& caller, c
   const auto* const deposit = std::get_if<Deposit>(&request);
   if (deposit != nullptr && caller.role == Role::doctor && is_shut_out(step, deposit->envelope.to, now))
     return reject(Reject::patient_moved);
+  if (deposit != nullptr && caller.role == Role::doctor && paper_state_of(step, deposit->envelope.to))
+    return reject(Reject::patient_on_paper);
+  if (caller.role == Role::patient && paper_state_of(step, caller) == PaperState::has_card) return reject(Reject::patient_on_paper);
   if (caller.role != Role::patient || std::holds_alternative<Readmit>(request)) return {};
   return is_shut_out(step, caller, now) && !is_part_of_own_order(step, caller, request) ? reject(Reject::name_replaced) : Checked<void>();
 }

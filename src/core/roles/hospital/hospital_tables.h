@@ -49,6 +49,7 @@
   X(53, order_changes, backed_up)              \
   X(54, cancelled_invitations, backed_up)      \
   X(56, pending_order_counts, backed_up)       \
+  X(57, paper_entries, backed_up)              \
   X(55, unbound_numbers, backed_up)            \
   X(70, staff_entries, backed_up)              \
   X(71, staff_lists, backed_up)                \

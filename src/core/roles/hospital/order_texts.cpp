@@ -60,6 +60,12 @@ class ChangeDescription {
     }
     if (!all.empty()) add("Patients will see: {0}"_t, {all});
   }
+  void operator()(const EnrolOnPaper& change) {
+    add("Keep this person's records without an app, and print an emergency card."_t);
+    if (!change.name) add("Any earlier card, app and sharing stop working. The card opens only this hospital's records."_t);
+    for (const MedicalRecordNumber& number : change.numbers.items) (*this)(BindNumber{change.patient, number});
+    add("Identity check: {0}"_t, {change.reason.value});
+  }
   void operator()(const ResetPinKey& change) { add("Let {0} choose a new PIN for emergency access."_t, {change.doctor.name.value}); }
   void operator()(const EraseRecord& change) { add("Erase a record permanently. Reason: {0}"_t, {change.reason.value}); }
 
@@ -88,7 +94,7 @@ std::string change_for_patient(const WriteSet& step, const Order& order, Languag
 }  // namespace
 
 OrderKind order_kind(const OrderedChange& change) {
-  static_assert(static_cast<std::size_t>(OrderKind::erasure) == std::variant_size_v<OrderedChange>);
+  static_assert(static_cast<std::size_t>(OrderKind::paper) == std::variant_size_v<OrderedChange>);
   const auto* const invitation = std::get_if<InvitePatient>(&change);
   if (invitation != nullptr && invitation->patient != invitation->newcomer) return OrderKind::readmission;
   return static_cast<OrderKind>(change.index() + 1);
@@ -96,7 +102,7 @@ OrderKind order_kind(const OrderedChange& change) {
 
 std::string_view order_kind_name(OrderKind kind) {
   constexpr auto names = std::to_array<std::string_view>(
-      {"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure"});
+      {"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper"});
   return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -118,7 +124,8 @@ std::string order_notice(const WriteSet& step, const Order& order) {
       "If you did not ask for it, object in the app, which lists all open requests, and tell the hospital's privacy officer at once."_t;
   Wording when = order.may_wait ? "It takes effect when a second member of staff approves it, or after 72 hours unless you object."_t
                                 : "It takes effect only if a second member of staff approves it."_t;
-  if (order.state == OrderState::approved) when = "It takes effect after seven days unless you object."_t;
+  if (order.state == OrderState::approved)
+    when = order.due ? "It takes effect after seven days unless you object."_t : "It is approved, and can take effect at any time."_t;
   const std::string who = one_line(order.by.full_name.value.empty() ? order.by.account.value : order.by.full_name.value);
   std::string text;
   for (const Language language : {Language::english, Language::chinese}) {

@@ -6,7 +6,7 @@
 
 namespace caduceus::roles {
 
-enum class OrderKind : Byte { readmission, invitation, identity, bind_number, unbind_number, representative, doctor, pin, erasure };
+enum class OrderKind : Byte { readmission, invitation, identity, bind_number, unbind_number, representative, doctor, pin, erasure, paper };
 [[nodiscard]] OrderKind order_kind(const OrderedChange& change);
 [[nodiscard]] std::string_view order_kind_name(OrderKind kind);
 

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/register_search.h"
 #include "core/roles/hospital/search_index.h"
 
@@ -70,6 +71,7 @@ class ApprovalRules {
 
   ChangeNeeds operator()(const InvitePatient& change) const {
     const PatientName person = invited_name(step_, change);
+    if (paper_state_of(step_, change.patient)) return ChangeNeeds::approval;  // nobody could object
     if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
     if (!are_free(change.numbers, change.patient, person)) return ChangeNeeds::approval;
     if (change.patient == change.newcomer || is_unclaimed(change.patient)) return ChangeNeeds::nothing;
@@ -165,6 +167,7 @@ struct ChangeMaker {
     if (context.is_enrolled(change.doctor)) return reject(Reject::identity_enrolled);
     return {};
   }
+  Checked<NumberChange> operator()(const EnrolOnPaper& change) const { return check_paper_order(step, context, change); }
   Checked<NumberChange> operator()(const ResetPinKey& change) const {
     reset_pin_key(step, change.doctor);
     return {};
@@ -197,6 +200,8 @@ ChangeNeeds needs_of_change(const WriteSet& step, const OrderedChange& change, b
 std::optional<Identity> namesake_at_risk(const WriteSet& step, const OrderedChange& change) {
   if (const auto* const binding = std::get_if<BindNumber>(&change))
     return linked_namesake(step, binding->patient, entry_name(step, binding->patient));
+  if (const auto* const paper = std::get_if<EnrolOnPaper>(&change); paper != nullptr && !has_link_or_records(step, paper->patient))
+    return linked_namesake(step, paper->patient, paper->name.value_or(entry_name(step, paper->patient)));
   const auto* const naming = std::get_if<NamePatient>(&change);
   if (naming != nullptr && !has_link_or_records(step, naming->patient) && !NumberTable(step).held_by(naming->patient).all().items.empty())
     return linked_namesake(step, naming->patient, naming->name);
@@ -236,6 +241,7 @@ Checked<NumberChange> make_change(WriteSet& step, const OrderContext& context, c
 void abandon_change(WriteSet& step, const Order& order, Time now) {
   if (const auto* const erasure = std::get_if<EraseRecord>(&order.change)) unhide_record(step, erasure->htxm);
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change)) end_invitation(step, invitation->newcomer, now);
+  if (const auto* const paper = std::get_if<EnrolOnPaper>(&order.change)) end_paper_attempt(step, *paper, now);
   const bool is_issued = std::holds_alternative<InviteDoctor>(order.change) && order.state == OrderState::approved;
   if (is_issued && !was_cancelled_since(step, order.subject, order.made)) end_invitation(step, order.subject, now);
 }
@@ -249,6 +255,7 @@ OrderState progress_of_change(const WriteSet& step, const OrderContext& context,
     if (code->used_by && !has_begun_readmission(step, code->newcomer)) return OrderState::done;
     return step.get(replaced_patients, order.subject) ? OrderState::outdated : order.state;
   }
+  if (std::holds_alternative<EnrolOnPaper>(order.change)) return progress_of_paper_order(step, order);
   const bool is_approved = order.state == OrderState::approved;
   if (!std::holds_alternative<InviteDoctor>(order.change)) return is_approved ? OrderState::done : order.state;
   if (was_cancelled_since(step, order.subject, order.made)) return OrderState::cancelled;

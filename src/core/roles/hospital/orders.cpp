@@ -7,6 +7,7 @@
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/ordered_changes.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/retired_names.h"
 #include "core/roles/hospital/staff_log.h"
 
@@ -99,7 +100,7 @@ bool has_valid_code_for(const WriteSet& step, const StaffActor& clerk, const Ide
 
 bool can_be_told(const WriteSet& step, const Identity& patient, Time now) {
   return active_visit_of(step, patient) && !step.get(ended_agreements, patient) && !has_representation_ended(step, patient, now) &&
-         !is_shut_out(step, patient, now);
+         !is_shut_out(step, patient, now) && !paper_state_of(step, patient);
 }
 
 bool is_notice_undelivered(const WriteSet& step, const Order& order) { return order.notice && step.get(notices, *order.notice); }
@@ -168,6 +169,15 @@ Checked<Order> order_to_decide(WriteSet& step, const OrderContext& context, cons
   return *std::move(order);
 }
 
+Checked<Order> paper_order_for(WriteSet& step, const OrderContext& context, const StaffActor& actor, OrderId id) {
+  TRY(Order order, order_to_decide(step, context, actor, id));
+  if (!std::holds_alternative<EnrolOnPaper>(order.change)) return reject(Reject::order_unknown);
+  if (order.state == OrderState::pending) return reject(Reject::order_pending);
+  if (order.state > OrderState::done) return reject(Reject::order_closed);
+  if (!actor.acts_alone() && actor != order.by && order.decided_by != actor) return reject(Reject::caller_other);
+  return order;
+}
+
 // Returns a request's order as it begins. `others` are the indexed orders about the same person.
 Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity& subject, ChangeNeeds needs, std::span<const Order> others,
                 Time now) {
@@ -175,6 +185,7 @@ Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity&
   order.needs_approval = needs != ChangeNeeds::nothing;
   order.state = order.needs_approval ? OrderState::pending : OrderState::approved;
   order.known_as = step.get(names_of_patients, subject);
+  if (const auto* const paper = std::get_if<EnrolOnPaper>(&order.change); paper != nullptr && paper->name) order.known_as = paper->name;
   if (needs == ChangeNeeds::approval) order.namesake = namesake_at_risk(step, order.change);
   order.basis = order_basis(step, order);
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change)) order.expires = invitation->expires;
@@ -218,7 +229,8 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
   const auto is_alike = [&](const Order& other) { return other.change.index() == request.change.index(); };
   if (std::ranges::count_if(others, is_alike) >= most_of_a_kind) return reject(Reject::order_limit);
 
-  const bool is_immediate = request.by.acts_alone() && !std::holds_alternative<EraseRecord>(request.change);
+  const bool is_immediate = request.by.acts_alone() && !std::holds_alternative<EraseRecord>(request.change) &&
+                            !std::holds_alternative<EnrolOnPaper>(request.change);
   const ChangeNeeds needs = is_immediate
                                 ? ChangeNeeds::nothing
                                 : needs_of_change(step, request.change, has_valid_code_for(step, request.by, subject), context.now);
@@ -298,6 +310,34 @@ Checked<Identity> cancel_invitation(WriteSet& step, const OrderContext& context,
   settle_orders_of(step, context, newcomer);
   step.put(order_changes, Byte{0}, order_revision(step) + 1);
   return code ? code->patient : newcomer;
+}
+
+Checked<OrderOutcome> attempt_paper_order(WriteSet& step, const OrderContext& context, const BeginPaperAttempt& request) {
+  TRY(Order order, paper_order_for(step, context, request.by, request.id));
+  if (!order.is_open()) return reject(Reject::order_closed);
+  auto& change = std::get<EnrolOnPaper>(order.change);
+  if (change.keys == request.keys) return OrderOutcome{order};
+  const PendingTables tables(step);
+  WriteSet begun(tables);
+  TRY(NumberChange made, begin_paper_attempt(begun, context, change, request));
+  if (!made) return OrderOutcome{std::nullopt, std::move(made)};
+  step.add(begun);
+  order.subject = change.patient;
+  store_order(step, order);
+  return OrderOutcome{order};
+}
+
+Checked<OrderOutcome> finish_paper_order(WriteSet& step, const OrderContext& context, const FinishPaperOrder& request) {
+  TRY(Order order, paper_order_for(step, context, request.by, request.id));
+  if (std::get<EnrolOnPaper>(order.change).keys != request.keys || !active_visit_of(step, request.keys))
+    return reject(Reject::card_cancelled);
+  if (!order.is_open()) return OrderOutcome{order};
+  set_paper_state(step, request.keys, request.state);
+  order.subject = request.keys;
+  order.namesake.reset();
+  log_order_end(step, order, OrderState::done, context.now);
+  close_order(step, order, OrderState::done, context.now);
+  return OrderOutcome{order};
 }
 
 OrderPage list_orders(WriteSet& step, const OrderContext& context, const ListOrders& request) {

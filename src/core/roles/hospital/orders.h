@@ -36,6 +36,10 @@ void give_order_notice(WriteSet& step, const OrderContext& context, Order& order
 [[nodiscard]] Checked<OrderOutcome> cancel_order(WriteSet& step, const OrderContext& context, const CancelOrder& request);
 // Cancels an invitation, whoever made it. Errors: Reject::token_unknown, token_used, caller_other.
 [[nodiscard]] Checked<Identity> cancel_invitation(WriteSet& step, const OrderContext& context, const CancelInvitation& request);
+// Errors: Reject::order_unknown, order_pending, order_closed, caller_other, and those of begin_paper_attempt().
+[[nodiscard]] Checked<OrderOutcome> attempt_paper_order(WriteSet& step, const OrderContext& context, const BeginPaperAttempt& request);
+// Errors: Reject::order_unknown, order_pending, order_closed, caller_other; card_cancelled unless these keys are the last, and linked.
+[[nodiscard]] Checked<OrderOutcome> finish_paper_order(WriteSet& step, const OrderContext& context, const FinishPaperOrder& request);
 // Returns a page of a list, with each order in its present state.
 [[nodiscard]] OrderPage list_orders(WriteSet& step, const OrderContext& context, const ListOrders& request);
 // Changes whenever an order does.

@@ -1,0 +1,260 @@
+#include "app/paper_enrolment.h"
+
+#include <thread>
+
+#include "client/hospital/hospital_invite.h"
+#include "client/hospital/patient_numbers.h"
+#include "client/network/custody_reader.h"
+#include "client/patient/earlier_keys.h"
+#include "client/patient/emergency_index.h"
+#include "client/patient/emergency_setup.h"
+#include "client/patient/patient_sync.h"
+#include "core/base/shown_text.h"
+#include "core/base/wording.h"
+#include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/patient_locks.h"
+
+namespace caduceus {
+namespace {
+
+struct PaperOrderInput {
+  roles::PatientName person;
+  std::string patient, reason;
+  std::vector<std::string> numbers;
+
+  void declare(const Command& command) {
+    const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
+    command.add_option("--born", person.born.value, "The patient's date of birth: 1950-03-02").needs(known_as);
+    command.add_option("--patient", patient, "The full id of a registered patient, whose card or app then stops working")
+        .excludes(known_as);
+    command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").required();
+    command.add_option("--number", numbers, "The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system");
+  }
+};
+
+struct PaperOrderOutput {
+  OrderRow order;
+  CADUCEUS_KEYS(PaperOrderOutput, order);
+};
+
+Result<Reported<PaperOrderOutput>> report_paper_order(const Desk& desk, const roles::OrderOutcome& outcome) {
+  TRY_VOID(changed_patient(outcome.numbers));
+  if (!outcome.order) return tl::unexpected(Failure::of(Reject::reply_kind));
+  Reported report(PaperOrderOutput{order_row(desk, *outcome.order)});
+  say_order(desk, report.output.order, report);
+  return report;
+}
+
+Result<Identity> paper_patient_in(const Desk& desk, const std::string& text) {
+  const auto patient = patient_in(text);
+  if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(text, 100)});
+  return *patient;
+}
+
+Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const PaperOrderInput& input) {
+  TRY_VOID(desk.check_node());
+  roles::EnrolOnPaper change{{Role::patient, {to_hex(SystemRandom().bytes<10>())}, 1}};
+  TRY(change.reason, (words_in<1, 256>(desk, "--reason", input.reason)));
+  if (input.patient.empty()) {
+    if (input.person.born.value.empty()) return failure("a new patient needs a name and a date of birth");
+    if (const auto valid = roles::check(input.person, wall_clock()); !valid) return desk.refused(Phrase::the_patients_name, valid.error());
+    change.name = input.person;
+  } else {
+    TRY(change.patient, paper_patient_in(desk, input.patient));
+  }
+  if (input.numbers.size() > roles::most_record_numbers)
+    return failure("this patient has too many medical record numbers: remove one first");
+  for (const std::string& text : input.numbers) {
+    TRY(change.numbers.items.emplace_back(), NumbersClient(desk.records(), desk.self()).number_in(text));
+  }
+  TRY(const auto outcome, ask_orders(desk, roles::PlaceOrder{desk.actor(), std::move(change)}));
+  return report_paper_order(desk, outcome);
+}
+
+struct PaperPatientRow {
+  std::string patient, known_as, born;
+  bool has_card = false, has_exclusions = false;
+  CADUCEUS_KEYS(PaperPatientRow, patient, known_as, born, has_card, has_exclusions);
+};
+
+PaperPatientRow paper_patient_row(const roles::PaperPatient& one) {
+  return {to_string(one.patient), one.name.known_as.value, one.name.born.value, one.state == roles::PaperState::has_card,
+          one.has_exclusions};
+}
+
+struct PaperCardInput {
+  std::string order;
+
+  void declare(const Command& command) {
+    command.add_option("--order", order, "The order's id, as caduceus hospital orders shows it").required();
+  }
+};
+
+struct PaperSheet {
+  Flattened<PaperPatientRow> entry;
+  std::string card_code;  // the public card, by which doctors write
+  Omittable<std::string> code;  // the emergency card's, unless the network has no cards yet
+  CADUCEUS_KEYS(PaperSheet, entry, card_code, code);
+};
+
+// The index is written only once, and names as a gap each member that has not yet heard of the new keys.
+void await_retirement(Wallet& wallet) {
+  for (int attempt = 0; attempt < 10; ++attempt) {
+    look_for_earlier_keys(wallet);
+    if (roles::patient::earlier_keys_of(wallet.step()).gaps.empty()) return;
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
+}
+
+// Returns once the card will work without its wallet.
+Result<SecretBytes> make_lasting_card(Wallet& wallet) {
+  await_retirement(wallet);
+  const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+  TRY_VOID(add_card_lock(wallet));
+  for (;;) {
+    const Result<void> published = publish_slot(wallet);
+    if (!roles::patient::is_card_waiting(wallet.step())) return roles::card_code(roles::patient::own_card(wallet.step()).value());
+    if (std::chrono::steady_clock::now() > end) {
+      TRY_VOID(published);
+      return failure("too few hospitals have confirmed the card");
+    }
+    wallet.med().leave();
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
+}
+
+// The passphrase exists only in this call, so whatever a crash leaves in the folder opens for nobody.
+Result<PaperSheet> run_temporary_wallet(Desk& desk, const StartInvitation& invitation, const std::filesystem::path& folder,
+                                        bool with_card) {
+  SecretKey passphrase;
+  SystemRandom().fill(passphrase.expose());
+  const ByteView secret = passphrase.expose();
+  TRY_VOID(start_patient(invitation, folder, SecretBytes(secret), Speaker(desk.language())));
+  TRY(const auto wallet, Wallet::open(folder, SecretBytes(secret), desk.language()));
+  TRY(const roles::Card card, wallet->card());
+  PaperSheet sheet;
+  sheet.card_code = to_hex(encode(card));
+  if (!with_card) return sheet;
+  TRY(const SecretBytes code, make_lasting_card(*wallet));
+  sheet.code.emplace(as_text(code.expose()));
+  return sheet;
+}
+
+Result<Reported<PaperSheet>> make_paper_card(Desk& desk, const PaperCardInput& input) {
+  TRY(const roles::OrderId id, order_id_in(input.order));
+  TRY_VOID(desk.check_node());
+  TRY(const auto custody, read_custody(desk.sup()));
+  TRY(const bool has_locks, has_level(desk.sup(), sup::locks_level));
+  desk.leave();
+  // Attempts take turns, so each can remove what a crash has left.
+  const std::filesystem::path place = desk.folder().path() / "paper", folder = place / "wallet";
+  TRY_VOID(make_folder(place));
+  TRY(const FileDescriptor turn, lock_folder(place, std::chrono::minutes(3)));
+  std::error_code ignored;
+  std::filesystem::remove_all(folder, ignored);
+  TRY(const auto token, new_patient_token(desk));
+  const StartInvitation& invitation = token.first;
+  TRY(const auto begun, ask_orders(desk, roles::BeginPaperAttempt{desk.actor(), id, invitation.newcomer,
+                                                                  roles::desk_code_key(invitation.secret), token.second}));
+  TRY_VOID(changed_patient(begun.numbers));
+  auto sheet = run_temporary_wallet(desk, invitation, folder, custody && has_locks);
+  std::filesystem::remove_all(folder, ignored);
+  if (!sheet) return failure("no card was made, and an earlier one may have stopped working. Make the card again: {0}", {sheet.error()});
+  TRY(const auto found, ask_orders(desk, roles::ListPaperPatients{std::nullopt, invitation.newcomer}));
+  if (found.patients.items.empty()) return tl::unexpected(Failure::of(Reject::order_closed));
+  const PaperPatientRow row = paper_patient_row(found.patients.items.front());
+  Reported report(*std::move(sheet));
+  report.output.entry = row;
+  report.say(desk.say(Phrase::patient), one_line(row.patient + " " + row.known_as + " " + row.born));
+  const auto line = [&](const Wording& text) { report.say(std::string(text.in(desk.language()))); };
+  if (report.output.code) {
+    report.say(desk.say(Phrase::lock_card), *report.output.code);
+    line("The card is shown only once. Hand it over, then run caduceus hospital paper-done."_t);
+  } else {
+    TRY_VOID(ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, invitation.newcomer, roles::PaperState::needs_card}));
+    line("Records are now kept. This network has no emergency cards yet, so the patient is listed as needing one."_t);
+  }
+  if (row.has_exclusions) line("What the patient has hidden from emergencies stays hidden."_t);
+  return report;
+}
+
+struct PaperDoneInput : PaperCardInput {
+  std::string patient;
+
+  void declare(const Command& command) {
+    PaperCardInput::declare(command);
+    command.add_option("--patient", patient, "The full patient id, as on the patient's card").required();
+  }
+};
+
+Result<Reported<PaperOrderOutput>> confirm_paper_card(Desk& desk, const PaperDoneInput& input) {
+  TRY(const roles::OrderId id, order_id_in(input.order));
+  TRY(const Identity patient, paper_patient_in(desk, input.patient));
+  TRY(const auto outcome, ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, patient, roles::PaperState::has_card}));
+  return report_paper_order(desk, outcome);
+}
+
+struct PaperPatientsInput {
+  std::string patient;
+  bool without_card = false;
+
+  void declare(const Command& command) {
+    const auto one = command.add_option("--patient", patient, "The full patient id, as on the patient's card");
+    command.add_flag("--without-card", without_card, "Only those who need a card").excludes(one);
+  }
+};
+
+struct PaperPatientsOutput {
+  std::vector<PaperPatientRow> patients;
+  CADUCEUS_KEYS(PaperPatientsOutput, patients);
+};
+
+Result<Reported<PaperPatientsOutput>> show_paper_patients(Desk& desk, const PaperPatientsInput& input) {
+  std::vector<roles::ListPaperPatients> questions{{roles::PaperState::needs_card}};
+  if (!input.patient.empty()) {
+    TRY(const Identity patient, paper_patient_in(desk, input.patient));
+    questions.front() = {std::nullopt, patient};
+  } else if (!input.without_card) {
+    questions.push_back({roles::PaperState::has_card});
+  }
+  Reported<PaperPatientsOutput> report;
+  std::vector<std::vector<std::string>> lines;
+  for (roles::ListPaperPatients& question : questions) {
+    for (bool is_all = false; !is_all; is_all = !question.first) {
+      TRY(const auto page, ask_orders(desk, question));
+      question.first = page.next;
+      for (const roles::PaperPatient& one : page.patients.items) {
+        const PaperPatientRow& row = report.output.patients.emplace_back(paper_patient_row(one));
+        lines.push_back({plain_name(one.patient), one_line(row.known_as), row.born,
+                         std::string((row.has_card ? "has a card"_t : "needs a card"_t).in(desk.language()))});
+      }
+    }
+  }
+  report.say_in_columns(lines);
+  if (lines.empty()) report.say(desk.say(Phrase::desk_no_such_patient));
+  return report;
+}
+
+}  // namespace
+
+std::vector<Operation<Desk>> desk_and_paper_operations() {
+  std::vector<Operation<Desk>> all = desk_operations(), table;
+  table.push_back(operation(Effect::writes, "enrol-on-paper",
+                            "Order the enrolment of a patient without a smartphone, or a new card for one",
+                            R"(hospital enrol-on-paper --dir h1 --known-as "Nora Vik" --born 1941-05-14 --reason "passport shown")",
+                            order_paper_enrolment)
+                      .open_to(LeastRole::clerk));
+  table.push_back(operation(Effect::writes, "paper-card", "Enrol the patient of an approved order, and show the emergency card once",
+                            "hospital paper-card --dir h1 --order 0001a2c94f3e7b00", make_paper_card)
+                      .open_to(LeastRole::clerk));
+  table.push_back(operation(Effect::writes, "paper-done", "Confirm that the patient has the printed card",
+                            "hospital paper-done --dir h1 --order 0001a2c94f3e7b00 --patient d077e5ce11a4b0c95f3e", confirm_paper_card)
+                      .open_to(LeastRole::clerk));
+  table.push_back(operation(Effect::reads, "paper-patients", "List the patients without a smartphone", "hospital paper-patients --dir h1",
+                            show_paper_patients)
+                      .open_to(LeastRole::any_staff));
+  std::ranges::move(dispatched(std::move(table)), std::back_inserter(all));
+  return all;
+}
+
+}  // namespace caduceus
