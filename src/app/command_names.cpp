@@ -47,6 +47,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Consortium membership", "members join apply admit hand-over expel rotate rules shares take-over close"},
     {"patient", for_web_apps, "seen"},
     {"patient error", for_web_apps, "seen"},
+    {"patient document", for_web_apps, "pick"},
     {"doctor", for_web_apps, "draft finger seen"},
     {"hospital", for_web_apps, "logged-doctors"},
     {"hospital finger", for_web_apps, "touch"},

@@ -70,14 +70,14 @@ wallet_unit(core chains
     index_conflicts retired_vaults patient_devices replication shared_tables
     packed_terms record_queue
     author_reads earlier_logs consents grant_audit shared_records sharing_choices
-    emergency_scan patient_error_reports
+    emergency_scan patient_error_reports document_copies export_parts photo_metadata
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/clinical/ folding frozen_folding search_terms typed_date
   core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary unconfirmed
-    original person presentation record_heading record_view
+    original patient_statements person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
 
 add_executable(linked)
@@ -104,7 +104,7 @@ wallet_unit(linked client
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
   client/patient/ patient_summary_document
-  browser/ current_reading fhir_definitions)
+  browser/ current_reading export_archive fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
   target_link_options(linked PRIVATE LINKER:--strip-debug,--keep-section=name,--keep-section=target_features)

@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 
 const entryPoints =
-  /^\d+:caduceus::(clinical::(entries_of|search_terms|chart_of|view_of|propose|record_heading|ChartPresenter::shown)|fhir::[^:]*::Document::finish)\\28/;
+  /^\d+:caduceus::(clinical::(entries_of|search_terms|chart_of|view_of|propose|record_heading|ChartPresenter::shown)|[^:]*::(add_own_document|pick_export_files)|fhir::[^:]*::Document::finish)\\28/;
 
 const [module, functionMap] = process.argv.slice(2, 4).map((file) => readFileSync(file, "utf8"));
 const [header, ...bodies] = module.split("\n (func ");

@@ -5,6 +5,7 @@
 #include "client/doctor/chart_refresh.h"
 #include "client/doctor/stored_copies.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/presentation.h"
 #include "core/crypto/answer.h"
 #include "core/crypto/hash.h"
@@ -61,6 +62,17 @@ void warn_of_doubted_entries(const clinical::Chart& chart, const ServedEntries& 
     if (found == served.end()) continue;
     const std::string text = found->second.type + "/" + found->second.id + ": " + one_line(doubt);
     issues.push_back(issue_of(Severity::warning, {200, "business-rule", text, {}, {}}));
+  }
+}
+
+void warn_of_error_reports(const DoctorChart& made, FhirJson& issues) {
+  const clinical::Formatter format(made.chart.language);
+  for (std::size_t i = 0; i < made.records.size(); ++i) {
+    for (const std::string& report : error_report_texts(format, made.chart.sources[i])) {
+      const std::string text = format.labelled(one_line(made.records[i].title), report);
+      issues.push_back(
+          issue_of(Severity::warning, {200, "business-rule", "DocumentReference/" + made.records[i].id + ": " + text, {}, {}}));
+    }
   }
 }
 
@@ -256,6 +268,7 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   if (versions == Versions::newest) {
     for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
     warn_of_doubted_entries(chart, served, issues_);
+    warn_of_error_reports(made, issues_);
     for (const std::size_t i : outdated_entries(chart)) {
       const auto found = served_as(i);
       if (found == served.end() || !chart.entries[i].is_whole_resource) continue;

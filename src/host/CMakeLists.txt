@@ -46,6 +46,7 @@ caduceus_library(formats
           formats/plain_files.cpp
           formats/archive_reading.cpp formats/ccda_procedures.cpp formats/cda_products.cpp formats/cda_products.h formats/current_reading.cpp
           formats/first_derivation.cpp formats/first_derivation.h formats/hl7v2_visits.cpp formats/mime_parts.cpp formats/mime_parts.h
+          formats/patient_export.cpp formats/patient_export.h
           formats/payloads.cpp formats/payloads.h formats/record_bundle.cpp formats/record_bundle.h formats/unwrapping.cpp formats/zip_archive.cpp
   USES fhir
   PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB ${LIBZIP})

@@ -47,10 +47,9 @@ std::string file_key(const ReadableRecord& record) {
 
 using ReadEntries = std::vector<std::shared_ptr<const clinical::RecordEntries>>;
 
-// What a patient has uploaded gives no entries.
 bool is_plain_file(const ReadableRecord& record, const clinical::Source& source) {
   std::error_code gone;
-  return source.content == clinical::Content::document && source.feeds_chart() && source.origin != clinical::RecordOrigin::patient &&
+  return source.content == clinical::Content::document && source.feeds_chart() &&
          formats::may_be_plain_file(media_type_of_record(record.file, record.key), std::filesystem::file_size(record.file, gone));
 }
 
@@ -285,7 +284,8 @@ std::string cache_key(const ReadableRecord& one) {
   const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
   return one.id + one.name() + one.title + one.source.hospital_name + file_key(one) + std::string(name_of(one.status)) +
          std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") +
-         clinical::joined(one.source.keywords, " ") + std::to_string(one.source.earlier_ids.size()) +
+         clinical::joined(one.source.keywords, " ") + clinical::joined(one.source.reports, " ") +
+         std::to_string(one.source.reports.size()) + std::to_string(one.source.earlier_ids.size()) +
          (one.source.lacks_correction ? "!" : "") + (one.is_hidden ? "-" : "") + (one.source.is_unavailable ? "~" : "") +
          (one.is_fetchable(roles::agent::FetchCost::look) ? "+" : "") + (one.source.is_unconfirmed ? "?\n" : "\n");
 }

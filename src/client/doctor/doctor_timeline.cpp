@@ -3,6 +3,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
 #include "host/formats/current_reading.h"
@@ -29,8 +30,9 @@ struct TimelineRecord {
   std::string status_text;
   std::optional<std::string> corrected_by;  // a record of this timeline
   Omittable<std::string> instant;  // the time behind `date`
+  std::vector<std::string> error_reports;  // the patient's open ones, as sentences
   CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, origin, written, is_own,
-                is_delivered, verified, status, status_text, corrected_by, instant);
+                is_delivered, verified, status, status_text, corrected_by, error_reports, instant);
 };
 struct Timeline {
   std::vector<TimelineRecord> records;
@@ -77,6 +79,7 @@ TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecor
   made.file = record.file.string();
   if (const auto writer = record.is_own ? session.self().identity() : record.writer) made.doctor = to_string(*writer);
   if (record.written != Time(0)) made.written = record.written;
+  made.error_reports = error_report_texts(format, source);
   made.origin = source.origin;
   made.is_own = record.is_own;
   made.is_delivered = record.place.has_value();
@@ -95,7 +98,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
     return;
   }
   const std::string type = record.file.empty() ? "" : media_type_of_record(record.file, record.key);
-  const bool is_fhir = type == "application/fhir+json";
+  const bool is_fhir = type == "application/fhir+json" || !entries.empty();
   const auto bytes = is_fhir || type.starts_with("text/") ? read_unchanged(record) : reject(Reject::record_unknown);
   if (!bytes) return search.skip();
   if (!is_fhir) return search.add_file(type, as_text(bytes->expose()));
@@ -111,6 +114,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
     rows.push_back({one.date, one.record, one_line(one.title)});
     if (const auto origin = author_in_words(session.language(), one.origin); !origin.empty()) rows.push_back({"", "", "! " + origin});
     if (!one.status_text.empty() && !one.file.empty()) rows.push_back({"", "", "! " + one.status_text});
+    for (const std::string& text : one.error_reports) rows.push_back({"", "", "! " + text});
     for (const std::string& excerpt : one.excerpts) rows.push_back({"", "", "  " + excerpt});
   }
   report.say_in_columns(rows);

@@ -48,7 +48,7 @@ ErrorWorkRow error_work_row(const roles::ListErrorReports::Row& one) {
           .doctor = to_string(one.record.doctor),
           .origin = roles::origin_of(one.record.doctor),
           .erased = one.record.is_erased,
-          .words = report.said.words.value,
+          .words = report.said.text(),
           .time = report.time,
           .answer = report.answer ? std::optional(report.answer->words.value) : std::nullopt,
           .answered = report.answer ? std::optional(report.answer->time) : std::nullopt,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/plain_names.h"
 #include "core/clinical/scopes.h"
 #include "core/clinical/stops.h"
@@ -290,6 +291,8 @@ Reported<ViewedRecord> record_report(const clinical::Resources& record, const cl
   const std::string status = status_text(format, source.status);
   Reported report(ViewedRecord{source.name, source.status, status, {fact_pairs(view.facts), {}, fact_pairs(view.elements)}});
   if (!status.empty()) report.say("! " + status);
+  if (source.origin == clinical::RecordOrigin::patient) report.say("! " + author_in_words(chart.language, source.origin));
+  for (const std::string& text : error_report_texts(format, source)) report.say("! " + text);
   for (const clinical::Fact& fact : view.facts) report.say(one_line(format.labelled(fact.label, fact.value)));
   for (const clinical::ViewSection& section : view.sections) {
     std::vector<ViewEntry> entries;

@@ -28,7 +28,8 @@ struct ErrorReportInput {
 
   void declare(const Command& command) {
     command.add_option("--record,record", record, "The record's number, such as h1:1.2").required();
-    command.add_option("--words", words, "What is wrong, and what it should say").required();
+    command.add_option("--words", words, "What is wrong, and what it should say. Doctors who read the record see this until it is answered")
+        .required();
   }
 };
 
@@ -42,7 +43,10 @@ Result<Reported<ReportedError>> report_record_error(Wallet& wallet, const ErrorR
   if (one_line(input.words).empty() || input.words.size() > roles::longest_report_text) return wallet.fail(Phrase::report_text_size);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
   const Identity hospital = record.name().hospital;
-  const roles::ReportError said{record.htxm(), {input.words}};
+  roles::ReportError said{record.htxm(), {input.words}};
+  // Repeating a report of an earlier release makes no second one.
+  const bool has_room = input.words.size() + roles::for_readers_mark.size() <= roles::longest_report_text;
+  if (has_room && !wallet.step().get(pat::own_error_reports, said.id())) said.words.value += roles::for_readers_mark;
   roles::WriteSet kept = wallet.step();
   pat::keep_error_report(kept, said, wall_clock());
   const bool is_new = !kept.writes().empty();
@@ -87,7 +91,7 @@ OwnErrorReportRow own_report_row(const Wallet& wallet, const pat::OwnErrorReport
                         .place = to_string(one.record.place),
                         .htxm = to_hex(said.htxm),
                         .title = record ? title_after_day(record->notice) : "",
-                        .words = said.words.value,
+                        .words = said.text(),
                         .time = one.report.time,
                         .state = one.state};
   const std::string hospital = wallet.display_name(one.record.hospital);

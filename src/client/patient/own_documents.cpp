@@ -1,8 +1,14 @@
 // caduceus patient document add, withdraw (docs/protocol.md §5, "Documents from the patient").
+#include "client/patient/export_archive.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_history.h"
+#include "client/patient/record_readings.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/dates.h"
+#include "core/clinical/presentation.h"
+#include "core/roles/patient/document_copies.h"
+#include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
 namespace {
@@ -12,12 +18,17 @@ namespace pat = roles::patient;
 struct AddDocumentInput {
   std::filesystem::path file;
   std::string hospital, title, date;
+  roles::DocumentChoices choices;
 
   void declare(const Command& command) {
-    command.add_option("--file,file", file, "A JPEG, PNG or PDF file of up to 25 MiB").required().is_secret();
+    command.add_option("--file,file", file, "A JPEG, PNG, PDF, FHIR or CDA file of up to 25 MiB, or a ZIP from a portal or Apple Health")
+        .required()
+        .is_secret();
     command.add_option("--hospital", hospital, "Which of your hospitals is to store it").required();
     command.add_option("--title", title, "What it is, in a few words").required();
     command.add_option("--date", date, "The day that it is about, such as 2024-03-15; today by default").may_be_date();
+    command.add_flag("--other-name", choices.is_name_confirmed, "Confirm that the records are yours, although they have another name");
+    command.add_flag("--exclude", choices.is_excluded, "Exclude what you add from emergency access");
   }
 };
 
@@ -25,7 +36,9 @@ struct AddedDocument {
   std::string hospital, htxm;
   std::optional<std::string> place;  // null until the hospital's message has arrived
   bool is_new = false;
-  CADUCEUS_KEYS(AddedDocument, hospital, htxm, place, is_new);
+  std::size_t records = 0;  // An export may give several; `htxm` and `place` are of the first.
+  std::vector<std::string> warnings{};
+  CADUCEUS_KEYS(AddedDocument, hospital, htxm, place, is_new, records, warnings);
 };
 
 // A record's title begins with the day that it is about.
@@ -42,19 +55,35 @@ Result<std::string> document_title(const Wallet& wallet, const AddDocumentInput&
   return day + " " + title;
 }
 
-Result<SecretBytes> read_own_document(const Wallet& wallet, const std::filesystem::path& file) {
+struct ChosenFiles {
+  std::vector<pat::ExportFile> files;
+  bool is_archive = true;
+};
+
+Result<ChosenFiles> read_chosen_files(const Wallet& wallet, const std::filesystem::path& file) {
+  constexpr std::size_t largest = pat::most_export_bytes + (16U << 20U);  // with the names of an archive's files
+  auto unpacked = unpack_export(file);
+  if (!unpacked) return wallet.refused(Phrase::document_not_added, unpacked.error());
+  if (!unpacked->empty()) return ChosenFiles{*std::move(unpacked)};
   std::error_code unknown;
-  if (const auto size = std::filesystem::file_size(file, unknown); !unknown && size > roles::largest_document) {
+  if (const auto size = std::filesystem::file_size(file, unknown); !unknown && size > largest) {
     return wallet.refused(Phrase::document_not_added, Reject::document_size);
   }
-  TRY(SecretBytes bytes, read_whole(file, roles::largest_document));
-  if (const auto type = roles::document_type_of(bytes.expose()); !type) return wallet.refused(Phrase::document_not_added, type.error());
-  return bytes;
+  TRY(const SecretBytes whole, read_whole(file, largest));
+  const ByteView bytes = whole.expose();
+  if (as_text(bytes).starts_with(pat::unpacked_beginning)) {
+    auto files = decode<pat::ExportFiles>(bytes.subspan(pat::unpacked_beginning.size()));
+    if (!files) return wallet.refused(Phrase::document_not_added, Reject::document_damaged);
+    return ChosenFiles{std::move(files->items)};
+  }
+  ChosenFiles chosen{{}, false};
+  chosen.files.emplace_back().bytes.value.assign(bytes.begin(), bytes.end());
+  return chosen;
 }
 
-// Asks a hospital, and words a failure for the patient.
+// Asks a hospital, and words a failure for the patient. `reason` gets the code of a refusal.
 template <class Answer>
-Result<Answer> ask_about_document(Wallet& wallet, const Identity& hospital, roles::RecordRequest request) {
+Result<Answer> ask_about_document(Wallet& wallet, const Identity& hospital, roles::RecordRequest request, std::string* reason = nullptr) {
   const std::string name = wallet.display_name(hospital);
   const auto is_known = wallet.hospitals().has_protocol_3(hospital);
   if (!is_known) return wallet.fail(Phrase::document_unreachable, {name});
@@ -64,21 +93,8 @@ Result<Answer> ask_about_document(Wallet& wallet, const Identity& hospital, role
   if (const auto* const answer = std::get_if<Answer>(&*response)) return *answer;
   const auto* const refusal = std::get_if<Refusal>(&*response);
   if (refusal == nullptr) return RecordsClient::unexpected(hospital, *response);
+  if (reason != nullptr) *reason = refusal->reason.value;
   return wallet.fail(Phrase::refused_in_words, {name, in_words(wallet.language(), *refusal)});
-}
-
-// Sends the bytes from `part.offset` on.
-Result<void> upload_document(Wallet& wallet, const Identity& hospital, roles::Upload part, ByteView bytes) {
-  constexpr std::size_t part_bytes = 256U << 10U;  // fits into a request through the public gateway
-  while (part.offset < bytes.size()) {
-    wallet.tell(wallet.say(Phrase::document_progress, {std::to_string(100 * part.offset / bytes.size())}));
-    const ByteView rest = bytes.subspan(static_cast<std::size_t>(part.offset));
-    const ByteView piece = rest.first(std::min(rest.size(), part_bytes));
-    part.bytes.value.assign(piece.begin(), piece.end());
-    TRY_VOID(ask_about_document<roles::Uploaded>(wallet, hospital, part));
-    part.offset += piece.size();
-  }
-  return {};
 }
 
 // Fetches the hospital's messages about a record ahead of the mailbox, which brings them if this fails.
@@ -89,32 +105,174 @@ void fetch_document_news(Wallet& wallet, const Identity& hospital, const Transac
   static_cast<void>(take_letters(wallet, mail->envelopes.items, ignored));
 }
 
+void renew_readings_now(Wallet& wallet) {
+  Synced ignored;
+  wallet.readings_tried = {};
+  wallet.last_round.derived = 0;
+  renew_readings(wallet, ignored);
+}
+
+// Sends the parts of one file, and keeps what is to be said about them.
+class DocumentSender {
+ public:
+  DocumentSender(Wallet& wallet, Identity hospital, const roles::DocumentChoices& choices, std::size_t parts)
+      : wallet_(wallet), hospital_(std::move(hospital)), choices_(choices), parts_(parts) {}
+
+  Result<void> send(const Checked<Bytes>& bytes, const std::string& title) {
+    ++begun_;
+    reason_ = bytes ? "" : name(bytes.error());
+    if (!bytes) return wallet_.refused(Phrase::document_not_added, bytes.error());
+    // The same file gets the same salt and hEMR on every device, which is how the hospital recognises a retry.
+    const SecretKey salt =
+        derive_key(KeyHash::hsk, "document", {encode_secret(wallet_.self().keys.signing).expose(), encode(hospital_), sha256(*bytes)});
+    roles::AddDocument document{record_hash(salt.expose(), *bytes), bytes->size(), {title}};
+    const bool is_export = clinical::is_patient_export(as_text(*bytes));
+    if (is_export || choices_.is_excluded) {
+      const auto is_known = wallet_.hospitals().has_protocol_4(hospital_);
+      if (!is_known) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
+      if (!*is_known) return wallet_.refused(hospital_name(), Reject::submission_unsupported);
+      document.choices.value = choices_;
+    }
+    TRY(auto progress, announce(document));
+    if (!progress.record) {
+      TRY_VOID(upload({document.upload(), salt.expose(), document.size, progress.bytes, {}}, *bytes));
+      TRY(progress, announce(document));
+      added_.is_new = true;
+    }
+    if (!progress.record) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
+    has_export_ = has_export_ || is_export;
+    has_unread_ = has_unread_ || progress.unread.value;
+    return keep(*progress.record, *bytes);
+  }
+
+  // Says whether the last failure leaves the other parts worth sending.
+  [[nodiscard]] bool concerns_one_part() const {
+    return clinical::is_among(reason_, {name(Reject::document_damaged), name(Reject::document_size), name(Reject::document_archive)});
+  }
+  [[nodiscard]] std::size_t stored() const { return added_.records; }
+  void warn(std::string text) { added_.warnings.push_back(std::move(text)); }
+
+  Reported<AddedDocument> finish() && {
+    if (has_export_) renew_readings_now(wallet_);
+    if (const auto told = choices_.is_excluded ? tell_exclusions(wallet_, hospital_) : Result<void>(); !told)
+      warn(wallet_.say(told.error()));
+    if (has_unread_) warn(wallet_.say(Phrase::export_partly_read));
+    if (has_export_ && !choices_.is_excluded && !pat::excluded_records(wallet_.step()).empty())
+      warn(wallet_.say(Phrase::export_not_hidden));
+    added_.hospital = short_name(hospital_);
+    Reported<AddedDocument> report(std::move(added_));
+    const Phrase done = has_export_ ? Phrase::export_added : Phrase::document_added;
+    report.say(wallet_.say(report.output.is_new ? done : Phrase::document_known, {hospital_name()}));
+    for (const std::string& number : numbers_) report.say(number);
+    for (const std::string& warning : report.output.warnings) report.say("! " + warning);
+    return report;
+  }
+
+ private:
+  [[nodiscard]] std::string hospital_name() const { return wallet_.display_name(hospital_); }
+
+  Result<roles::DocumentProgress> announce(const roles::AddDocument& document) {
+    return ask_about_document<roles::DocumentProgress>(wallet_, hospital_, document, &reason_);
+  }
+
+  // Sends the bytes from `next.offset` on.
+  Result<void> upload(roles::Upload next, ByteView bytes) {
+    constexpr std::size_t piece_bytes = 256U << 10U;  // fits into a request through the public gateway
+    while (next.offset < bytes.size()) {
+      const std::uint64_t percent = ((100 * (begun_ - 1)) + (100 * next.offset / bytes.size())) / parts_;
+      wallet_.tell(wallet_.say(Phrase::document_progress, {std::to_string(percent)}));
+      const ByteView rest = bytes.subspan(static_cast<std::size_t>(next.offset));
+      const ByteView piece = rest.first(std::min(rest.size(), piece_bytes));
+      next.bytes.value.assign(piece.begin(), piece.end());
+      TRY_VOID(ask_about_document<roles::Uploaded>(wallet_, hospital_, next));
+      next.offset += piece.size();
+    }
+    return {};
+  }
+
+  // The exclusion is on disk before the record, so that the emergency index never has it.
+  Result<void> keep(const TransactionHash& htxm, ByteView bytes) {
+    roles::WriteSet step = wallet_.step();
+    if (choices_.is_excluded) pat::choose_exclusion(step, hospital_, htxm, true, wall_clock());
+    pat::keep_document_copy(step, htxm, bytes, wall_clock());
+    TRY_VOID(wallet_.commit(step));
+    fetch_document_news(wallet_, hospital_, htxm);
+    const auto number = wallet_.step().get(pat::records_by_hash, htxm);
+    if (number) numbers_.push_back(to_string(*number));
+    if (added_.records++ > 0) return {};
+    added_.htxm = to_hex(htxm);
+    if (number) added_.place = to_string(number->place);
+    return {};
+  }
+
+  Wallet& wallet_;
+  Identity hospital_;
+  roles::DocumentChoices choices_;
+  std::uint64_t parts_, begun_ = 0;
+  AddedDocument added_;
+  std::vector<std::string> numbers_;
+  std::string reason_;
+  bool has_export_ = false, has_unread_ = false;
+};
+
+void warn_of_skipped_files(const Wallet& wallet, std::span<const pat::ExportFile> files, std::span<const pat::ExportPart> parts,
+                           DocumentSender& sender) {
+  constexpr std::size_t most_names = 12, longest_name = 60;
+  std::vector<bool> is_taken(files.size());
+  for (const pat::ExportPart& part : parts) {
+    for (const std::size_t i : part.files) is_taken[i] = true;
+  }
+  clinical::Texts names;
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    if (!is_taken[i] && count++ <= most_names) names.push_back(count > most_names ? "…" : shown_text(base_name(files[i]), longest_name));
+  }
+  if (count > 0)
+    sender.warn(wallet.say(Phrase::export_skipped, {std::to_string(count), clinical::Formatter(wallet.language()).list(names)}));
+}
+
 Result<Reported<AddedDocument>> add_own_document(Wallet& wallet, const AddDocumentInput& input) {
+  constexpr std::size_t longest_title = 180, longest_name = 70;
   TRY(const std::string title, document_title(wallet, input));
   TRY(const Identity hospital, wallet.hospital(input.hospital));
-  TRY(const SecretBytes file, read_own_document(wallet, input.file));
-  const ByteView bytes = file.expose();
-  // The same file gets the same salt and hEMR on every device, which is how the hospital recognises a retry.
-  const SecretKey salt =
-      derive_key(KeyHash::hsk, "document", {encode_secret(wallet.self().keys.signing).expose(), encode(hospital), sha256(bytes)});
-  const roles::AddDocument document{record_hash(salt.expose(), bytes), bytes.size(), {title}};
+  TRY(const ChosenFiles chosen, read_chosen_files(wallet, input.file));
+  const auto parts = pat::parts_of_export(chosen.files);
+  if (!parts) return wallet.refused(Phrase::document_not_added, parts.error());
+  if (parts->empty()) return wallet.refused(Phrase::document_not_added, chosen.is_archive ? Reject::document_empty : Reject::document_type);
 
-  TRY(auto progress, ask_about_document<roles::DocumentProgress>(wallet, hospital, document));
-  const bool is_new = !progress.record;
-  if (is_new) {
-    TRY_VOID(upload_document(wallet, hospital, {document.upload(), salt.expose(), document.size, progress.bytes, {}}, bytes));
-    TRY(progress, ask_about_document<roles::DocumentProgress>(wallet, hospital, document));
+  const clinical::Formatter format(wallet.language());
+  DocumentSender sender(wallet, hospital, input.choices, parts->size());
+  for (const pat::ExportPart& part : *parts) {
+    const std::string what =
+        shown_text(part.topic ? format.say(heading_of(*part.topic).title) : base_name(chosen.files[part.files.front()]), longest_name);
+    const auto sent =
+        sender.send(packed_part(chosen.files, part), parts->size() == 1 ? title : format.labelled(shown_text(title, longest_title), what));
+    if (sent) continue;
+    if (sender.stored() == 0 && (!sender.concerns_one_part() || &part == &parts->back())) return tl::unexpected(sent.error());
+    if (!sender.concerns_one_part())
+      return wallet.fail(Phrase::export_interrupted,
+                         {std::to_string(sender.stored()), std::to_string(parts->size()), wallet.say(sent.error())});
+    sender.warn(wallet.say(Phrase::export_part_refused, {what}));
   }
-  if (!progress.record) return wallet.fail(Phrase::document_unreachable, {wallet.display_name(hospital)});
-  fetch_document_news(wallet, hospital, *progress.record);
+  warn_of_skipped_files(wallet, chosen.files, *parts, sender);
+  return std::move(sender).finish();
+}
 
-  Reported report(AddedDocument{short_name(hospital), to_hex(*progress.record), {}, is_new});
-  report.say(wallet.say(is_new ? Phrase::document_added : Phrase::document_known, {wallet.display_name(hospital)}));
-  if (const auto name = wallet.step().get(pat::records_by_hash, *progress.record)) {
-    report.output.place = to_string(name->place);
-    report.say(to_string(*name));
-  }
-  return report;
+struct PickFilesInput {
+  std::filesystem::path file;
+
+  void declare(const Command& command) { command.add_option("--file,file", file, "The list of an archive's files").required().is_secret(); }
+};
+struct PickedFiles {
+  std::vector<std::size_t> picked;
+  CADUCEUS_KEYS(PickedFiles, picked);
+};
+
+Result<Reported<PickedFiles>> pick_export_files(Wallet& wallet, const PickFilesInput& input) {
+  TRY(const ChosenFiles chosen, read_chosen_files(wallet, input.file));
+  auto picked = pat::pick_files(chosen.files);
+  if (!picked) return wallet.refused(Phrase::document_not_added, picked.error());
+  return Reported(PickedFiles{*std::move(picked)});
 }
 
 struct WithdrawDocumentInput {
@@ -128,6 +286,7 @@ Result<Reported<NoOutput>> withdraw_own_document(Wallet& wallet, const WithdrawD
   const Identity hospital = record.name().hospital;
   TRY_VOID(ask_about_document<roles::ErasureReceipt>(wallet, hospital, roles::WithdrawDocument{record.htxm()}));
   fetch_document_news(wallet, hospital, record.htxm());
+  if (roles::is_export(record.notice.terms, record.notice.media_type.value)) renew_readings_now(wallet);
   Reported<NoOutput> report;
   report.say(wallet.say(Phrase::document_withdrawn, {wallet.display_name(hospital)}));
   return report;
@@ -136,8 +295,10 @@ Result<Reported<NoOutput>> withdraw_own_document(Wallet& wallet, const WithdrawD
 }  // namespace
 
 void add_own_documents(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "document add", "Add a photo or PDF to your records, marked as provided by you",
+  table.push_back(operation(Effect::writes, "document add", "Add a photo, a PDF or records from elsewhere, marked as provided by you",
                             "patient document add letter.pdf --dir pat-a --hospital h1 --title 'Discharge letter'", add_own_document));
+  table.push_back(operation(Effect::reads, "document pick", "Say which files of an archive are to be unpacked",
+                            "patient document pick export.zip --dir pat-a", pick_export_files));
   table.push_back(operation(Effect::writes, "document withdraw", "Have the hospital erase a document that you added",
                             "patient document withdraw h1:3.1 --dir pat-a", withdraw_own_document));
 }

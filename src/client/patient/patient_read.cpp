@@ -4,6 +4,7 @@
 #include "client/patient/patient_operations.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/original.h"
+#include "core/roles/patient/document_copies.h"
 #include "host/fhir/bundle.h"
 #include "host/store/large_file.h"
 #include "host/store/public_file.h"
@@ -58,8 +59,8 @@ Result<void> download_own(Wallet& wallet, const pat::HeldRecord& record, const s
 // document or an HL7 v2 message is saved as its original, with its own ending if `chooses_ending`.
 Result<SavedRecord> save(Wallet& wallet, const pat::HeldRecord& record, std::filesystem::path out, bool chooses_ending) {
   clinical::Original content{record.notice.media_type.value, {}};
-  if (auto bytes = wallet.step().get(pat::record_bytes, record.htxm())) {
-    content.bytes = std::move(bytes->value);
+  if (auto bytes = pat::bytes_on_device(wallet.step(), record.htxm())) {
+    content.bytes = *std::move(bytes);
   } else if (content.media_type == "application/fhir+json" && record.notice.size <= fhir::most_records_size) {
     TRY_VOID(receive_own(wallet, record, [&](ByteView part) -> Result<void> {
       if (content.bytes.size() > fhir::most_records_size) return wallet.refused(Phrase::no_bytes, Reject::record_hash);

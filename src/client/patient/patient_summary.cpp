@@ -197,9 +197,9 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
   if (!reads_as_fhir(wallet.step(), record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
-  if (input.is_offline && is_long(record)) return wallet.refused(Phrase::no_bytes, Reject::too_long);
+  if (input.is_offline && is_long_fhir(record)) return wallet.refused(Phrase::no_bytes, Reject::too_long);
   LongRecords own;
-  if (!wallet.step().get(pat::record_bytes, record.htxm())) TRY_VOID(fetch_long_record(wallet, record, own));
+  if (is_fhir(record) && !wallet.step().get(pat::record_bytes, record.htxm())) TRY_VOID(fetch_long_record(wallet, record, own));
   const clinical::Resources resources(held_text(wallet.step(), own, record.htxm()));
   auto report = record_report(resources, source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
                               shown_summary(wallet, std::move(own))->chart);
@@ -248,7 +248,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
   for (const pat::HeldRecord& record : summary.records) {
     clinical::Source& source = input.sources.emplace_back(source_of(step, record, revisions));
     if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);
-    const bool is_away = source.content == clinical::Content::fhir && is_long(record) && !summary.long_records.contains(record.htxm());
+    const bool is_away = source.content == clinical::Content::fhir && is_long_fhir(record) && !summary.long_records.contains(record.htxm());
     if (is_away) source.content = clinical::Content::not_fetched;
   }
   if (erased > 0) {

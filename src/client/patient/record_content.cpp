@@ -9,6 +9,7 @@
 #include "client/patient/patient_summary.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
+#include "core/roles/patient/document_copies.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -155,8 +156,8 @@ Result<RecordContent> content_of(Wallet& wallet, const std::string& what) {
   if (is_received(wallet, what)) return content_of_file(wallet.received() / what);
   TRY(const pat::HeldRecord record, find_record(wallet, what));
   RecordContent content{record.notice.media_type.value, file_name_of(record), {}};
-  if (auto bytes = wallet.step().get(pat::record_bytes, record.htxm())) {
-    content.bytes = std::move(bytes->value);
+  if (auto bytes = pat::bytes_on_device(wallet.step(), record.htxm())) {
+    content.bytes = *std::move(bytes);
     return content;
   }
   if (record.erased) return wallet.refused(Phrase::no_bytes, Reject::record_erased);

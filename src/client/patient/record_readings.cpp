@@ -2,11 +2,12 @@
 
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/index_medicines.h"
+#include "client/patient/record_content.h"
 #include "core/clinical/entry.h"
 #include "core/clinical/original.h"
 #include "core/crypto/aead.h"
 #include "core/roles/patient/patient_index.h"
-#include "core/roles/record_origin.h"
+#include "core/roles/patient_document.h"
 #include "host/formats/current_reading.h"
 
 namespace caduceus {
@@ -19,7 +20,8 @@ using ReadingKey = std::pair<TransactionHash, std::uint32_t>;  // with the versi
 constexpr roles::Table<ReadingKey, RecordReading> record_readings{roles::patient_table::record_readings};
 
 std::vector<std::string> derived_keywords(std::string_view text) {
-  if (text.empty()) return {};
+  // The hospital has chosen the keywords of a patient's export.
+  if (text.empty() || text.starts_with(clinical::patient_reading_beginning)) return {};
   return clinical::keywords_of(entries_of(clinical::Resources(text), clinical::Formatter(Language::english), 0));
 }
 
@@ -39,9 +41,22 @@ bool awaits_readers(std::string_view media_type, std::string_view text) {
          clinical::is_among(text.substr(0, 4), {"MSH|", "FHS|", "BHS|"});
 }
 
-bool lacks_reading(const roles::WriteSet& step, const pat::HeldRecord& record) {
-  return !record.erased && roles::origin_of(record.notice.terms.doctor) != roles::RecordOrigin::patient &&
-         !step.get_bytes(record_readings.id, encode(ReadingKey(record.htxm(), reading_version)));
+bool is_own_export(const pat::HeldRecord& record) { return roles::is_export(record.notice.terms, record.notice.media_type.value); }
+
+// Returns the bytes of a record that has no reading yet. A long export is fetched for that, once. Empty: its hospital is silent.
+std::optional<Bytes> bytes_to_read(Wallet& wallet, const roles::WriteSet& step, const pat::HeldRecord& record) {
+  if (record.erased || step.get_bytes(record_readings.id, encode(ReadingKey(record.htxm(), reading_version)))) return std::nullopt;
+  if (auto bytes = step.get(pat::record_bytes, record.htxm())) return std::move(bytes->value);
+  if (!is_own_export(record) || record.notice.size > roles::SealedReading::most_text) return std::nullopt;
+  if (!wallet.hospitals().is_reached(record.name().hospital)) return Bytes();
+  auto content = content_of(wallet, to_string(record.name()));
+  return content ? std::move(content->bytes) : Bytes();
+}
+
+void forget_withdrawn_reading(roles::WriteSet& step, const pat::HeldRecord& record) {
+  if (!record.erased || !is_own_export(record)) return;
+  const ReadingKey key(record.htxm(), reading_version);
+  if (step.get(record_readings, key)) step.erase(record_readings, key);
 }
 
 }  // namespace
@@ -105,15 +120,16 @@ void renew_readings(Wallet& wallet, Synced& synced) {
       wallet.readings_tried = {};
       break;
     }
-    const auto bytes = lacks_reading(step, record) ? step.get(pat::record_bytes, record.htxm()) : std::nullopt;
+    forget_withdrawn_reading(step, record);
+    const auto bytes = bytes_to_read(wallet, step, record);
     if (!bytes) continue;
-    auto text = fetch_reading(wallet, record, std::string(as_text(bytes->value)));
+    auto text = bytes->empty() && is_own_export(record) ? std::nullopt : fetch_reading(wallet, record, std::string(as_text(*bytes)));
     if (!text) {
       wallet.last_round.derived = 0;
       continue;
     }
-    if (*text == as_text(bytes->value)) text->clear();
-    if (!text->empty()) ++synced.derived_again;
+    if (*text == as_text(*bytes)) text->clear();
+    if (!text->empty() && !is_own_export(record)) ++synced.derived_again;
     keep_reading(step, record.htxm(), *text, begun);
   }
   if (step.writes().empty()) return;

@@ -295,7 +295,14 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
 
     // Patients' documents and error reports.
     {"report_limit", "this hospital cannot take more of your reports: wait for its answers, or ask its front desk"},
-    {"document_type", "only JPEG or PNG photos and PDF files can be added: save the file as one of these first"},
+    {"document_type",
+     "only photos (JPEG, PNG), PDFs and exported records (ZIP, CDA, FHIR JSON) can be added: save it as one of these first"},
+    {"document_damaged", "the file is damaged, has a password, or is in a format that cannot be read: export it again, or add it as a PDF"},
+    {"document_archive", "its records unpack to more than 64 MB, 20,000 files or 500 documents: unpack it, and add it in parts"},
+    {"document_empty", "it has no medical records, and fitness data is not added: choose an export with clinical records"},
+    {"document_person",
+     "these records have another date of birth, or are about several people: check whose they are, or ask the front desk"},
+    {"document_name", "these records have another name than yours: if they are yours, confirm the other name and add them again"},
     {"document_size", "the file is larger than 25 MB: choose a smaller one, or add it in parts"},
     {"document_quota", "you have used your 500 MB or 1,000 documents here: withdraw large ones, or choose another hospital"},
     {"document_other", "you can withdraw only what you added yourself: report an error in this record instead"},

@@ -24,4 +24,10 @@
   X(document_progress, "Sending the document: {0}%")                                                            \
   X(document_added, "{0} has stored the document.")                                                             \
   X(document_known, "{0} already has this document. It keeps its first title and date.")                        \
+  X(export_added, "{0} has stored the records, marked as provided by you.")                                     \
+  X(export_skipped, "Files left out ({0}): {1}. If one is a medical photo or letter, add it by itself.")        \
+  X(export_part_refused, "Not added, because it is unreadable or too large: {0}. Add it as a PDF instead.")     \
+  X(export_partly_read, "Some of it is only text, or could not be read. Check your allergies and medicines.")   \
+  X(export_not_hidden, "These records can be read in an emergency, and may repeat what you have hidden.")       \
+  X(export_interrupted, "Only {0} of {1} parts were added. {2}")                                                \
   X(document_withdrawn, "{0} has erased the document.")

@@ -11,6 +11,7 @@
 #include "core/clinical/merging.h"
 #include "core/clinical/missed_entries.h"
 #include "core/clinical/original.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/replaced_documents.h"
 #include "core/clinical/reports.h"
 #include "core/clinical/scopes.h"
@@ -59,6 +60,7 @@ void label_strangers(Chart& chart) {
   for (Entry& entry : chart.entries) {
     if (entry.person && !is_strange[entry.source] && !entry.until.empty()) deaths[chart.sources[entry.source].hospital] = entry.until;
     if (is_strange[entry.source]) entry.labels.push_back(label);
+    if (entry.is_from_patient) entry.person.reset();
   }
   for (const auto& [hospital, death] : deaths) {
     if (death != "-" && death.size() > chart.died.size()) chart.died = death;
@@ -100,6 +102,8 @@ void warn_of_unconfirmed(Chart& chart) {
 
 void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vector<Person>& people) {
   if (!record.is_fhir) chart.sources[source].content = Content::unreadable;
+  if (record.is_from_patient) chart.sources[source].origin = RecordOrigin::patient;
+  if (chart.sources[source].origin == RecordOrigin::patient) confine_to_patient(record);
   const std::size_t first = chart.entries.size();
   for (Entry& entry : record.entries) {
     entry.source = source;
@@ -108,7 +112,7 @@ void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vec
     for (Link& link : entry.links) {
       if (link.entry) *link.entry += first;
     }
-    if (entry.person) people.push_back(*entry.person);
+    if (entry.person && !entry.is_from_patient) people.push_back(*entry.person);
     chart.entries.push_back(std::move(entry));
   }
   for (std::string& warning : record.patient_warnings) {
@@ -123,7 +127,7 @@ RecordEntries record_entries(std::string_view json, Language language, Seconds n
   const Resources record(json);
   if (!record.is_fhir()) return {};
   const Formatter format(language);
-  RecordEntries read{true, entries_of(record, format, now), {}};
+  RecordEntries read{true, entries_of(record, format, now), {}, json.starts_with(patient_reading_beginning)};
   for (Entry& entry : read.entries) entry.attachments.clear();
   for (std::size_t i = 0; i < record.all().size(); ++i) {
     const Value& resource = *record.all()[i].value;
@@ -178,8 +182,10 @@ Chart chart_of(ChartInput input) {
   give_results_context(chart);
   assemble_reports(chart);
   merge_entries(chart);
+  compare_origins(chart);
   mark_allergens(chart);
   choose_summary(chart);
+  show_error_reports(chart);
   warn_of_missed_entries(chart, std::move(missed));
   warn_of_unconfirmed(chart);
   return chart;

@@ -44,7 +44,10 @@ struct Source {
   bool is_unconfirmed = false;  // its hospital has answered, and left it out
   Texts earlier_ids{};  // the ids of the records that it corrects, directly or not; a stop follows its entry through them
   bool is_unavailable = false;  // its hospital does not give it, so its keywords stand in for it
+  Texts reports{};  // the patient's open error reports; one is empty if its text is not for this reader
 
+  // Returns within what the record's ids, lists and stays count. What the patient provides is apart from every hospital.
+  [[nodiscard]] const std::string& scope() const;
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // A record whose correction is missing is read only to name what the chart lacks.
   [[nodiscard]] bool is_parsed() const { return (feeds_chart() || lacks_correction) && content == Content::fhir; }
@@ -126,6 +129,7 @@ struct RecordEntries {
   bool is_fhir = false;
   std::vector<Entry> entries;  // without attachments
   Texts patient_warnings;
+  bool is_from_patient = false;  // the text is the reading of a patient's export
 };
 [[nodiscard]] RecordEntries record_entries(std::string_view json, Language language, Seconds now);
 

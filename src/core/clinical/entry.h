@@ -183,6 +183,7 @@ struct Entry {
   bool is_ended_by_tag = false;  // a chart has an ending that names it
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one
   bool is_derived = false;  // a program translated it from CDA or HL7 v2
+  bool is_from_patient = false;  // in a chart: the patient provided its record
 };
 
 [[nodiscard]] inline bool is_observed(const Entry& entry) { return is_among(entry.type, {"Observation", "DiagnosticReport"}); }

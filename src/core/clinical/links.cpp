@@ -45,7 +45,7 @@ class LinkTargets {
   // A relative address, and an identifier without a system, mean something only on their own server.
   [[nodiscard]] std::string key_of(const Entry& from, const std::string& name) const {
     const bool is_local = !from.is_derived && (name.starts_with('|') || name.find_first_of(":|") == std::string::npos);
-    return chart_.sources[from.source].hospital + "\n" + (is_local ? server_of(from) + "/" : "") + name;
+    return chart_.sources[from.source].scope() + "\n" + (is_local ? server_of(from) + "/" : "") + name;
   }
 
   void offer(const std::string& name, std::size_t i) {

@@ -25,6 +25,11 @@ bool is_dispense(const Entry& entry) { return entry.type == "MedicationDispense"
 bool is_doubtful(const Entry& entry) { return entry.certainty >= Certainty::unconfirmed && entry.certainty <= Certainty::preliminary; }
 bool is_coded(const Entry& entry) { return std::ranges::any_of(entry.codes, is_specific); }
 
+std::string namesake_key(const Entry& entry) {
+  const std::string word = drug_word(entry.name);
+  return word.empty() || !entry.is_from_patient ? word : word + "\npatient";
+}
+
 // Two concepts that share a class of drugs, and have different codes in another system, are different things.
 bool has_contrary_codes(const Entry& one, const Entry& other) {
   std::set<std::string> agreeing, shared;
@@ -80,7 +85,7 @@ class Merger {
  private:
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
   [[nodiscard]] const Source& source_of(std::size_t i) const { return chart_.sources[at(i).source]; }
-  [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return source_of(i).hospital; }
+  [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return source_of(i).scope(); }
   std::vector<Line>& lines(Section section) { return chart_.sections.at(static_cast<std::size_t>(section)); }
 
   // A hospital may have several systems, which do not know of each other's entries.
@@ -90,7 +95,8 @@ class Merger {
   }
 
   [[nodiscard]] static std::string scope_of(const Entry& entry) {
-    return "\n" + std::to_string(static_cast<int>(entry.kind)) + (entry.is_denial ? " denied\n" : "\n") + specimen_key(entry);
+    return (entry.is_from_patient ? "\npatient " : "\n") + std::to_string(static_cast<int>(entry.kind)) +
+           (entry.is_denial ? " denied\n" : "\n") + specimen_key(entry);
   }
   [[nodiscard]] Texts keys_of(const Entry& entry) const {
     if (entry.is_nameless || entry.kind >= Kind::document) return {};
@@ -316,13 +322,13 @@ class Merger {
         const Entry& entry = at(line.entry);
         const bool speaks_against = is_ending(entry) || entry.status == Status::forbidden;
         if (entry.kind != Kind::medicine || !entry.is_named || !speaks_against) continue;
-        Group& known = endings[drug_word(entry.name)];
+        Group& known = endings[namesake_key(entry)];
         if (known.size() < most_conflicts) known.push_back(line.entry);
       }
     }
     endings.erase("");
     for (Line& line : lines(Section::medicines)) {
-      const auto found = endings.find(drug_word(at(line.entry).name));
+      const auto found = endings.find(namesake_key(at(line.entry)));
       for (const std::size_t i : found == endings.end() ? Group() : found->second) {
         const bool is_later = latest_end(i) >= times_[line.entry] && !(has_one_source(i, line.entry) && is_successor(line.entry, i));
         if ((is_later || at(i).status == Status::forbidden) && std::ranges::count(line.conflicts, i) == 0) line.conflicts.push_back(i);
@@ -347,8 +353,13 @@ class Merger {
   void outweigh_denials(std::vector<Line>& section) {
     const auto is_denial_line = [&](const Line& line) { return at(line.entry).is_denial; };
     if (std::ranges::all_of(section, is_denial_line)) return;
-    const std::vector<Line> all = section;
+    const std::vector<Line> both = section;
+    std::vector<Line> clinicians = section;
+    std::erase_if(clinicians, [&](const Line& line) { return at(line.entry).is_from_patient; });
+    const bool clinicians_deny = std::ranges::all_of(clinicians, is_denial_line);
     std::erase_if(section, [&](const Line& line) {
+      if (clinicians_deny && !at(line.entry).is_from_patient) return false;
+      const std::vector<Line>& all = at(line.entry).is_from_patient ? both : clinicians;
       const auto is_plain = [&](std::size_t i) { return at(i).is_denial && !at(i).is_unassessed && at(i).notes.empty(); };
       if (!is_plain(line.entry) || !std::ranges::all_of(line.merged, is_plain) || denies_only_others(at(line.entry), all)) return false;
       chart_.fates[line.entry] = Fate::outweighed;

@@ -5,6 +5,7 @@
 
 #include "core/clinical/base64.h"
 #include "core/clinical/format.h"
+#include "core/clinical/record_origin.h"
 #include "core/clinical/value.h"
 
 namespace caduceus::clinical {
@@ -40,6 +41,7 @@ std::string current_enclosed_mark() { return R"({"url":"caduceus:derived","value
 // Looks only at the first bytes of each attachment, since a chart asks this of every record.
 bool needs_new_reading(std::string_view record) {
   constexpr std::string_view key = R"(data":")";
+  if (record.starts_with(patient_reading_beginning)) return false;
   if (record.starts_with(derived_beginning)) return has_older_derivation(record);
   for (std::size_t at = record.find(key); at != std::string_view::npos; at = record.find(key, at + 1)) {
     if (may_be_read(record.substr(at + key.size()))) return record.find(current_enclosed_mark()) == std::string_view::npos;

@@ -116,6 +116,7 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
   if (shown.criticality == Criticality::high && entry.status == Status::current) {
     shown.labels.push_back(format.say("dangerous, high risk"_t));
   }
+  if (entry.is_from_patient) shown.labels.push_back(format.say("provided by the patient"_t));
   shown.labels.insert(shown.labels.end(), entry.labels.begin(), entry.labels.end());
   shown.warnings.insert(shown.warnings.begin(), entry.cautions.begin(), entry.cautions.end());
   format.add(shown.facts, "Its report"_t, entry.report_remarks);
@@ -241,6 +242,9 @@ void ChartPresenter::account_for_entries() {
     if (chart_.fates[i] > Fate::merged) continue;
     const bool is_own_note = chart_.sources[entry.source].is_own && is_note(entry);
     unread += entry.has_unread_text && !is_own_note ? 1U : 0U;
+    if (entry.is_from_patient && entry.kind == Kind::allergy && entry.status == Status::current && !entry.is_denial &&
+        !entry.is_ended_by_tag)
+      is_allergy_mentioned_ = true;
     const bool may_mention = entry.kind != Kind::allergy && entry.status <= Status::not_done && !is_allergy_mentioned_;
     if (may_mention && mentions_allergy(words_in(entry)))
       is_allergy_mentioned_ = !is_denial_phrase(entry.name) && !is_denial_phrase(entry.value);
@@ -305,7 +309,11 @@ Texts ChartPresenter::before_prescribing() const {
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     const Entry& entry = chart_.entries[i];
     if (chart_.fates[i] <= Fate::merged && entry.kind == Kind::medicine && entry.status == Status::stopped && !entry.reason.empty())
-      stops.insert(format_.say("Stopped before: {0}."_t, {format_.say("{0} ({1})"_t, {entry.name, entry.reason})}));
+      stops.insert(format_.say(
+          "Stopped before: {0}."_t,
+          {format_.say(
+              "{0} ({1})"_t,
+              {entry.name, format_.clauses({entry.reason, entry.is_from_patient ? format_.say("provided by the patient"_t) : ""})})}));
   }
   all.insert(all.end(), stops.begin(), stops.end());
   if (!is_complete()) all.push_back(format_.say("Some records are unread or missing, and may name other allergies."_t));
@@ -316,7 +324,7 @@ std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other)
   const Source& source = chart_.sources[other.source];
   const bool is_unlike = (head.is_named && other.is_named && drug_word(head.name) != drug_word(other.name)) ||
                          (!head.route.empty() && !other.route.empty() && head.route != other.route);
-  const bool is_further = source.hospital == chart_.sources[head.source].hospital && (other.status == head.status || is_unlike);
+  const bool is_further = source.scope() == chart_.sources[head.source].scope() && (other.status == head.status || is_unlike);
   const std::string where = format_.list({first_of({source.hospital_name, source.name}), when_of(other), examination_of(chart_, other)});
   return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
 }

@@ -38,6 +38,7 @@ std::uint64_t ranking_key(const Chart& chart, const Entry& entry) {
   Texts parts = merge_keys(chart, entry);
   parts.push_back(letters(entry.kind, entry.status, entry.certainty, entry.criticality, entry.tenure, best_rank_of(entry),
                           stands_out(entry), entry.value.empty(), entry.end.has_value()));
+  if (chart.sources[entry.source].origin == RecordOrigin::patient) parts.emplace_back("patient");
   parts.push_back(is_lasting(entry) ? entry.value : entry.specimen);
   for (const std::string& reaction : entry.reactions) parts.push_back(reaction);
   for (const std::string& handle : entry.lineage.ends) parts.push_back(handle);

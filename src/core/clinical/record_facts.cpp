@@ -8,6 +8,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/ingredients.h"
 #include "core/clinical/mentions.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/proposal.h"
 
 namespace caduceus::clinical {
@@ -49,6 +50,11 @@ Chart read_alone(const AnalysedRecord& record, std::string_view bytes, Seconds n
       source.letters += attached_text(entry);
       entry.attachments.clear();
     }
+  }
+  if (source.origin == RecordOrigin::patient) {
+    RecordEntries own{true, std::move(alone.entries), {}};
+    confine_to_patient(own);
+    alone.entries = std::move(own.entries);
   }
   source.letters = one_line(source.letters);
   return alone;

@@ -25,7 +25,7 @@ std::size_t shown_document(const Chart& chart, std::size_t composition) {
 // documents share names none.
 Successions named_replacements(const Chart& chart) {
   std::map<std::string, std::vector<std::size_t>> documents;
-  const auto key = [&](const Entry& entry, const Texts& names) { return chart.sources[entry.source].hospital + "\n" + names.front(); };
+  const auto key = [&](const Entry& entry, const Texts& names) { return chart.sources[entry.source].scope() + "\n" + names.front(); };
   std::vector<std::size_t> replacing;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     const Entry& entry = chart.entries[i];
@@ -58,7 +58,7 @@ void add_set_versions(const Chart& chart, Successions& replacements) {
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     const Entry& entry = chart.entries[i];
     if (entry.is_derived && entry.lineage.version && !entry.lineage.document_set.empty())
-      sets[chart.sources[entry.source].hospital + "\n" + entry.lineage.document_set].emplace(*entry.lineage.version, i);
+      sets[chart.sources[entry.source].scope() + "\n" + entry.lineage.document_set].emplace(*entry.lineage.version, i);
   }
   for (const auto& [name, documents] : sets) {
     for (const auto& [version, i] : documents) {
@@ -139,7 +139,7 @@ void replace_attachments(Chart& chart) {
     wrappers.entries.back().links.clear();
   }
   wrappers.fates.assign(indexes.size(), Fate::shown);
-  const auto hospital = [&](std::size_t k) -> const std::string& { return chart.sources[wrappers.entries[k].source].hospital; };
+  const auto hospital = [&](std::size_t k) -> const std::string& { return chart.sources[wrappers.entries[k].source].scope(); };
   const Reconciled versions = reconcile_versions(wrappers);
   Successions successions;
   std::vector<Replaced> replaced(chart.entries.size());

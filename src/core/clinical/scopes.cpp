@@ -19,12 +19,13 @@ void list_stays(Chart& chart) {
     Entry& stay = chart.entries[chart.newest[i]];
     if (stay.time.empty() || (stay.time == stay.until && !version.time.empty())) stay.time = version.time;
     if (stay.reason.empty()) stay.reason = version.reason;
-    if (chart.fates[i] == Fate::shown && stay.is_admission && stay.status != Status::in_error) chart.stays.push_back(i);
+    if (chart.fates[i] == Fate::shown && stay.is_admission && !stay.is_from_patient && stay.status != Status::in_error)
+      chart.stays.push_back(i);
   }
   std::set<std::string> seen;
   std::erase_if(chart.stays, [&](std::size_t i) {
     const Entry& stay = chart.entries[i];
-    return !seen.insert(chart.sources[stay.source].hospital + stay.name + stay.time + stay.until +
+    return !seen.insert(chart.sources[stay.source].scope() + stay.name + stay.time + stay.until +
                         (stay.status == Status::cancelled ? "!" : ""))
                 .second;
   });
@@ -138,7 +139,7 @@ void apply_lists(Chart& chart) {
     const Entry& list = chart.entries[i];
     if (list.status != Status::current && list.status != Status::past) continue;
     if (list.issuer && !list.time.empty())
-      by_issuer[chart.sources[list.source].hospital + "\n" + first_of({*list.issuer, server_of(list)})].push_back(i);
+      by_issuer[chart.sources[list.source].scope() + "\n" + first_of({*list.issuer, server_of(list)})].push_back(i);
     for (const Link& link : list.links) {
       if (link.role != Link::Role::item || !link.entry || link.words.empty() || chart.fates[i] != Fate::shown) continue;
       const std::pair flag(chart.time_of(list), link.words);
@@ -183,7 +184,7 @@ void warn_of_unmatched_stops(Chart& chart) {
       return std::string();
     const std::string& first = entry.lineage.identifiers.front();
     const std::size_t at = std::min(first.find("placer/"), first.find("filler/"));
-    return at == std::string::npos ? std::string() : chart.sources[entry.source].hospital + "\n" + first.substr(at);
+    return at == std::string::npos ? std::string() : chart.sources[entry.source].scope() + "\n" + first.substr(at);
   };
   std::set<std::string> stopped;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {

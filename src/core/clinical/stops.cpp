@@ -20,7 +20,7 @@ Kind ended_kind(const Entry& entry) { return entry.kind == Kind::pregnancy ? Kin
 
 // Returns the codes of identity_tag for an entry that was in one of these records (docs/formats.md, "Stops").
 Texts identities_of(const Chart& chart, const Entry& entry, const Texts& records) {
-  const std::string& holder = chart.sources[entry.source].hospital;
+  const std::string& holder = chart.sources[entry.source].scope();
   const std::string hospital = holder.substr(0, holder.find('#'));  // A wallet adds the version of the hospital's keys.
   const std::string what = "\n" + wording_key(entry.name) + "\n" + entry.route;
   const Lineage& lineage = entry.lineage;

@@ -33,6 +33,7 @@ std::map<std::string, std::string> contrary_statements(const Chart& chart, const
   const auto add = [&](Section ended) {
     for (const Line& line : chart.lines(ended)) {
       const Entry& entry = chart.entries[line.entry];
+      if (entry.is_from_patient) continue;
       all[drug_word(entry.name)] = format.list({entry.name, format.list(entry.labels), chart.sources[entry.source].date});
     }
   };
@@ -47,6 +48,7 @@ Entry unconfirmed_entry(const Formatter& format, const Source& source, Section s
   entry.kind = section == Section::allergies ? Kind::allergy : Kind::medicine;
   entry.certainty = Certainty::unconfirmed;
   entry.time = source.date;
+  entry.is_from_patient = source.origin == RecordOrigin::patient;
   entry.labels = {format.say("unconfirmed, from the emergency index"_t)};
   entry.cautions = {format.say(section == Section::allergies
                                    ? "The record could not be fetched from {0}. The allergy may be severe."_t
@@ -91,7 +93,7 @@ Texts with_medicines(Texts keywords, const Texts& medicines) {
 std::map<std::string, std::string> unread_endings(const Chart& chart) {
   std::map<std::string, std::string> all;
   for (const Source& source : chart.sources) {
-    if (!has_only_keywords(source)) continue;
+    if (!has_only_keywords(source) || source.origin == RecordOrigin::patient) continue;
     for (const std::string& word : source.keywords) {
       const std::size_t end = word.find(") ");
       if (!word.starts_with('(') || end == std::string::npos) continue;
@@ -112,7 +114,8 @@ std::vector<Entry> unconfirmed_entries(const Chart& chart, Section section) {
     if (!source.is_unavailable || !has_only_keywords(source)) continue;
     for (const std::string& word : source.keywords) {
       std::size_t& known = newest.try_emplace(named_in_section(word, section), i).first->second;
-      if (chart.sources[known].date < source.date) known = i;
+      const auto weight = [](const Source& one) { return std::pair(one.origin != RecordOrigin::patient, one.date); };
+      if (weight(chart.sources[known]) < weight(source)) known = i;
     }
   }
   newest.erase("");

@@ -38,6 +38,7 @@ class UpdateFinder {
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
 
   void link(std::size_t entry, std::size_t update, UpdateKind kind = UpdateKind::content) {
+    if (at(update).is_from_patient && !at(entry).is_from_patient && !at(entry).is_denial) return;
     if (at(entry).source != at(update).source) all_.push_back({entry, update, kind});
   }
 
@@ -56,7 +57,7 @@ class UpdateFinder {
   }
 
   void link_documents() {
-    const auto key = [&](std::size_t i, const std::string& name) { return chart_.sources[at(i).source].hospital + "\n" + name; };
+    const auto key = [&](std::size_t i, const std::string& name) { return chart_.sources[at(i).source].scope() + "\n" + name; };
     std::map<std::string, std::size_t> replacing;
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       for (const std::string& name : at(i).lineage.replaces) replacing[key(i, name)] = i;
@@ -89,7 +90,7 @@ class UpdateFinder {
     std::set<std::string> endings;
     for (const std::size_t i : line.merged) {
       if (at(line.entry).status == Status::current || at(i).status == Status::current) continue;
-      if (endings.insert(chart_.sources[at(i).source].hospital + at(i).type + std::to_string(static_cast<int>(at(i).status))).second)
+      if (endings.insert(chart_.sources[at(i).source].scope() + at(i).type + std::to_string(static_cast<int>(at(i).status))).second)
         deciding.push_back(i);
     }
     for (const std::size_t other : line.conflicts) link(line.entry, other);

@@ -112,12 +112,15 @@ bool is_reworded(const Entry& revision, const Entry& earlier) {
 // A name that begins with # has no issuer but its server.
 Texts labels_of(const Chart& chart, const Entry& entry) {
   const Lineage& lineage = entry.lineage;
-  const std::string& hospital = chart.sources[entry.source].hospital;
+  const std::string& hospital = chart.sources[entry.source].scope();
   Texts labels;
   if (!lineage.address.empty()) labels.push_back(entry.type + "\n" + lineage.address);
   if (!lineage.id.empty()) labels.push_back("#" + entry.type + "\n" + hospital + "\n" + lineage.id);
   for (const std::string& one : lineage.identifiers)
     labels.push_back((one.starts_with('|') ? "#" + entry.type + "\n" + hospital + "\n" : entry.type + "\n").append(one));
+  if (entry.is_from_patient) {
+    for (std::string& label : labels) label += "\n" + hospital;
+  }
   return labels;
 }
 
@@ -130,7 +133,7 @@ Successions updates_in(const Chart& chart) {
   Successions all;
   for (std::size_t i = 0; i < chart.entries.size() && !naming.empty(); ++i) {
     const Entry& earlier = chart.entries[i];
-    if (!earlier.is_whole_resource || earlier.kind == Kind::context) continue;
+    if (!earlier.is_whole_resource || earlier.is_from_patient || earlier.kind == Kind::context) continue;
     const auto [first, last] = naming.equal_range(handle_of(chart, earlier));
     for (auto one = first; one != last; ++one) {
       if (chart.entries[one->second].type == earlier.type) all.emplace_back(one->second, i);
@@ -222,7 +225,7 @@ class Versions {
   };
 
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
-  [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return chart_.sources[at(i).source].hospital; }
+  [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return chart_.sources[at(i).source].scope(); }
   std::size_t root_of(std::size_t i) {
     while (parents_[i] != i) i = parents_[i] = parents_[parents_[i]];
     return i;
@@ -237,7 +240,7 @@ class Versions {
     const std::string& address = entry.lineage.address;
     constexpr std::size_t uuid_url = 45;
     const bool is_absolute = address.find("://") != std::string::npos || address.size() >= uuid_url;
-    if (is_absolute) keys.push_back(chart_.sources[entry.source].hospital + "\n" + entry.type + "\n" + address);
+    if (is_absolute) keys.push_back(chart_.sources[entry.source].scope() + "\n" + entry.type + "\n" + address);
     const std::string time = is_event(entry) ? std::to_string(seconds_of(first_of({entry.time, entry.lineage.occasion})).value_or(0)) : "";
     const Texts things = things_of(chart_, entry);
     for (const std::string& label : labels_of(chart_, entry)) {
@@ -516,7 +519,7 @@ bool is_worded_alike(const Entry& one, const Entry& other) {
 Texts merge_keys(const Chart& chart, const Entry& entry) {
   Texts keys;
   for (const Code& code : entry.codes) {
-    if (is_specific(code)) keys.push_back((code.system.empty() ? chart.sources[entry.source].hospital : code.system) + "|" + code.code);
+    if (is_specific(code)) keys.push_back((code.system.empty() ? chart.sources[entry.source].scope() : code.system) + "|" + code.code);
   }
   if (keys.empty()) keys.push_back("name|" + lower_case(entry.name));
   return keys;

@@ -70,14 +70,16 @@ caduceus_library(patient_roles
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/author_reads.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
-          patient/patient_error_reports.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
+          patient/patient_error_reports.h
+          patient/document_copies.h patient/export_parts.h patient/photo_metadata.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
           patient/patient_letters.h patient/family_members.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/earlier_logs.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/author_reads.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp
-          patient/patient_error_reports.cpp patient/lost_records.cpp patient/record_queue.cpp patient/packed_terms.cpp
+          patient/patient_error_reports.cpp
+          patient/document_copies.cpp patient/export_parts.cpp patient/photo_metadata.cpp patient/lost_records.cpp patient/record_queue.cpp patient/packed_terms.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp

@@ -9,6 +9,7 @@
 #include "core/clinical/rank.h"
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
+#include "core/roles/error_report.h"
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/newcomer_request.h"
@@ -103,10 +104,11 @@ struct CatalogueItem {
   List<Text<1, 64>, 64> keywords{};  // in an emergency
   bool is_hidden = false;  // in any state: its erasure is pending
   bool is_damaged = false;  // the hospital cannot read it
+  OpenReports reports{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.state, self.terms, self.earlier, self.corrected_by, self.title, self.media_type, self.size, self.rank,
-                 self.outdated, self.keywords, self.is_hidden, self.is_damaged);
+                 self.outdated, self.keywords, self.is_hidden, self.is_damaged, self.reports);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

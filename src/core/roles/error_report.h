@@ -8,6 +8,11 @@ namespace caduceus::roles {
 
 constexpr std::size_t longest_report_text = 3000;  // bytes: 1,000 Chinese characters
 using ReportText = Text<1, longest_report_text>;
+constexpr std::size_t most_open_reports = 20;  // of one patient
+// The open reports on a record, the newest first. One is empty if its text is not for the record's readers.
+using OpenReports = List<Text<0, longest_report_text>, most_open_reports>;
+// U+2063, which is invisible. It ends the words of a patient who was told that the record's readers see them.
+inline constexpr std::string_view for_readers_mark = "\xe2\x81\xa3";
 
 // A patient's request. Answered by Done once it is on disk; the same request again changes nothing.
 struct ReportError {
@@ -15,6 +20,10 @@ struct ReportError {
   ReportText words;
 
   static auto fields(auto& self, auto visit) { return visit(self.htxm, self.words); }
+  [[nodiscard]] bool is_for_readers() const { return words.value.ends_with(for_readers_mark); }
+  [[nodiscard]] std::string text() const {
+    return words.value.substr(0, words.value.size() - (is_for_readers() ? for_readers_mark.size() : 0));
+  }
   [[nodiscard]] Bytes32 id() const { return hash({as_bytes("error report"), htxm, as_bytes(words.value)}); }
 };
 

@@ -143,6 +143,12 @@ class Document {
   }
 
  private:
+  [[nodiscard]] IpsRecord record_behind(std::size_t source) const {
+    IpsRecord from = input_.record(source);
+    if (input_.chart.sources[source].origin == clinical::RecordOrigin::patient) from.doctor = presenter_.format().say("Patient"_t);
+    return from;
+  }
+
   // A program that finds "No known allergy" as a resource, or a medicine that must not be given, does not read the words beside it.
   [[nodiscard]] bool is_safe_as_resource(const clinical::Entry& entry) const {
     const bool is_certain = entry.kind == clinical::Kind::allergy ? presenter_.is_denial_safe() : presenter_.is_complete();
@@ -150,7 +156,7 @@ class Document {
     const bool is_foreign = (entry.kind == clinical::Kind::allergy || entry.kind == clinical::Kind::implant) &&
                             (entry.type == "Condition" || entry.type == "Procedure");
     return entry.is_whole_resource && !is_foreign && entry.status != clinical::Status::forbidden &&
-           entry.status != clinical::Status::in_error && (!entry.is_denial || is_certain);
+           entry.status != clinical::Status::in_error && (!entry.is_denial || (is_certain && !entry.is_from_patient && !stands_out(entry)));
   }
 
   // Adds an entry's resource to a section, once. Returns whether it could be copied.
@@ -171,13 +177,14 @@ class Document {
     Json references = Json::array();
     for (const clinical::Line& line : lines) {
       const clinical::Entry& entry = input_.chart.entries[line.entry];
-      const IpsRecord from = input_.record(entry.source);
+      const IpsRecord from = record_behind(entry.source);
       const std::string when = presenter_.when_of(entry);
       said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, from.name}, ", ") + ")");
       if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
       if (!refer_to(entry, references)) in_words_.push_back(&entry);
       // A second dose, a stop or another blood group is a resource of its own.
       for (const std::size_t other : line.conflicts) {
+        if (input_.chart.entries[other].is_from_patient && !entry.is_from_patient) continue;
         if (is_safe_as_resource(input_.chart.entries[other])) refer_to(input_.chart.entries[other], references);
       }
     }
@@ -207,7 +214,7 @@ class Document {
 
   // Says of what came out of a record who wrote it, when and where.
   [[nodiscard]] Json provenance_of(std::size_t source, const std::vector<std::string>& copies) const {
-    const IpsRecord from = input_.record(source);
+    const IpsRecord from = record_behind(source);
     Json targets = Json::array();
     for (const std::string& url : copies) targets.push_back({{"reference", url}});
     return {{"resourceType", "Provenance"},

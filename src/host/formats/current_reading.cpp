@@ -4,12 +4,14 @@
 #include <set>
 
 #include "core/clinical/original.h"
+#include "core/clinical/record_origin.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/labels.h"
 #include "host/formats/first_derivation.h"
 #include "host/formats/hl7v2.h"
+#include "host/formats/patient_export.h"
 #include "host/formats/payloads.h"
 #include "host/formats/plain_files.h"
 
@@ -120,7 +122,9 @@ std::string entry_origin(std::string_view full_url, std::string_view resource) {
 }
 
 std::string current_reading(std::string record) {
+  const bool is_export = clinical::is_patient_export(record);
   if (auto wrapped = wrapped_plain_file(record)) record = *std::move(wrapped);
+  if (!record.starts_with('{') && is_export) return record;
   if (!clinical::needs_new_reading(record)) return record;
   const bool is_older = clinical::has_older_derivation(record);
   const RecordBundle stored = RecordBundle::of(record);
@@ -129,6 +133,7 @@ std::string current_reading(std::string record) {
   if (stored.entries.empty() || !fresh || !unwrap(*fresh, expansion, Arrival::earlier)) return record;
   fresh->entries = in_stored_order(stored, *fresh);
   if (fresh->entries.size() >= fhir::most_entries) return record;
+  if (is_export) mark_as_patients(*fresh);
   return fresh->text();
 }
 

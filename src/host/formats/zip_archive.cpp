@@ -28,7 +28,7 @@ std::vector<ZipArchive::Member> ZipArchive::members() const {
     if (zip_stat_index(archive_.get(), i, 0, &facts) != 0) return {};
     const std::string_view path = facts.name, name = path.substr(path.find_last_of("/\\") + 1);
     const bool is_desktops = name.starts_with("._") || name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini";
-    if (facts.size > 0 && !is_desktops) all.push_back({i, facts.size, facts.comp_size, shown_text(name, longest_name)});
+    if (facts.size > 0 && !is_desktops) all.push_back({i, facts.size, facts.comp_size, shown_text(name, longest_name), std::string(path)});
   }
   return all;
 }

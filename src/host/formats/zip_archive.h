@@ -19,6 +19,7 @@ class ZipArchive {
     std::uint64_t index = 0;
     std::uint64_t size = 0, packed_size = 0;  // as the archive declares them
     std::string name{};                       // without its directories
+    std::string path{};  // with them, as the archive has it
   };
 
   // A damaged archive has no members. REQUIRES: the content outlives this.

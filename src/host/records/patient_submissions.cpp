@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/hospital_documents.h"
 #include "core/roles/hospital/hospital_error_reports.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "host/records/record_visits.h"
 
 namespace caduceus {
@@ -18,29 +19,80 @@ void PatientSubmissions::on(const RecordCall& call, const roles::AddDocument& do
     if (!signer) return context_.refuse(call, signer.error());
     const roles::BatchParties parties{call.caller, *signer, context_.self()};
     context_.run_exclusive(call, about_patient(call.caller), [this, parties, document](const RecordCall& mine) {
-      roles::WriteSet step = context_.step();
-      const auto progress = add(step, parties, document);
-      if (!progress) return context_.refuse(mine, progress.error());
-      context_.write(step, [this, mine, progress] {
-        letters_.send_soon();
-        context_.answer(mine, *progress);
-      });
+      if (const auto added = add(mine, parties, document); !added) context_.refuse(mine, added.error());
     });
   });
 }
 
-Checked<roles::DocumentProgress> PatientSubmissions::add(roles::WriteSet& step, const roles::BatchParties& parties,
-                                                         const roles::AddDocument& document) {
-  TRY(const auto visit, context_.visit_of(parties.patient));
+void PatientSubmissions::answer(const RecordCall& call, const roles::WriteSet& step, const roles::DocumentProgress& progress) {
+  context_.write(step, [this, call, progress] {
+    letters_.send_soon();
+    context_.answer(call, progress);
+  });
+}
+
+Checked<void> PatientSubmissions::add(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document) {
+  const roles::WriteSet step = context_.step();
   TRY(const auto before, roles::check_document(step, parties.patient, document));
-  if (before) return roles::DocumentProgress{document.size, before};
   const RecordDeliveries::UploadId id{parties.patient, document.upload()};
   const RecordDeliveries::Arriving* const upload = uploads_.find(id);
-  if (upload == nullptr || !upload->whole) return roles::DocumentProgress{upload == nullptr ? 0 : upload->bytes};
-  TRY(const auto record, roles::document_record(document, *upload->whole, upload->document_type, context_.now()));
+  if (before || upload == nullptr || !upload->whole) {
+    const std::uint64_t arrived = upload == nullptr ? 0 : upload->bytes;
+    answer(call, step, {before ? document.size : arrived, before});
+    return {};
+  }
+  if (upload->document_type != roles::export_media_type) return take(call, parties, document, {});
+  if (upload->whole->hash != document.hash) return reject(Reject::record_hash);
+  if (!export_budget_.take(to_string(call.caller), std::max(upload->size, least_export_cost), context_.now()))
+    return reject(Reject::hospital_busy);
+  // All exports share one turn, so that they take neither the workers nor the patient's turn from an emergency.
+  context_.run_exclusive(
+      context_.end_turn(call), encode(sha256(as_bytes("exports"))),
+      [this, parties, document, body = upload->whole->body](const RecordCall& mine) { examine(mine, parties, document, body); });
+  return {};
+}
+
+void PatientSubmissions::examine(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
+                                 const Bytes32& body) {
+  context_.work(
+      [this, body](RecordContext::Worker& /*own*/) -> Checked<formats::ExportContents> {
+        TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
+        return formats::examine_export(whole.emr.expose());
+      },
+      [this, call, parties, document](const Checked<formats::ExportContents>& contents) {
+        context_.run_exclusive(context_.end_turn(call), about_patient(call.caller),
+                               [this, parties, document, contents](const RecordCall& mine) {
+                                 const Checked<void> taken = contents ? take(mine, parties, document, *contents) : reject(contents.error());
+                                 if (taken) return;
+                                 uploads_.discard({parties.patient, document.upload()});
+                                 context_.refuse(mine, taken.error());
+                               });
+      });
+}
+
+Checked<void> PatientSubmissions::take(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
+                                       const formats::ExportContents& contents) {
+  TRY(const auto visit, context_.visit_of(parties.patient));
+  const RecordDeliveries::UploadId id{parties.patient, document.upload()};
+  const RecordDeliveries::Arriving* const upload = uploads_.find(id);
+  const roles::DocumentChoices choices = document.choices.value.value_or(roles::DocumentChoices{});
+  roles::WriteSet step = context_.step();
+  TRY(const auto meanwhile, roles::check_document(step, parties.patient, document));
+  if (meanwhile) {
+    answer(call, step, {document.size, meanwhile});
+    return {};
+  }
+  if (upload == nullptr || !upload->whole) return reject(Reject::upload_unknown);
+  TRY_VOID(roles::check_export_people(step, parties.patient, contents.people, choices.is_name_confirmed));
+  TRY(const auto record, roles::document_record(document, *upload->whole, upload->document_type, context_.now(), contents.keywords));
   TRY(const auto taken, roles::take_service_records(step, parties, visit->agreement.factors(), {&record, 1}));
+  // The exclusion has the earliest time, so that every choice of the wallet overrules it.
+  if (choices.is_excluded) TRY_VOID(roles::keep_exclusion(step, parties.patient, {taken.front(), true, Time(1)}));
+  roles::DocumentProgress progress{document.size, taken.front()};
+  if (contents.unread > 0) progress.unread.value = static_cast<std::uint32_t>(contents.unread);
   uploads_.release(id);
-  return roles::DocumentProgress{document.size, taken.front()};
+  answer(call, step, progress);
+  return {};
 }
 
 void PatientSubmissions::on(const RecordCall& call, const roles::WithdrawDocument& order) {

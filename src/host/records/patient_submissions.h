@@ -1,6 +1,8 @@
 // Answers what patients submit to a hospital themselves: documents, and reports of errors (docs/protocol.md §5).
 #pragma once
 
+#include "host/formats/patient_export.h"
+#include "host/records/daily_budget.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/service_signers.h"
@@ -20,15 +22,22 @@ class PatientSubmissions {
  private:
   // Refuses the call, and returns false, unless the patient is linked to this hospital.
   [[nodiscard]] bool admit(const RecordCall& call);
-  // Makes the document a record if all its bytes are here.
-  [[nodiscard]] Checked<roles::DocumentProgress> add(roles::WriteSet& step, const roles::BatchParties& parties,
-                                                     const roles::AddDocument& document);
+  // Says how many bytes are here, or has the document examined and stored once all are. REQUIRES: the patient's turn.
+  [[nodiscard]] Checked<void> add(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document);
+  void examine(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document, const Bytes32& body);
+  [[nodiscard]] Checked<void> take(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
+                                   const formats::ExportContents& contents);
+  void answer(const RecordCall& call, const roles::WriteSet& step, const roles::DocumentProgress& progress);
+
+  static constexpr std::uint64_t daily_export_bytes = 512U << 20U, least_export_cost = 256U << 10U;  // of one patient
+  static constexpr std::size_t remembered_patients = 4096;
 
   RecordContext& context_;
   RecordDeliveries& uploads_;
   ServiceSigners& signers_;
   RecordLetters& letters_;
   RecordAdmin& admin_;
+  DailyBudget export_budget_{daily_export_bytes, remembered_patients};
 };
 
 }  // namespace caduceus

@@ -298,20 +298,29 @@ void RecordDeliveries::sweep() {
     if (arriving.whole) bodies.push_back(arriving.whole->body);
     return true;
   });
-  if (!bodies.empty()) {
-    context_.work(
-        [this, bodies](RecordContext::Worker& /*own*/) -> Checked<void> {
-          for (const Bytes32& body : bodies) TRY_VOID(or_busy(context_.records().erase(body)));
-          return {};
-        },
-        [this, bodies](const Checked<void>& erased) {
-          if (!erased) return;  // they stay in doubt
-          roles::WriteSet step = context_.step();
-          for (const Bytes32& body : bodies) step.erase(roles::bodies_in_doubt, body);
-          context_.write(step, [] {});
-        });
-  }
+  if (!bodies.empty()) erase_bodies(bodies);
   context_.after(sweep_every, [this] { sweep(); });
+}
+
+void RecordDeliveries::discard(const UploadId& id) {
+  const Arriving* const upload = find(id);
+  if (upload == nullptr || !upload->whole) return;
+  erase_bodies({upload->whole->body});
+  release(id);
+}
+
+void RecordDeliveries::erase_bodies(const std::vector<Bytes32>& bodies) {
+  context_.work(
+      [this, bodies](RecordContext::Worker& /*own*/) -> Checked<void> {
+        for (const Bytes32& body : bodies) TRY_VOID(or_busy(context_.records().erase(body)));
+        return {};
+      },
+      [this, bodies](const Checked<void>& erased) {
+        if (!erased) return;  // they stay in doubt
+        roles::WriteSet step = context_.step();
+        for (const Bytes32& body : bodies) step.erase(roles::bodies_in_doubt, body);
+        context_.write(step, [] {});
+      });
 }
 
 void RecordHandovers::on(RecordCall call, const roles::TakeOver& order) {

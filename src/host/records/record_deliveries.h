@@ -36,6 +36,8 @@ class RecordDeliveries {
   [[nodiscard]] const Arriving* find(const UploadId& id) const { return arriving_.contains(id) ? arriving_.at(id).get() : nullptr; }
   // Forgets an upload whose body has become a record's.
   void release(const UploadId& id) { arriving_.erase(id); }
+  // Erases a whole upload that was refused.
+  void discard(const UploadId& id);
 
  private:
   static constexpr std::uint64_t life = 3'600'000;  // ms
@@ -62,6 +64,7 @@ class RecordDeliveries {
   [[nodiscard]] Checked<std::vector<roles::UploadedRecord>> uploads_of(const Identity& doctor, const roles::Deliver& delivery) const;
   // What nobody delivered goes.
   void sweep();
+  void erase_bodies(const std::vector<Bytes32>& bodies);
 
   RecordContext& context_;
   RecordLetters& letters_;

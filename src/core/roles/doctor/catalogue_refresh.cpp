@@ -8,6 +8,7 @@
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_index.h"
+#include "core/roles/patient_document.h"
 
 namespace caduceus::roles::agent {
 namespace {
@@ -19,7 +20,9 @@ std::vector<T> updated_marks(const Listing& listing, const std::vector<T>& befor
   return {all.begin(), all.end()};
 }
 
-bool is_fhir_item(const CatalogueItem& item) { return item.media_type.value.starts_with("application/fhir+json"); }
+bool is_fhir_item(const CatalogueItem& item) {
+  return item.media_type.value.starts_with("application/fhir+json") || (item.terms && is_export(*item.terms, item.media_type.value));
+}
 
 // Lets the doctor list and correct what they wrote on another device, or after the backup that was restored.
 void adopt_written(WriteSet& step, const Row& row) {
@@ -71,6 +74,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   if (row.title.value.empty() && !item.keywords.items.empty()) row.title.value = item.keywords.items.front().value;
   if (item.keywords.items.empty() && !item.title.value.empty()) row.title.value = item.title.value;
   row.is_fhir = row.is_fhir || is_fhir_item(item);
+  row.reports = item.reports;
   row.size = std::max(row.size, item.size);
   row.was_granted = row.was_granted || right.kind == RightKind::grant;
   Cover& cover = row.cover(right.key.id);

@@ -411,6 +411,9 @@ clinical::Source ReadableRow::source() const {
   for (const TransactionHash& one : row.earlier.items) source.earlier_ids.push_back(to_hex(one));
   // The first keyword is the title.
   for (std::size_t i = 1; i < row.keywords.items.size(); ++i) source.keywords.push_back(row.keywords.items[i].value);
+  if (std::erase(source.keywords, clinical::patient_keyword) > 0 && !row.writer && row.copies.items.empty())
+    source.origin = RecordOrigin::patient;
+  for (const auto& report : row.reports.items) source.reports.push_back(report.value);
   // The chart names what was granted and cannot be had: it may be an allergy.
   const bool is_missed = is_unconfirmed || std::ranges::any_of(row.covers.items, &Cover::was_missed);
   if (is_missed && row.keywords.items.empty() && !source.title.empty()) source.keywords = {source.title};

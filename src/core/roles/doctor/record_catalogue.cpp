@@ -21,7 +21,7 @@ auto noticed_in(const Row& row) {
   const bool is_covered = count_standing(row, Standing::gone) < row.covers.items.size();
   std::set<std::uint32_t> marks;
   for (const Cover& one : row.covers.items) marks.insert(one.outdated.items.begin(), one.outdated.items.end());
-  return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks,
+  return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks, row.reports,
                     std::ranges::any_of(row.covers.items, &Cover::is_hidden),
                     row.copies.items.empty() && std::ranges::any_of(row.covers.items, &Cover::is_damaged));
 }
@@ -50,6 +50,7 @@ void prune_row(WriteSet& step, Row row, const std::set<RightId>& over, const std
   if (std::ranges::none_of(covers, [&](const Cover& one) { return emergencies.contains(one.right); })) row.keywords = {};
   if (count_standing(row, Standing::gone) == covers.size()) {
     row.title = {};
+    row.reports = {};
     row.copies = {};
   }
   // The others still say that a consent has ended, or that the record has.

@@ -174,6 +174,7 @@ struct Row {
   Many<Cover> covers{};
   Many<Copy> copies{};  // the newest first
   std::uint64_t change = 0;  // the Progress::version of its last news
+  OpenReports reports{};
 
   [[nodiscard]] bool has_ended() const { return state && state != ItemState::current && state != ItemState::withdrawal; }
   // Takes a hospital's word. A record that has ended never becomes current again.
@@ -185,7 +186,7 @@ struct Row {
 
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.since, self.htxm, self.state, self.writer, self.written, self.earlier, self.corrected_by, self.title,
-                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change);
+                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change, self.reports);
   }
 };
 

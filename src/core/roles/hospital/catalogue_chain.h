@@ -17,11 +17,12 @@ struct ChainItem {
   decltype(CatalogueItem::outdated) outdated{};
   bool is_hidden = false;
   bool is_damaged = false;
+  List<Bytes32, most_open_reports> reports{};  // the ids of the open ones, also on its earlier versions
 
   [[nodiscard]] bool may_be_fetched() const { return state == ItemState::current || state == ItemState::withdrawal; }
   static auto fields(auto& self, auto visit) {
     return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated, self.is_hidden,
-                 self.is_damaged);
+                 self.is_damaged, self.reports);
   }
   friend bool operator==(const ChainItem&, const ChainItem&) = default;
 };

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/earlier_log.h"
 #include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
@@ -72,10 +73,19 @@ ChainItem item_of(const PatientFile& file, const FileRecord& record, const Recor
   return item;
 }
 
+void attach_reports(ChainItem& item, std::span<const ErrorReport> reports) {
+  if (item.state != ItemState::current || item.is_hidden) return;
+  for (const ErrorReport& one : reports) {
+    if (one.said.htxm == item.htxm || std::ranges::count(item.earlier.items, one.said.htxm) > 0)
+      item.reports.items.push_back(one.said.id());
+  }
+}
+
 using ListedItems = std::unordered_map<TransactionHash, const ChainItem*, HtxmHasher>;
 
 // Returns the items of the records that are not gone, the best first.
-std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& cover, const ListedItems& listed) {
+std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& cover, const ListedItems& listed,
+                                    std::span<const ErrorReport> reports) {
   // An erased record has no topic any more, yet its reader has to delete the copy.
   const auto is_listed = [&](std::size_t i) {
     return cover.records[i].is_in || (file.records()[i].is_erased && listed.contains(file.records()[i].htxm));
@@ -89,6 +99,7 @@ std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& co
   }
   for (ChainItem& item : items) {
     if (item.corrected_by && !corrections.contains(*item.corrected_by)) item.corrected_by.reset();
+    attach_reports(item, reports);
   }
   return items;
 }
@@ -102,15 +113,16 @@ clinical::Rank next_rank(const ChainItem& before, const ChainItem& item, bool is
 }
 
 // Returns the items that differ from those of the chain.
-std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& cover, const std::vector<ChainChange>& chain) {
+std::vector<ChainItem> changed_items(const PatientFile& file, const FileCover& cover, const std::vector<ChainChange>& chain,
+                                     std::span<const ErrorReport> reports) {
   ListedItems listed(chain.size());
   for (const ChainChange& one : chain) {
     if (one.item.state != ItemState::gone) listed.emplace(one.item.htxm, &one.item);
   }
-  if (chain.empty()) return ranked_items(file, cover, listed);
+  if (chain.empty()) return ranked_items(file, cover, listed, reports);
   const bool is_short = listed.size() < outline_row_records;
   std::vector<ChainItem> changed;
-  for (ChainItem& item : ranked_items(file, cover, listed)) {
+  for (ChainItem& item : ranked_items(file, cover, listed, reports)) {
     const auto before = listed.extract(item.htxm);
     if (before) item.rank = next_rank(*before.mapped(), item, is_short);
     if (!before || *before.mapped() != item) changed.push_back(std::move(item));
@@ -144,7 +156,9 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;
   }
-  head.cursor = append_changes(step, right.id, head.cursor, changed_items(file, cover, changes_after(step, right.id, {}).value()));
+  head.cursor =
+      append_changes(step, right.id, head.cursor,
+                     changed_items(file, cover, changes_after(step, right.id, {}).value(), open_error_reports(step, version.first)));
   step.put(catalogue_heads, right.id, head);
   if (outgrows_outline(step, version.first)) step.put(changed_files, version.first, Byte{1});
   if (head.cursor != before.cursor && catalogue_policy_of(right) != nullptr) send_prompts(step, right, lister);
@@ -167,6 +181,7 @@ bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem&
     item.size = record.size;
     item.rank = listed.rank;
     item.outdated = listed.outdated;
+    for (const Bytes32& id : listed.reports.items) item.reports.items.push_back({report_for_reader(step, id, listed.htxm)});
     if (emergency != nullptr) item.keywords.items = emergency_keywords(record);
     if (has_tokens) token = emergency_token(record.factor, *emergency->slot);
   }

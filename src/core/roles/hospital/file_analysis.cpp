@@ -1,6 +1,7 @@
 #include "core/roles/hospital/file_analysis.h"
 
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
@@ -13,6 +14,7 @@ clinical::AnalysedRecord to_analyse(const FileRecord& record, const clinical::Re
   clinical::Source& source = one.source;
   source.id = to_hex(record.htxm);
   source.hospital = record.terms.hospital.name.value;
+  source.origin = origin_of(record.terms.doctor);
   source.title = record.title.value;
   source.written = static_cast<clinical::Seconds>(record.terms.written.value() / 1000);
   source.sequence = fact_number(record.place);

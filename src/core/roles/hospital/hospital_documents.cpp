@@ -1,6 +1,7 @@
 #include "core/roles/hospital/hospital_documents.h"
 
 #include "core/base/shown_text.h"
+#include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
 
@@ -25,11 +26,30 @@ Checked<std::optional<TransactionHash>> check_document(const WriteSet& step, con
   return std::nullopt;
 }
 
-Checked<IncomingRecord> document_record(const AddDocument& document, const UploadedRecord& upload, std::string_view media_type, Time now) {
+Checked<void> check_export_people(const WriteSet& step, const Identity& patient, std::span<const clinical::Person> people,
+                                  bool is_name_confirmed) {
+  const auto registered = step.get(names_of_patients, patient);
+  if (!registered) return {};
+  const clinical::Person known{{registered->known_as.value}, registered->born.value, {}, {}, {}};
+  clinical::Match worst = clinical::Match::unknown;
+  for (const clinical::Person& one : people) worst = std::max(worst, compare(known, one, {}));
+  if (worst == clinical::Match::other_birth_date) return reject(Reject::document_person);
+  if (refuses(worst) && !is_name_confirmed) return reject(Reject::document_name);
+  return {};
+}
+
+Checked<IncomingRecord> document_record(const AddDocument& document, const UploadedRecord& upload, std::string_view media_type, Time now,
+                                        const clinical::Texts& keywords) {
+  constexpr std::size_t most_keywords = 64;
   if (upload.hash != document.hash || upload.size != document.size) return reject(Reject::record_hash);
   IncomingRecord record{upload, now, {shown_text(document.title.value, 256)}, {std::string(media_type)}};
   // An emergency list shows keywords before the record and its signer are fetched.
-  record.note.keywords.items.push_back({"Provided by the patient / 患者提供"});
+  record.note.keywords.items.push_back({std::string(clinical::patient_keyword)});
+  for (const std::string& word : keywords) {
+    // A keyword such as "(stopped) Warfarin" would speak against a clinician's entry.
+    if (!word.empty() && !word.starts_with('(') && record.note.keywords.items.size() < most_keywords)
+      record.note.keywords.items.push_back({word});
+  }
   return record;
 }
 

@@ -1,6 +1,7 @@
 // Holds a hospital's rules for documents that patients add (docs/protocol.md §5, "Documents from the patient").
 #pragma once
 
+#include "core/clinical/person.h"
 #include "core/roles/hospital/service_records.h"
 
 namespace caduceus::roles {
@@ -14,9 +15,13 @@ constexpr std::size_t most_documents = 1000;
 [[nodiscard]] Checked<std::optional<TransactionHash>> check_document(const WriteSet& step, const Identity& patient,
                                                                      const AddDocument& document);
 
+// Compares whom an export names with the register. Errors: Reject::document_person; document_name unless it is confirmed.
+[[nodiscard]] Checked<void> check_export_people(const WriteSet& step, const Identity& patient, std::span<const clinical::Person> people,
+                                                bool is_name_confirmed);
+
 // Describes the record that an uploaded document becomes. Errors: Reject::record_hash if other bytes were announced.
 [[nodiscard]] Checked<IncomingRecord> document_record(const AddDocument& document, const UploadedRecord& upload,
-                                                      std::string_view media_type, Time now);
+                                                      std::string_view media_type, Time now, const clinical::Texts& keywords = {});
 
 // Returns the order that erases a document. Errors: Reject::document_other unless this patient provided it.
 [[nodiscard]] Checked<EraseRecord> document_erasure(const WriteSet& step, const Identity& patient, const WithdrawDocument& order);

@@ -1,5 +1,6 @@
 #include "core/roles/hospital/hospital_error_reports.h"
 
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
@@ -40,6 +41,7 @@ void put_error_report(WriteSet& step, const HeldErrorReport& held) {
   step.put(error_reports_of_patients, {held.patient, key.report}, key.is_answered);
   step.put(error_work_list, key, Byte{1});
   step.put(error_report_changes, Byte{0}, error_report_revision(step) + 1);
+  note_file_change(step, held.patient);
 }
 
 }  // namespace
@@ -64,6 +66,21 @@ ErrorReports error_reports_for(const WriteSet& step, const Identity& patient, co
     found.reports.items.push_back(step.get(held_error_reports, one.first).value().report);
   }
   return found;
+}
+
+std::vector<ErrorReport> open_error_reports(const WriteSet& step, const Identity& patient) {
+  std::vector<ErrorReport> all;
+  for (const auto& [id, is_answered] : report_states_of(step, patient)) {
+    if (!is_answered) all.push_back(step.get(held_error_reports, id).value().report);
+  }
+  std::ranges::stable_sort(all, std::greater(), &ErrorReport::time);
+  all.resize(std::min(all.size(), most_open_reports));
+  return all;
+}
+
+std::string report_for_reader(const WriteSet& step, const Bytes32& report, const TransactionHash& htxm) {
+  const auto held = step.get(held_error_reports, report);
+  return held && held->report.said.htxm == htxm && held->report.said.is_for_readers() ? held->report.said.text() : std::string();
 }
 
 void move_error_reports(WriteSet& step, const Identity& before, const Identity& patient) {

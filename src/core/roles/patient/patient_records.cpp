@@ -5,6 +5,7 @@
 
 #include "core/base/sort_by.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
@@ -94,7 +95,10 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
   TRY(HeldRecord record, record_at(step, *name));
   record.erased = receipt;
   // The wallet's copy of a doctor's record is the patient's to keep. A withdrawn upload is not wanted anywhere.
-  if (origin_of(record.notice.terms.doctor) == RecordOrigin::patient) step.erase(record_bytes, receipt.htxm);
+  if (origin_of(record.notice.terms.doctor) == RecordOrigin::patient) {
+    step.erase(record_bytes, receipt.htxm);
+    step.erase(document_copies, receipt.htxm);
+  }
   step.put(held_records, *name, record);
   return {};
 }

@@ -93,6 +93,7 @@
   X(226, doctor_name_salt, cache, per_device)                                                 \
   X(249, reported_coverage, cache, per_device)                                                \
   X(245, record_readings, cache, per_device)                                                  \
+  X(59, document_copies, cache, per_device)                                                   \
   X(239, hospital_losses, cache, per_device)                                                  \
   X(229, record_losses, cache, per_device)                                                    \
   X(200, damaged_titles, cache, per_device)                                                   \

@@ -1,0 +1,42 @@
+#include "host/formats/patient_export.h"
+
+#include "core/clinical/chart.h"
+#include "host/formats/current_reading.h"
+#include "host/formats/labelled_file.h"
+#include "host/formats/payloads.h"
+
+namespace caduceus::formats {
+namespace {
+
+// Every reader's chart repeats this work, so an attachment may not make a small upload expensive.
+Checked<Enclosed> enclosed_in_export(ByteView part) {
+  constexpr std::uint64_t most_growth = 32, least_room = 8U << 20U;
+  Expansion expansion;
+  static_cast<void>(expansion.count(Expansion::most_bytes - std::min(Expansion::most_bytes, least_room + (most_growth * part.size()))));
+  auto found = enclosed_in(labelled_file(fhir::wrapper_labels("{}"), "Export", "application/zip", part, {}), expansion);
+  if (!found) return reject(is_about_another(found.error()) ? Reject::document_person : Reject::document_archive);
+  return *std::move(found);
+}
+
+}  // namespace
+
+Checked<ExportContents> examine_export(ByteView part) {
+  TRY(Enclosed found, enclosed_in_export(part));
+  const clinical::RecordEntries read = clinical::record_entries(current_reading(std::string(as_text(part))), Language::english, 0);
+  if (!read.is_from_patient) return reject(Reject::document_damaged);
+  return ExportContents{std::move(found.people), clinical::keywords_of(read.entries), found.unread};
+}
+
+void mark_as_patients(RecordBundle& reading) {
+  constexpr std::string_view tag =
+      R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ObservationValue","code":"PATRPT","display":"patient reported"})";
+  reading.before = clinical::patient_reading_beginning;
+  reading.entries.erase(reading.entries.begin());
+  for (RecordEntry& entry : reading.entries) {
+    const std::size_t holder = entry.within.value_or(0);
+    entry = RecordEntry::of(entry.url(), fhir::with_meta_element(entry.resource(), "tag", tag));
+    if (holder > 0) entry.within = holder - 1;
+  }
+}
+
+}  // namespace caduceus::formats
