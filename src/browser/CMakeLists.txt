@@ -68,7 +68,7 @@ wallet_unit(core chains
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts retired_vaults patient_devices replication shared_tables
-    packed_terms record_queue
+    packed_terms record_queue own_standings
     author_reads earlier_logs consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports document_copies export_parts photo_metadata
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
@@ -91,10 +91,10 @@ wallet_unit(linked client
   client/words/ columns message_trace refusals
   client/operation/ chart_report command message_codes output report results_report
   client/consortium/ enrolling enrolment member member_backup
-  client/directory/ directory_cache directory_operation front_desk_client privacy_text
+  client/directory/ directory_cache directory_operation front_desk_client standing_text privacy_text
   client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
-  client/patient/ access_logs desk_code own_entry wallet_names patient_privacy pending_erasures
+  client/patient/ access_logs desk_code own_entry leaving wallet_names patient_privacy pending_erasures
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity

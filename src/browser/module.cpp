@@ -144,7 +144,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
          {add_status,        add_visits,        add_sync,       add_notifications,   add_devices,          add_records,  add_marks,
           add_receipts,      add_summary,       add_requests,   add_granting,        add_grants,           add_accesses, add_disputes,
           add_error_reports, add_own_documents, add_exclusions, add_emergency_setup, add_emergency_lookup, add_backup,   add_recovery,
-          add_staff_activity}) {
+          add_leaving,       add_staff_activity}) {
       add(table);
     }
   }

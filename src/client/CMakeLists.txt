@@ -31,8 +31,8 @@ caduceus_library(network_client
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
 caduceus_library(directory_client
-  HEADERS directory/directory_cache.h directory/lost_period_text.h directory/directory_operation.h directory/front_desk_client.h directory/privacy_text.h
-  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp directory/privacy_text.cpp
+  HEADERS directory/directory_cache.h directory/lost_period_text.h directory/directory_operation.h directory/front_desk_client.h directory/standing_text.h directory/privacy_text.h
+  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp directory/standing_text.cpp directory/privacy_text.cpp
   USES operation network_client)
 
 caduceus_library(scan_client
@@ -43,7 +43,7 @@ caduceus_library(scan_client
 caduceus_library(patient_client
   HEADERS patient/access_logs.h
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
-          patient/desk_code.h patient/own_entry.h
+          patient/desk_code.h patient/own_entry.h patient/leaving.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/author_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/pending_erasures.h patient/devices.h patient/wallet_names.h
@@ -54,7 +54,7 @@ caduceus_library(patient_client
           patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp patient/export_archive.cpp patient/export_archive.h
           patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
-          patient/desk_code.cpp patient/own_entry.cpp
+          patient/desk_code.cpp patient/own_entry.cpp patient/leaving.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
@@ -96,7 +96,7 @@ caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/journal_note.h hospital/journal_place.h
           hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h hospital/feed_counts.h hospital/intake_port.h hospital/own_node.h
-          hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
+          hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h hospital/standing_commands.h
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/pilot_limits.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
@@ -105,7 +105,7 @@ caduceus_library(hospital_client
           hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp hospital/privacy_commands.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
-          hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
+          hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp hospital/standing_commands.cpp
           hospital/error_work_list.cpp hospital/feed_counts.cpp hospital/intake_port.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/staff_log_queue.cpp hospital/staff_logging.cpp hospital/staff_log_search.cpp

@@ -18,7 +18,7 @@ namespace v2 = formats::v2;
 Verdict not_a_member() { return {Verdict::Kind::accepted, "not_member", "the patient has not joined; nothing was kept"}; }
 
 Verdict verdict_on(const roles::NumberMatch& match, const clinical::Person& person, const std::string& if_member) {
-  if (match.verdict == roles::NumberVerdict::member) return {Verdict::Kind::accepted, if_member};
+  if (match.member) return {Verdict::Kind::accepted, if_member};
   if (match.verdict == roles::NumberVerdict::not_member) return not_a_member();
   return {Verdict::Kind::unknown_patient, is_conflict(match.verdict) ? "patient_other" : "patient_unclear",
           explain_verdict(match.verdict, person, Language::english)};

@@ -33,9 +33,11 @@ class CatalogueLister {
       if (!step.writes().empty()) TRY_VOID(session_.write(step));
     }
     // A refusal is no failure if the right has ended, which a later answer of another hospital can decide.
+    // The chart names a suspension.
     for (const auto& [key, refusal] : refused_) {
       const auto right = session_.step().get(roles::agent::reader_rights, key);
-      if (right && !right->has_ended) outcome_.failures.try_emplace(key.hospital, RecordsClient::unexpected(key.hospital, refusal).value());
+      if (right && !right->has_ended && !right->listing.is_suspended)
+        outcome_.failures.try_emplace(key.hospital, RecordsClient::unexpected(key.hospital, refusal).value());
     }
     return std::move(outcome_);
   }

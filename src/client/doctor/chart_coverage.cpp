@@ -3,6 +3,7 @@
 #include <set>
 
 #include "client/directory/lost_period_text.h"
+#include "client/directory/standing_text.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/names.h"
@@ -133,6 +134,21 @@ void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& ba
   }
   warn_of_sources(chart, Phrase::chart_hidden, std::move(hidden));
   warn_of_sources(chart, Phrase::chart_damaged, std::move(damaged));
+}
+
+void warn_of_standings(clinical::Chart& chart, const roles::agent::ChartBasis& basis, const HospitalNames& name) {
+  for (const auto& [hospital, note] : basis.notes) {
+    const auto listed = basis.hospitals.find(hospital);
+    if (basis.suspended.contains(hospital) && (listed == basis.hospitals.end() || !listed->second.is_listed_in_emergency)) {
+      const Wording gap =
+          note.death.holds()
+              ? "The consent is paused at {0}, so allergies and medicines from there may be missing. If the patient is alive, tell its front desk. Emergency access still works."_t
+              : "The patient is leaving {0} or has left it, so allergies and medicines from there may be missing. Ask the patient."_t;
+      chart.coverage.push_back({clinical::Formatter(chart.language).say(gap, {name(hospital)}), true});
+      chart.patient_warnings.insert(chart.patient_warnings.begin(), chart.coverage.back().text);
+    }
+    add_register_note(chart, hospital, name(hospital), note);
+  }
 }
 
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {

@@ -19,6 +19,8 @@ using HospitalNames = std::function<std::string(const Identity& hospital)>;
 void warn_of_outdated(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
 // Names the records that are hidden or damaged, the most important first. REQUIRES: the chart's sources are the basis's records.
 void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& basis);
+// Heads the chart with a death, and with the hospitals that have suspended the consent.
+void warn_of_standings(clinical::Chart& chart, const roles::agent::ChartBasis& basis, const HospitalNames& name);
 
 [[nodiscard]] std::vector<std::string> followed_topics(std::uint16_t topics);
 

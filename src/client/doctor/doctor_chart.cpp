@@ -359,6 +359,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     key += cache_key(one);
   }
   for (const auto& [policy, tags] : basis.outdated_tags) key += to_hex(policy);
+  for (const auto& [hospital, note] : basis.notes) key += to_hex(encode(std::pair(note, basis.suspended.contains(hospital))));
   key = to_hex(sha256(as_bytes(key)));
   const std::string entries_key = key;
   for (const clinical::Coverage& one : coverage) key += one.text;
@@ -374,6 +375,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
       made = chart_of(std::move(records), language, terms.now, std::move(coverage), parsed);
       warn_of_unserved(made.chart, basis);
       warn_of_outdated(made.chart, basis);
+      warn_of_standings(made.chart, basis, name_in_language);
       label_by_chart(session, patient, made.chart);
       if (made.chart.patient.names.empty()) name_as_listed(session.step(), patient, made.chart.patient);
     }

@@ -6,6 +6,7 @@
 #include "client/hospital/hospital_directory.h"
 #include "client/hospital/hospital_invite.h"
 #include "client/hospital/representatives.h"
+#include "client/hospital/standing_commands.h"
 #include "host/runtime/epoch_files.h"
 
 namespace caduceus {
@@ -118,6 +119,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_pins(of_node);
   add_invitations(of_node);
   add_representatives(of_node);
+  add_standing_commands(of_node);
   add_record_search(of_node);
   add_identifier_systems(of_node);
   add_number_commands(of_node);

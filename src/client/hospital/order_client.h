@@ -9,7 +9,8 @@ namespace caduceus {
 
 struct OrderRow {
   std::string order;
-  OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper">
+  OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper",
+        "death", "removal">
       kind;
   OneOf<"pending", "approved", "done", "cancelled", "expired", "outdated"> state;
   std::string sentence;

@@ -20,6 +20,7 @@ tl::unexpected<Failure> verdict_as_failure(roles::NumberVerdict verdict, const c
   using enum roles::NumberVerdict;
   if (verdict == member) return failure("this patient has joined already");
   if (verdict == not_member) return failure("no patient with this medical record number has joined");
+  if (verdict == left) return failure("the patient has left this hospital, which stores only corrections");
   if (verdict == two_members) return failure("the numbers belong to two different registered patients: the front desk must check them");
   if (verdict == other_birth_date) return failure("the birth date differs from the registered patient's: the front desk must check it");
   if (verdict == other_name)

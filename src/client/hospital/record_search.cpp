@@ -15,6 +15,7 @@
 #include "client/hospital/hospital_status.h"
 #include "client/hospital/order_client.h"
 #include "client/hospital/paged_search.h"
+#include "client/hospital/standing_commands.h"
 #include "client/operation/operation.h"
 #include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
@@ -187,7 +188,8 @@ struct HospitalPatientRow {
   Omittable<RepresentativeOutput> representative{};
   Omittable<std::string> replaced_by{};  // a former identity, which the audit log may still name
   Omittable<std::vector<std::string>> former{};  // the identities that this one has replaced
-  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born, representative, replaced_by, former);
+  Omittable<StandingOutput> standing{};  // of somebody who is leaving, has left or has died
+  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born, representative, replaced_by, former, standing);
 };
 struct HospitalPatients {
   std::vector<HospitalPatientRow> patients;
@@ -224,6 +226,9 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& inp
   TRY(auto found, chosen_patients(desk, input));
   if (input.ids.empty() && input.patient.empty()) TRY_VOID(drop_former_entries(desk, found.rows.items));
   std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
+  std::vector<Identity> listed;
+  std::ranges::transform(found.rows.items, std::back_inserter(listed), &roles::FoundPatient::patient);
+  TRY(const auto standings, notable_standings(desk, listed));
   Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;
   for (const roles::FoundPatient& one : found.rows.items) {
@@ -240,6 +245,10 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& inp
     }
     if (const auto acting = representative_output(one.representation.value_or(roles::Representation()), wall_clock())) {
       has += "  " + in_words(desk.language(), row.representative.emplace(*acting));
+    }
+    if (standings.contains(one.patient)) {
+      row.standing = standing_output(standings.at(one.patient));
+      has += "  " + standing_in_words(standings.at(one.patient), plain_name(desk.self()), desk.language());
     }
     if (!one.former.items.empty()) {
       std::ranges::transform(one.former.items, std::back_inserter(row.former.emplace()),

@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
-    " account action after before born dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
+    " account action after before born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
 
 bool is_listed_option(std::string_view list, const std::string& key) { return list.find(" " + key + " ") != std::string_view::npos; }
 

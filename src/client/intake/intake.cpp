@@ -88,6 +88,7 @@ Result<Outcomes> write_documents(NodeRows& rows, const IntakeSource& source, std
   std::vector<Bytes32> digests;
   for (std::size_t i = 0; i < documents.size(); ++i) {
     if (!read[i]) subjects[i] = {{}, explained(Status::refused, "unreadable", read[i].error(), source.language)};
+    if (documents[i].orders.revises) subjects[i].has_left = false;  // A corrected result is a message of its own.
     digests.push_back(read[i].value_or(Bytes32{}));
     wrappers.push_back({&subjects[i], documents[i].enclosed});
   }

@@ -81,6 +81,7 @@ Subject subject_of(NodeRows& rows, const StatedSubject& stated, const roles::Num
   }
   if (!match.member) return {{}, verdict_on(stated.person, match.verdict, language)};
   Subject subject{match.member->patient, {}, lasting_digest(rows, *match.member), heading_patient(stated.patient_json, *match.member)};
+  subject.has_left = match.verdict == roles::NumberVerdict::left;
   subject.numbers_json = numbers_only(stated.person, *match.member);
   const Bytes32 key = acquaintance_key(rows, subject.digest);
   const auto before = rows.get<Acquaintance>(key);

@@ -28,6 +28,7 @@ struct Subject {
   std::string patient_json{};  // heads the member's records: only numbers, name, sex and birth date
   std::string numbers_json{};  // a Patient with only the identifiers that the register has as well
   std::optional<Identity> likely_member{};  // of somebody unresolved
+  bool has_left = false;  // the member gets only corrections
 };
 
 // Failure: the node does not answer.

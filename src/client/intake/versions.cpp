@@ -1,5 +1,6 @@
 #include "client/intake/versions.h"
 
+#include "client/hospital/patient_numbers.h"
 #include "client/intake/released_records.h"
 #include "client/intake/result_records.h"
 #include "client/intake/sent_documents.h"
@@ -78,6 +79,15 @@ bool changes_result(std::string_view before, std::string_view after) {
     return all;
   };
   return !stated(before).empty() && stated(before) != stated(after);
+}
+
+// Says whether a version would add to the records of somebody who has left. A Patient is kept, since later references need it.
+bool is_unwanted(Filing& filing, const Version& version) {
+  if (version.subject == nullptr || !version.subject->has_left || version.name.starts_with("Patient/")) return false;
+  const auto is_stored = [&](const std::string& name) {
+    return !name.empty() && filing.known(name).state == Known::State::current && filing.is_about(name, version.subject);
+  };
+  return version.action == IntakeAction::add || (!is_stored(version.name) && !is_stored(version.replaces));
 }
 
 std::string number_key(const std::string& number) { return "number " + number; }
@@ -190,6 +200,11 @@ IntakeOutcome Versions::take(Version version) {
   const std::string name = version.name;
   if (version.action == IntakeAction::remove) return name.empty() ? IntakeOutcome{Status::repeat} : filing_.remove(name);
   if (version.subject != nullptr && !version.subject->member) return disown(version);
+  if (is_unwanted(filing_, version)) {
+    const Subject absent{{}, {Status::not_member, "not_member", explain_verdict(roles::NumberVerdict::left, {}, language)}};
+    version.subject = &absent;
+    return disown(version);
+  }
   const Known row = filing_.known(name);
   const bool is_there = row.state == Known::State::current;
   if (is_there && version.action == IntakeAction::create_if_absent) {

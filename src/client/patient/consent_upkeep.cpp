@@ -4,6 +4,7 @@
 #include "client/patient/patient_summary.h"
 #include "client/patient/record_history.h"
 #include "core/base/shown_text.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/shared_records.h"
@@ -127,7 +128,8 @@ bool awaits_delivery(const roles::WriteSet& step, const pat::GrantView& grant) {
 
 std::size_t check_coverage(Wallet& wallet, std::vector<std::string>& troubles) {
   roles::WriteSet step = wallet.step();
-  const std::vector<pat::GrantView> unchecked = pat::unchecked_grants(step, pat::open_grants(step, wall_clock()));
+  std::vector<pat::GrantView> unchecked = pat::unchecked_grants(step, pat::open_grants(step, wall_clock()));
+  std::erase_if(unchecked, [&](const pat::GrantView& one) { return pat::standing_at(step, one.hospital()).standing.suspends_grants(); });
   std::vector<RecordsClient::Call> calls;
   calls.reserve(unchecked.size());
   for (const pat::GrantView& one : unchecked)

@@ -11,6 +11,7 @@
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
 #include "core/roles/patient/index_conflicts.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_index.h"
@@ -450,6 +451,7 @@ Result<void> publish_slot(Wallet& wallet) {
 // A round leaves open what it began before a block of MED was final, so rounds follow each other.
 Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience, Until until) {
   if (!pat::vault_of(wallet.step())) return {};
+  if (pat::is_account_closed(wallet.step())) return wallet.refused(Phrase::emergency_index, Reject::patient_left);
   TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
   RoundMemory& known = wallet.last_round;

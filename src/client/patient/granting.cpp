@@ -9,6 +9,7 @@
 #include "client/patient/record_pages.h"
 #include "client/patient/sharing_offers.h"
 #include "core/base/shown_text.h"
+#include "core/roles/patient/own_standings.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -205,6 +206,11 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   if (!made) return wallet.refused(Phrase::not_granted, made.error());
   if (const auto until = own_representation(step).until; until && *until < choice.expires)
     output.shortfalls.push_back(wallet.say(Phrase::ends_with_representation, {to_text(*until)}));
+  for (const pat::GrantView& one : *made) {
+    if (!pat::standing_at(step, one.hospital()).standing.suspends_grants()) continue;
+    output.shortfalls.push_back(wallet.say(
+        Failure("Sharing is paused at {0}, so the doctor cannot read your records there.", {wallet.display_name(one.hospital())})));
+  }
   const auto numbers = number_grants(step);
   TRY_VOID(wallet.commit(step));
 

@@ -6,6 +6,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   std::vector<Operation<Wallet>> table;
   add_status(table);
   add_visits(table);
+  add_leaving(table);
   add_sync(table);
   add_notifications(table);
   add_devices(table);

@@ -4,6 +4,7 @@
 #include "client/network/custody_reader.h"
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/leaving.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
@@ -151,9 +152,10 @@ struct PatientStatusOutput {
   Omittable<EarlierKeysOutput> earlier_keys{};
   bool small_network = false;  // no card or finger can be set up yet
   std::vector<std::string> damage{};  // those of the warnings that name damaged records
+  std::vector<OwnStanding> standings{};
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -203,6 +205,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   report.output.setup = say_emergency_setup(wallet, report);
   report.output.small_network = is_too_small_for_custody(wallet.chains().committees());
   if (report.output.small_network) report.say(wallet.say(Phrase::small_network));
+  report.output.standings = say_standings(wallet, report);
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/directory/lost_period_text.h"
+#include "client/directory/standing_text.h"
 #include "client/operation/results_report.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
@@ -18,6 +19,7 @@
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/lost_records.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/record_origin.h"
@@ -143,8 +145,8 @@ Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, cons
     all = hash({all, first, second});
     return true;
   };
-  for (const roles::TableId table : {pat::record_notes.id, pat::record_losses.id, roles::patient_table::record_readings.id,
-                                     roles::patient_table::held_hospital_names.id})
+  for (const roles::TableId table : {pat::held_standings.id, pat::record_notes.id, pat::record_losses.id,
+                                     roles::patient_table::record_readings.id, roles::patient_table::held_hospital_names.id})
     step.for_each_bytes(table, {}, {}, add);
   for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
   for (const clinical::Coverage& one : coverage_of(step, wallet.language(), &wallet)) add(as_bytes(one.text), {});
@@ -258,6 +260,11 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     input.coverage.push_back({in_words(language, gap), true});
   }
   summary.chart = chart_of(std::move(input));
+  for (const auto& [hospital, held] : pat::all_standings(step)) {
+    // A summary without a hospital's records must not name it.
+    if (std::ranges::count(summary.chart.sources, hospital.name.value, &clinical::Source::hospital) == 0) continue;
+    add_register_note(summary.chart, hospital, names != nullptr ? names->display_name(hospital) : short_name(hospital), held.standing.note);
+  }
   for (std::string& notice : damage_notices(step, language, names)) summary.chart.patient_warnings.push_back(std::move(notice));
   return summary;
 }

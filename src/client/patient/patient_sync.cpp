@@ -8,6 +8,7 @@
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/error_reports.h"
+#include "client/patient/leaving.h"
 #include "client/patient/notification_settings.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
@@ -20,6 +21,7 @@
 #include "client/patient/wallet_names.h"
 #include "client/words/refusals.h"
 #include "core/chain/sup_transaction.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_matching.h"
@@ -155,6 +157,7 @@ std::vector<pat::HeldGrant> unconfirmed_revocations(const WriteSet& step) {
 void send_revocations(Wallet& wallet, std::vector<std::string>& troubles) {
   if (!wallet.has_changed(wallet.last_round.revoked)) return;
   WriteSet step = wallet.step();
+  pat::revoke_after_leaving(step, wallet.self(), wall_clock(), wallet.rng());
   pat::revoke_extensions(step, wallet.self(), wall_clock(), wallet.rng());
   if (!step.writes().empty()) note(wallet, troubles, wallet.commit(step));
   for (const pat::HeldGrant& grant : unconfirmed_revocations(wallet.step())) {
@@ -285,6 +288,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (mail) refresh_earlier_logs(wallet, options.asks_all);
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
+  note(wallet, synced.troubles, send_leave_choices(wallet));
   repeat_unwitnessed_revocations(wallet);
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
@@ -344,7 +348,7 @@ Result<void> fetch_newer_backup(Wallet& wallet) {
 // Sees where her records stand on MED, and puts them into her index, if she has one.
 void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
   note(wallet, troubles, fetch_newer_backup(wallet));
-  const bool has_index = pat::vault_of(wallet.step()).has_value();
+  const bool has_index = pat::vault_of(wallet.step()) && !pat::is_account_closed(wallet.step());
   const auto update = [&] { return bring_index_up_to_date(wallet, std::chrono::seconds(0)); };
   const auto done = has_index ? follow_other_devices(wallet).and_then(update) : look_at_records(wallet);
   if (!done) troubles.push_back(wallet.say(has_index ? Phrase::index_waits : Phrase::chain_not_asked, {wallet.say(done.error())}));
@@ -363,8 +367,9 @@ struct PatientSyncOutput {
   bool loading = false;  // the next round will bring more
   Omittable<std::uint64_t> rows_read{}, commits{};
   Omittable<EarlierKeysOutput> earlier_keys{};
+  std::vector<OwnStanding> standings{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits, earlier_keys);
+                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits, earlier_keys, standings);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -425,6 +430,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   report.output.replica = pat::replica_cursor_of(wallet.step()).number;
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
+  report.output.standings = say_standings(wallet, report);
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();
   if (input.has_statistics) {

@@ -7,6 +7,7 @@
 #include "client/patient/desk_code.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
+#include "client/patient/leaving.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_pages.h"
@@ -169,6 +170,7 @@ Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& inp
   Reported<PatientVisitOutput> report(
       {short_name(hospital), {}, visited.is_first, is_recoverable || backup == State::has_all || backup == State::written});
   report.say(wallet.say(visited.is_first ? Phrase::first_visit_done : Phrase::visited_again, {short_name(hospital)}));
+  static_cast<void>(say_standings(wallet, report));  // Linking again undoes no leave.
   report.troubles = std::move(troubles);
   if (backup == State::failed) {
     report.troubles.push_back(news);

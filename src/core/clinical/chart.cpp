@@ -55,16 +55,13 @@ void label_strangers(Chart& chart) {
     bool& so_far = is_strange.emplace(entry.source, true).first->second;
     so_far = so_far && compare(chart.patient, *entry.person, {}) == Match::other_birth_date;
   }
-  std::map<std::string, std::string> deaths;  // as each hospital last stated it
   const std::string label = Formatter(chart.language).say("its record names another person"_t);
   for (Entry& entry : chart.entries) {
-    if (entry.person && !is_strange[entry.source] && !entry.until.empty()) deaths[chart.sources[entry.source].hospital] = entry.until;
+    if (entry.person && !is_strange[entry.source] && !entry.until.empty()) chart.deaths[chart.sources[entry.source].hospital] = entry.until;
     if (is_strange[entry.source]) entry.labels.push_back(label);
     if (entry.is_from_patient) entry.person.reset();
   }
-  for (const auto& [hospital, death] : deaths) {
-    if (death != "-" && death.size() > chart.died.size()) chart.died = death;
-  }
+  choose_death(chart);
 }
 
 // Such a record stays in the chart: it may be the only copy of an allergy.
@@ -141,6 +138,13 @@ RecordEntries record_entries(std::string_view json, Language language, Seconds n
         "Some older documents are only partly read here. Entries may be missing, or shown as current although they have ended. Check the records themselves."_t));
   }
   return read;
+}
+
+void choose_death(Chart& chart) {
+  chart.died.clear();
+  for (const auto& [hospital, death] : chart.deaths) {
+    if (death != "-" && death.size() > chart.died.size()) chart.died = death;
+  }
 }
 
 Seconds Chart::time_of(const Entry& entry) const {

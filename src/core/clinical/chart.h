@@ -5,6 +5,7 @@
 
 #include <array>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -111,6 +112,7 @@ struct Chart {
   std::vector<Coverage> coverage;
   Person patient;              // from current records only
   std::string died;  // the date; "?" if a record states a death without one
+  std::map<std::string, std::string> deaths;  // likewise, as each hospital last stated it; "-": alive
   std::vector<Person> others;  // whom further current records are about, if they contradict the patient
   Texts patient_warnings;
   std::vector<Entry> entries;  // without attachments
@@ -144,6 +146,8 @@ struct ChartInput {
   std::size_t expected_entries = 0;  // Growing the list would briefly double its memory.
 };
 [[nodiscard]] Chart chart_of(ChartInput input);
+// Sets Chart::died from Chart::deaths.
+void choose_death(Chart& chart);
 
 // Returns the highest criticality that any entry of a line has.
 [[nodiscard]] Criticality criticality_of(const Chart& chart, const Line& line);

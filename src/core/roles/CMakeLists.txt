@@ -5,7 +5,7 @@ caduceus_library(roles
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h lost_period.h derived_random.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
-          desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h privacy_notice.h representation.h staff_actor.h staff_activity.h
+          desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h patient_standing.h privacy_notice.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp outbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
@@ -16,7 +16,7 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/kept_calls.h hospital/hospital_enrolment.h
-          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_professions.h hospital/handed_reads.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_standings.h patient/own_standings.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/invitations.h hospital/paper_entries.h hospital/order_texts.h hospital/ordered_changes.h hospital/orders.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/record_mail.h hospital/notification_addresses.h hospital/hospital_succession.h
@@ -34,7 +34,7 @@ caduceus_library(hospital_roles
           hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
-          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_standings.cpp patient/own_standings.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/invitations.cpp hospital/paper_entries.cpp hospital/order_texts.cpp hospital/ordered_changes.cpp hospital/orders.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/record_mail.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp

@@ -13,6 +13,7 @@
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/patient_standing.h"
 
 namespace caduceus::roles {
 
@@ -139,10 +140,11 @@ struct CataloguePage {
   // Only an emergency is told these two.
   std::optional<PatientName> registered{};
   std::uint16_t settled_names = 0;  // how many earlier names the hospital knows; 0 if records wait under one
+  RegisterNote note{};  // for every right, unless an emergency is excluded here
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,
-                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp, self.registered, self.settled_names);
+                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp, self.registered, self.settled_names, self.note);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

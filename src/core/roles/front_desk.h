@@ -4,6 +4,7 @@
 
 #include "core/roles/directory_excerpt.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/patient_standing.h"
 #include "core/roles/privacy_notice.h"
 #include "core/roles/representation.h"
 
@@ -90,7 +91,7 @@ struct AskGiver {
   static auto fields(auto& self, auto visit) { return visit(self.policy, self.alpha); }
 };
 
-using FrontDeskRequest =
-    std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver, AskNames, SetPrivacyNotice, AskPrivacyNotice>;
+using FrontDeskRequest = std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver, AskNames, SetPrivacyNotice,
+                                      AskPrivacyNotice, Leave, AskStandings>;
 
 }  // namespace caduceus::roles

@@ -47,18 +47,19 @@ enum class NumberVerdict : std::uint8_t {
   member,
   not_member,
   no_known_system,  // no number is of a system that the hospital has declared: most likely a mistake in the set-up
-  // The rest are conflicts, for which nothing may be stored.
+  // These four are conflicts, for which nothing may be stored.
   two_members,
   other_birth_date,
   other_name,
   other_number,
+  left,  // only what is stored may still be corrected
 };
-constexpr bool is_known(NumberVerdict verdict) { return verdict <= NumberVerdict::other_number; }
-constexpr bool is_conflict(NumberVerdict verdict) { return verdict >= NumberVerdict::two_members; }
+constexpr bool is_known(NumberVerdict verdict) { return verdict <= NumberVerdict::left; }
+constexpr bool is_conflict(NumberVerdict verdict) { return verdict >= NumberVerdict::two_members && verdict != NumberVerdict::left; }
 
 struct NumberMatch {
   NumberVerdict verdict = NumberVerdict::not_member;
-  std::optional<NumberedPatient> member{};  // only with NumberVerdict::member
+  std::optional<NumberedPatient> member{};  // only with NumberVerdict::member and left
   bool is_other_spelling = false;           // number and birth date agree, but not the name, which is worth a warning
 
   static auto fields(auto& self, auto visit) { return visit(self.verdict, self.member, self.is_other_spelling); }

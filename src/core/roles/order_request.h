@@ -46,7 +46,7 @@ struct EnrolOnPaper {
 };
 
 using OrderedChange = std::variant<InvitePatient, NamePatient, BindNumber, UnbindNumber, SetRepresentative, InviteDoctor, ResetPinKey,
-                                   EraseRecord, EnrolOnPaper>;
+                                   EraseRecord, EnrolOnPaper, RecordDeath, RemovePatient>;
 
 // Rises with the time at which the order was made, so a restored node gives none out twice.
 using OrderId = std::uint64_t;

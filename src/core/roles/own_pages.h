@@ -3,6 +3,7 @@
 
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
+#include "core/roles/patient_standing.h"
 
 namespace caduceus::roles {
 
@@ -26,8 +27,9 @@ struct OwnOrder {
   std::uint32_t urgent = 0;  // so many of the first may bear on allergies, alerts, medicines or problems
   LostPeriods lost_periods{};
   DamagedTitles damaged{};
+  PatientStanding standing{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods, self.damaged); }
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing); }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.
 struct AskOwnOrder {

@@ -56,6 +56,7 @@ struct PatientStanding {
   [[nodiscard]] const Leaving& leaving(LeaveScope scope) const { return scope == LeaveScope::account ? account : hospital; }
   [[nodiscard]] LeaveState state() const { return std::max(hospital.state, account.state); }
   [[nodiscard]] bool has_left() const { return state() == LeaveState::done; }
+  [[nodiscard]] bool suspends_grants() const { return note.death.holds() || state() != LeaveState::none; }
   [[nodiscard]] bool is_closed() const { return account.state == LeaveState::done; }
 
   static auto fields(auto& self, auto visit) {
@@ -84,7 +85,7 @@ struct Leave {
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.choice, self.signature); }
 };
 
-// In an AskFrontDesk, from the hospital or one of its doctors, or from the one patient named.
+// In an AskFrontDesk, from the hospital itself, or from the one patient named.
 struct AskStandings {
   static constexpr std::size_t most = 96;
   using Answer = List<PatientStanding, most>;

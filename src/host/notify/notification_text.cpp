@@ -27,6 +27,7 @@ constexpr auto notification_texts = std::to_array<NotificationText>({
     {"card", "Check your emergency card"_t, "Your last change of card or fingerprint was not completed. Open Caduceus to finish it."_t},
     {"order", "A change to your records was requested"_t,
      "A hospital's front desk has requested it. If you did not ask for it, open Caduceus now and object."_t},
+    {"standing", "Your account has changed"_t, "Open Caduceus now to check that this is right."_t},
 });
 
 const NotificationText& text_of(const roles::QueuedNotification& one) {

@@ -3,14 +3,15 @@
 
 #include "core/roles/front_desk.h"
 #include "core/roles/hospital/hospital_directories.h"
+#include "host/records/record_standings.h"
 #include "host/records/record_visits.h"
 
 namespace caduceus {
 
 class RecordFrontDesk {
  public:
-  RecordFrontDesk(RecordContext& context, RecordEndings& endings, RecordVisits& visits)
-      : context_(context), endings_(endings), visits_(visits) {}
+  RecordFrontDesk(RecordContext& context, RecordEndings& endings, RecordVisits& visits, RecordStandings& standings)
+      : context_(context), endings_(endings), visits_(visits), standings_(standings) {}
 
   // Forgets the medical record numbers of expired invitations, now and every minute.
   void start();
@@ -29,6 +30,8 @@ class RecordFrontDesk {
   void serve(const RecordCall& call, const roles::UseDeskCode& use);
   void serve(const RecordCall& call, const roles::SetRepresentative& order);
   void serve(const RecordCall& call, const roles::AskOwnEntry& ask);
+  void serve(const RecordCall& call, const roles::Leave& request) { standings_.on(call, request); }
+  void serve(const RecordCall& call, const roles::AskStandings& ask) { standings_.on(call, ask); }
   void serve(const RecordCall& call, const roles::AskGiver& ask);
   void serve(const RecordCall& call, const roles::AskNames& ask);
   void serve(const RecordCall& call, const roles::SetPrivacyNotice& order);
@@ -44,6 +47,7 @@ class RecordFrontDesk {
   RecordContext& context_;
   RecordEndings& endings_;
   RecordVisits& visits_;
+  RecordStandings& standings_;
   roles::DirectoryIndex names_;
 };
 

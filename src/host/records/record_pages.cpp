@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -18,6 +19,7 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
     return !has_later;
   });
   roles::OwnOrder order{.lost_periods = roles::lost_periods_of(step)};
+  order.standing = roles::patient_standing(step, patient);
   order.damaged = roles::titles_of_damaged(step, patient);
   if (!has_later) return order;
   const roles::PatientFile file(step, hospital, patient);

@@ -113,6 +113,7 @@ void RecordServer::start(Transport& transport) {
   progress_.start();
   files_.start();
   front_desk_.start();
+  standings_.start();
   orders_.start();
   admin_.start();
   admin_.watch_erasures();

@@ -130,7 +130,8 @@ class RecordServer final : public TransportEvents {
   RecordStreams streams_;
   RecordVisits visits_;
   RecordNewKeys new_keys_{*context_, endings_};
-  RecordFrontDesk front_desk_{*context_, endings_, visits_};
+  RecordStandings standings_{*context_, endings_};
+  RecordFrontDesk front_desk_{*context_, endings_, visits_, standings_};
   RecordOrders orders_{*context_, endings_, visits_, letters_};
   RecordDeliveries deliveries_;
   RecordAnswers answers_;

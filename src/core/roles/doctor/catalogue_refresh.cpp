@@ -175,6 +175,24 @@ void take_totals(WriteSet& step, Right& right, const CataloguePage& page) {
   listing.unreadable = page.unreadable;
 }
 
+void take_register_note(WriteSet& step, Right& right, const RegisterNote& note, bool is_suspended, Time as_of) {
+  Listing& listing = right.listing;
+  if (listing.note == note && listing.is_suspended == is_suspended) return;
+  std::tie(listing.note, listing.is_suspended, listing.noted) = std::tie(note, is_suspended, as_of);
+  right.has_news = true;
+  put_right(step, right);
+  count_change(step, right.key.patient);
+}
+
+// A hospital names a death first, so the other refusal says that there is none.
+void take_suspension(WriteSet& step, Right& right, const Refusal& refusal, Time as_of) {
+  const bool has_died = refusal.reason.value == name(Reject::patient_deceased);
+  if (right.kind != RightKind::grant || (!has_died && refusal.reason.value != name(Reject::patient_left))) return;
+  RegisterNote note = right.listing.note;
+  if (has_died || note.death.holds()) note.death = {{std::string(Death::undated)}, !has_died};
+  take_register_note(step, right, note, true, as_of);
+}
+
 bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, CataloguePage page, Time as_of) {
   Listing& listing = right.listing;
   const bool restarts = page.is_from_beginning && query.cursor != CatalogueCursor{};
@@ -182,6 +200,7 @@ bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, Catalog
   listing.has_restarted = listing.has_restarted || restarts;
   const std::vector<RecordPlace> chosen = page.items.items.empty() ? std::vector<RecordPlace>() : chosen_for(step, right);
   for (const CatalogueItem& item : page.items.items) take_item(step, right, chosen, item, as_of);
+  take_register_note(step, right, page.note, false, as_of);
   take_totals(step, right, page);
   if (!page.has_more) take_losses(step, right, query.missing.items.size(), page);
   if (!page.has_more && listing.expects_records) find_missing(step, right, as_of);
@@ -264,6 +283,7 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
     put_right(step, *right);
     return true;
   }
+  take_suspension(step, *right, refusal, as_of);
   note_failure(step, key, refusal);
   if (right->kind != RightKind::authorship && names_the_end(*right, refusal)) end_right(step, key);
   if (right->kind == RightKind::emergency) end_unaccepted_rights(step, key);

@@ -64,11 +64,12 @@ class BasisBuilder {
     basis_.lacks_team_grant = now_ < team_until && std::ranges::none_of(rights_, is_that_grant);
     basis_.restored = view_.get(restore_time, Byte{0});
     for (const auto& [key, right] : rights_) {
-      if (right.is_in_force(now_)) add_right(right);
+      if (right_in_force(key.first, key.second) != nullptr) add_right(right);
       const bool is_newest_emergency = right.kind == RightKind::emergency && (!basis_.emergency || key.second == newest_emergency_);
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
     add_ended_consents();
+    add_register_notes();
     add_lost_periods();
     count_waiting();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
@@ -90,7 +91,7 @@ class BasisBuilder {
 
   [[nodiscard]] const Right* right_in_force(const Identity& hospital, const RightId& id) const {
     const auto found = rights_.find({hospital, id});
-    return found != rights_.end() && found->second.is_in_force(now_) ? &found->second : nullptr;
+    return found != rights_.end() && found->second.is_in_force(now_) && !found->second.listing.is_suspended ? &found->second : nullptr;
   }
 
   // The patient may have excluded a record, or its whole hospital, between two emergencies.
@@ -226,6 +227,22 @@ class BasisBuilder {
     }
   }
 
+  void add_register_notes() {
+    std::multimap<Time, const Right*> by_time;
+    for (const auto& [key, right] : rights_) {
+      if (right.is_in_force(now_) && right.listing.noted != Time(0)) by_time.emplace(right.listing.noted, &right);
+    }
+    for (const auto& [time, right] : by_time) {
+      const Listing& listing = right->listing;
+      const auto known = basis_.notes.try_emplace(right->key.hospital, listing.note).first;
+      // A refusal has no date of death.
+      if (!listing.is_suspended || listing.note.death.holds() != known->second.death.holds()) known->second = listing.note;
+      if (!listing.is_suspended) continue;
+      basis_.suspended.insert(right->key.hospital);
+      basis_.ended.erase(right->key.hospital);
+    }
+  }
+
   // A restore may have lost all of a patient's records, and the right with them, so a right counts until its own end.
   void add_lost_periods() {
     basis_.now = now_;
@@ -243,7 +260,8 @@ class BasisBuilder {
     Waiting& waiting = basis_.waiting;
     std::map<Identity, std::uint64_t> unlisted;
     for (const auto& [key, right] : rights_) {
-      if (!right.is_in_force(now_) || (right.kind == RightKind::emergency && key.second != newest_emergency_)) continue;
+      if (right_in_force(key.first, key.second) == nullptr || (right.kind == RightKind::emergency && key.second != newest_emergency_))
+        continue;
       unlisted[key.first] = std::max(unlisted[key.first], right.listing.waiting);
       waiting.is_urgent = waiting.is_urgent || right.listing.waits_for_urgent;
     }

@@ -2,6 +2,8 @@
 // (docs/protocol.md §17, "The reader's rows"). Commands, pages and FHIR all rest on chart_basis().
 #pragma once
 
+#include <set>
+
 #include "core/clinical/chart.h"
 #include "core/roles/doctor/record_catalogue.h"
 
@@ -69,6 +71,8 @@ struct ChartBasis {
   std::optional<TransactionHash> emergency{};  // the newest
   std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
   std::uint64_t version = 0;  // of its last news
+  std::map<Identity, RegisterNote> notes{};  // the newest of each hospital that has one
+  std::set<Identity> suspended{};  // the hospitals that serve no grant, since the patient has died or is leaving
   Waiting waiting{};
   std::map<Identity, LostPeriods> lost_periods{};  // of the hospitals that the chart draws on
   Time now{};

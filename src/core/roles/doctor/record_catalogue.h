@@ -67,6 +67,9 @@ struct Listing {
   bool waits_for_urgent = false;
   std::uint16_t settled_names = 0;
   CatalogueStamp stamp = 0;
+  bool is_suspended = false;  // the patient has died or is leaving; no copy is shown until a page comes again
+  RegisterNote note{};
+  Time noted{};  // when that last changed
 
   [[nodiscard]] bool is_loading() const { return contact == Contact::unfinished && waiting > 0; }
   // Counts the records that further queries can be expected to list.
@@ -74,7 +77,7 @@ struct Listing {
   static auto fields(auto& self, auto visit) {
     return visit(self.contact, self.refusal, self.as_of, self.was_complete, self.cursor, self.is_shown, self.is_older, self.has_restarted,
                  self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable, self.items, self.waiting,
-                 self.waits_for_urgent, self.stamp, self.settled_names);
+                 self.waits_for_urgent, self.stamp, self.settled_names, self.is_suspended, self.note, self.noted);
   }
 };
 

@@ -5,7 +5,7 @@ namespace {
 
 bool is_listed_seldom(const Right& right) {
   if (right.kind == RightKind::authorship) return right.listing.refusal || right.listing.contact != Contact::failed;
-  return is_refused_as_forged(right);
+  return is_refused_as_forged(right) || right.listing.is_suspended;
 }
 
 void add_due(RightsOverview& overview, const Right& right) {

@@ -12,6 +12,7 @@
 #include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/hospital_standings.h"
 
 namespace caduceus::roles {
 namespace {
@@ -23,13 +24,15 @@ struct CatalogueHead {
   CatalogueCursor cursor{};
   List<std::uint16_t, CataloguePage::most_tags> outdated_tags{};
   std::uint32_t unreadable = 0;
+  RegisterNote note{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.file, self.cursor, self.outdated_tags, self.unreadable); }
+  static auto fields(auto& self, auto visit) { return visit(self.file, self.cursor, self.outdated_tags, self.unreadable, self.note); }
 };
 constexpr Table<RightId, CatalogueHead> catalogue_heads{hospital_table::catalogue_heads};
 
 CatalogueStamp stamp_of_head(const RightId& right, const CatalogueHead& head) {
-  const Bytes32 whole = hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable)});
+  const Bytes32 whole =
+      hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable), encode(head.note)});
   return decode<CatalogueStamp>(ByteView(whole).first(sizeof(CatalogueStamp))).value();
 }
 
@@ -152,6 +155,8 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   const FileCover cover = cover_file(step, file, right);
   if (cover.awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
   CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
+  const bool is_excluded = std::holds_alternative<KnownEmergency>(right.basis) && has_choice(step, right.patient, subject_of(hospital));
+  if (!is_excluded) head.note = patient_standing(step, version.first).note;
   if (cover.awaits_analysis) head.file.second = UINT64_MAX;  // so that the next query judges again
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;
@@ -299,6 +304,7 @@ Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query,
   room -= lost.size() * sizeof(TransactionHash);
   CataloguePage page = page_after(step, right, head, query, room);
   page.lost.items = std::move(lost);
+  page.note = head.note;
   if (std::holds_alternative<KnownEmergency>(right.basis)) describe_patient(step, view.hospital, right.patient, page);
   return page;
 }

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/search_index.h"
@@ -45,6 +46,7 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
     }
   }
   handed.is_on_paper = paper_state_of(step, holder).has_value();
+  handed.death = patient_standing(step, step.get(patient_standings, patient) ? patient : holder).note.death;
   if (with_numbers) {
     HeldNumbers held = NumberTable(step).held_by(holder);
     handed.numbers = std::move(held.numbers);
@@ -106,6 +108,7 @@ Checked<bool> take_handed_patient(WriteSet& step, const Identity& self, const Ha
     set_paper_state(step, handed.patient, PaperState::needs_card);
   const Identity patient = present_name(step, handed.patient);
   if (handed.name && !step.get(names_of_patients, patient)) set_registered_name(step, patient, handed.name);
+  inherit_death(step, patient, handed.death, now);
   // No later choice could replace one that is dated in the future.
   if (auto representation = handed.representation) {
     representation->decided = std::min(representation->decided, now);

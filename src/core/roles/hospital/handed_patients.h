@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/lost_period.h"
+#include "core/roles/patient_standing.h"
 #include "core/roles/representation.h"
 
 namespace caduceus::roles {
@@ -17,9 +18,11 @@ struct HandedPatient {
   MedicalRecordNumbers numbers{};
   MedicalRecordNumbers former_numbers{};
   bool is_on_paper = false;
+  Death death{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper);
+    return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper,
+                 self.death);
   }
 };
 

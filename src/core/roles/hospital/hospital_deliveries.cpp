@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/protocol_3_readers.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/search_index.h"
@@ -64,6 +65,9 @@ Checked<void> check_new(const WriteSet& step, const Identity& hospital, const Re
 }
 
 Checked<void> check_notes(const WriteSet& step, const Deliver& delivery) {
+  const auto corrects = [](const RecordNote& note) { return note.replaces.has_value(); };
+  const bool has_new = !delivery.notes.value || !std::ranges::all_of(delivery.notes.value->items, corrects);
+  if (has_new && patient_standing(step, delivery.patient).has_left()) return reject(Reject::patient_left);
   if (!delivery.notes.value) return {};
   const auto& notes = delivery.notes.value->items;
   if (notes.size() != delivery.group.group.records.items.size()) return reject(Reject::delivery_records);

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/kept_calls.h"
 #include "core/roles/hospital/patient_file.h"
 
@@ -55,6 +56,7 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
                                          const EmergencyView& view) {
   TRY_VOID(check_committed(self, request, view));
   const Identity& patient = request.scope.patient;
+  if (patient_standing(step, patient).is_closed()) return reject(Reject::patient_left);
   EmergencyRead read;
   if (auto memory = step.get(emergency_memories, request.htxu)) read.memory = *std::move(memory);
   if (request.kind == EmergencyKind::open) {
@@ -121,8 +123,16 @@ std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& pat
   return all;
 }
 
+void erase_keyslots(WriteSet& step, const Identity& patient) {
+  erase_slots_but(step, patient, {});
+  step.erase(keyslots, patient);
+  step.erase(awaited_slots, patient);
+  step.erase(kept_calls, patient);
+}
+
 Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity& account, const EncodedSlot& slot,
                         std::span<const Bytes32> named, SlotSource source) {
+  if (patient_standing(step, patient).is_closed()) return reject(Reject::patient_left);
   const Bytes32 slot_hash = hash_of_slot(slot);
   if (source == SlotSource::doctor && std::ranges::count(named, slot_hash) == 0) return reject(Reject::keyslot_other);
   const auto before = step.get(awaited_slots, patient);
@@ -152,6 +162,7 @@ void settle_slots(WriteSet& step, const Identity& patient, const AwaitedSlot& aw
 Checked<void> check_opening(const WriteSet& step, const Identity& self, const EmergencyRequest& request, const EmergencyView& view) {
   if (request.kind != EmergencyKind::open) return reject(Reject::emergency_kind);
   TRY_VOID(check_committed(self, request, view));
+  if (patient_standing(step, request.scope.patient).is_closed()) return reject(Reject::patient_left);
   return step.get(comparison_attempts, request.htxu) ? Checked<void>() : check_openings_left(step, request, view.now);
 }
 

@@ -89,6 +89,9 @@ inline constexpr Table<Identity, AwaitedSlot> awaited_slots{hospital_table::awai
 // Lists the hashes of the patient's slots.
 [[nodiscard]] std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient);
 
+// Removes all that an emergency card or a finger could open.
+void erase_keyslots(WriteSet& step, const Identity& patient);
+
 enum class SlotSource : std::uint8_t { patient, doctor };
 // Keeps a slot. `named` are the slots that MED names under her account. What a doctor brings does not displace what she
 // has left. REQUIRES: the slot was verified. Errors: Reject::keyslot_other if a doctor brings one that MED does not name.

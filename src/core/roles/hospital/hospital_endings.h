@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/invitations.h"
+#include "core/roles/patient_standing.h"
 #include "core/sup/endings.h"
 
 namespace caduceus::roles {
@@ -62,6 +63,12 @@ struct ErasuresRejected {
 
   static auto fields(auto& self, auto visit) { return visit(self.first, self.end); }
 };
+struct StandingChanged {
+  Identity patient;
+  PatientStanding standing;
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.standing); }
+};
 // A staff account, its passphrase or an access token was removed.
 struct CredentialEnded {
   Bytes32 file{};  // the hash of its file's name and content
@@ -69,7 +76,7 @@ struct CredentialEnded {
   static auto fields(auto& self, auto visit) { return visit(self.file); }
 };
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded>;
+                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/record_origin.h"
 
@@ -86,6 +87,8 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
       if (note.replaces) step.erase(noted_intake_records, *note.replaces);
       batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});
       if (!record->withdraws) row.record = hash_of(RecordTerms{terms.signer, terms.hospital, body.hash, terms.now});
+      const std::string_view content = record->withdraws ? "" : as_text(record->bytes.value);
+      if (!record->upload) take_fed_death(step, {record->patient, order.counts.source, change.key, content, terms.is_import}, terms.now);
       if (row.record && terms.is_import) step.put(imported_records, *row.record, Byte{1});
     }
     if (row.record && !row.note.value.empty()) step.put(noted_intake_records, *row.record, change.key);

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -59,7 +60,7 @@ EmergencyChoices choices_of(const WriteSet& step, const Identity& patient) {
 
 void take_choices(WriteSet& step, const Identity& patient, const EmergencyChoices& told, Time now) {
   const EmergencyChoices before = choices_of(step, patient), after = merged(before, told);
-  if (after == before) return;
+  if (after == before || patient_standing(step, patient).is_closed()) return;
   for (const auto& handle : {before.by_number, before.by_name, after.by_number, after.by_name}) {
     if (!handle) continue;
     const auto since = step.get(findable_since, {patient, *handle});
@@ -72,6 +73,17 @@ void take_choices(WriteSet& step, const Identity& patient, const EmergencyChoice
     }
   }
   step.put(emergency_choices, patient, after);
+}
+
+void erase_handles(WriteSet& step, const Identity& patient) {
+  const EmergencyChoices before = choices_of(step, patient);
+  for (const auto& handle : {before.by_number, before.by_name}) {
+    const auto since = handle ? step.get(findable_since, {patient, *handle}) : std::nullopt;
+    if (!since) continue;
+    step.erase(findable, {sought_by(*handle), *since, patient});
+    step.erase(findable_since, {patient, *handle});
+  }
+  step.put(emergency_choices, patient, {before.least_card, {}, {}, {}});
 }
 
 Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now, const HasKeyslot& has_keyslot) {

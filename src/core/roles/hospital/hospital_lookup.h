@@ -15,6 +15,8 @@ constexpr std::uint32_t most_lookups_of_backer = 200;
 [[nodiscard]] EmergencyChoices choices_of(const WriteSet& step, const Identity& patient);
 // Merges choices with those that are known. REQUIRES: the patient's signature was verified.
 void take_choices(WriteSet& step, const Identity& patient, const EmergencyChoices& told, Time now);
+// Makes the patient unfindable. Cancelled cards stay cancelled.
+void erase_handles(WriteSet& step, const Identity& patient);
 
 struct AnsweredLookup {
   Candidates candidates;

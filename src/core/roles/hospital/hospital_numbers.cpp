@@ -5,6 +5,7 @@
 #include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
@@ -293,7 +294,9 @@ NumberMatch match_person(const WriteSet& step, const clinical::Person& seen) {
   if (members.empty())
     return {declared_numbers(stated.numbers, table.systems()).items.empty() ? NumberVerdict::no_known_system : NumberVerdict::not_member};
   const Identity& member = *members.begin();
-  return judge_against_register(numbered_patient(step, member, table.held_by(member)), stated.person(), table, is_named_by_id);
+  NumberMatch match = judge_against_register(numbered_patient(step, member, table.held_by(member)), stated.person(), table, is_named_by_id);
+  if (match.member && patient_standing(step, match.member->patient).has_left()) match.verdict = NumberVerdict::left;
+  return match;
 }
 
 NumberChange bind_number(WriteSet& step, const Identity& patient, const MedicalRecordNumber& number, Time now) {

@@ -16,6 +16,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/record_mail.h"
@@ -343,6 +344,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     step.erase(ended_agreements, patient);
     erase_readmission(step, patient);
     record_move(step, {patient, patient}, now);
+    pass_standing_on(step, patient, patient, true, now);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
@@ -353,6 +355,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     const bool is_own = step.get(readmissions, one).value().reason.value == own_order;
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, !is_own, now);
+    pass_standing_on(step, one, patient, !is_own, now);
     erase_readmission(step, one);
     step.erase(wanted_records, patient);
     if (step.get(replaced_patients, one) == patient) continue;

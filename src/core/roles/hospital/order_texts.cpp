@@ -66,6 +66,16 @@ class ChangeDescription {
     for (const MedicalRecordNumber& number : change.numbers.items) (*this)(BindNumber{change.patient, number});
     add("Identity check: {0}"_t, {change.reason.value});
   }
+  void operator()(const RecordDeath& change) {
+    if (change.day.value.empty()) return add("Withdraw the entry of the patient's death."_t);
+    add("Record the patient's death, which pauses the sharing of this hospital's records."_t);
+    if (change.day.value != Death::undated) add("Date of death: {0}."_t, {change.day.value});
+  }
+  void operator()(const RemovePatient& change) {
+    add(change.leaves
+            ? "Remove this hospital from the patient's account. Sharing stops at once, and new records and emergency access after seven days."_t
+            : "Add this hospital to the patient's account again."_t);
+  }
   void operator()(const ResetPinKey& change) { add("Let {0} choose a new PIN for emergency access."_t, {change.doctor.name.value}); }
   void operator()(const EraseRecord& change) { add("Erase a record permanently. Reason: {0}"_t, {change.reason.value}); }
 
@@ -94,15 +104,15 @@ std::string change_for_patient(const WriteSet& step, const Order& order, Languag
 }  // namespace
 
 OrderKind order_kind(const OrderedChange& change) {
-  static_assert(static_cast<std::size_t>(OrderKind::paper) == std::variant_size_v<OrderedChange>);
+  static_assert(static_cast<std::size_t>(OrderKind::removal) == std::variant_size_v<OrderedChange>);
   const auto* const invitation = std::get_if<InvitePatient>(&change);
   if (invitation != nullptr && invitation->patient != invitation->newcomer) return OrderKind::readmission;
   return static_cast<OrderKind>(change.index() + 1);
 }
 
 std::string_view order_kind_name(OrderKind kind) {
-  constexpr auto names = std::to_array<std::string_view>(
-      {"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper"});
+  constexpr auto names = std::to_array<std::string_view>({"readmission", "invitation", "identity", "bind_number", "unbind_number",
+                                                          "representative", "doctor", "pin", "erasure", "paper", "death", "removal"});
   return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -6,7 +6,20 @@
 
 namespace caduceus::roles {
 
-enum class OrderKind : Byte { readmission, invitation, identity, bind_number, unbind_number, representative, doctor, pin, erasure, paper };
+enum class OrderKind : Byte {
+  readmission,
+  invitation,
+  identity,
+  bind_number,
+  unbind_number,
+  representative,
+  doctor,
+  pin,
+  erasure,
+  paper,
+  death,
+  removal
+};
 [[nodiscard]] OrderKind order_kind(const OrderedChange& change);
 [[nodiscard]] std::string_view order_kind_name(OrderKind kind);
 

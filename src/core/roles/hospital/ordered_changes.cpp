@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
@@ -95,6 +96,8 @@ class ApprovalRules {
     return alone_if(are_free({{change.number}}, change.patient, entry_name(step_, change.patient)));
   }
 
+  ChangeNeeds operator()(const RecordDeath& change) const { return alone_if(change.day.value.empty()); }
+
   ChangeNeeds operator()(const UnbindNumber& change) const { return alone_if(is_unclaimed(change.patient)); }
 
   ChangeNeeds operator()(const SetRepresentative& change) const {
@@ -168,6 +171,14 @@ struct ChangeMaker {
     return {};
   }
   Checked<NumberChange> operator()(const EnrolOnPaper& change) const { return check_paper_order(step, context, change); }
+  Checked<NumberChange> operator()(const RecordDeath& change) const {
+    TRY_VOID(record_death(step, change, context.now));
+    return {};
+  }
+  Checked<NumberChange> operator()(const RemovePatient& change) const {
+    TRY_VOID(remove_patient(step, change, context.now));
+    return {};
+  }
   Checked<NumberChange> operator()(const ResetPinKey& change) const {
     reset_pin_key(step, change.doctor);
     return {};

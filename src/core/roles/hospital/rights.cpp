@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
@@ -73,7 +74,7 @@ Checked<void> check_in_force(const WriteSet& step, const Policy& policy, Time no
   if (is_revoked(step, {policy.patient, policy_hash(policy)})) return reject(Reject::grant_revoked);
   if (step.get(replaced_patients, policy.patient) || retirement_of(step, policy.patient)) return reject(Reject::name_replaced);
   if (has_representation_ended(step, policy.patient, now)) return reject(Reject::representation_ended);
-  return {};
+  return check_still_shared(step, policy.patient, policy.not_before);
 }
 
 Checked<KnownRight> keep_grant(WriteSet& step, const Policy& policy, const OpenTerms* terms, Time now) {

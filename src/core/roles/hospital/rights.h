@@ -64,7 +64,7 @@ inline constexpr Table<RightId, OpenTerms> granted_terms{hospital_table::granted
 [[nodiscard]] std::vector<KnownRight> rights_to(const WriteSet& step, const Identity& patient);
 // Returns the rights that this reader has shown, whether or not they still hold.
 [[nodiscard]] std::vector<PatientRight> rights_of_reader(const WriteSet& step, const Identity& reader, std::size_t most);
-// Errors: grant_revoked, also after the link was replaced; grant_expired, name_replaced, representation_ended.
+// Errors: grant_revoked, also after the link was replaced; grant_expired, name_replaced, representation_ended; as check_still_shared().
 [[nodiscard]] Checked<void> check_in_force(const WriteSet& step, const Policy& policy, Time now);
 
 // Keeps a grant, for no reader yet. `terms` is null for a list grant. Errors: those of check_in_force().

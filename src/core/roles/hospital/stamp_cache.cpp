@@ -24,6 +24,7 @@ Checked<CatalogueStamp> StampCache::stamp_of(WriteSet& step, const PatientRight&
 
 void StampCache::note(const WriteSet& step) {
   // These are all that check_in_force() and a catalogue depend on. Their keys begin with the patient.
+  // A new standing counts as a change of the file.
   constexpr std::array deciding{known_rights.id, grant_memories.id,  replaced_patients.id,
                                 retirements.id,  representations.id, file_versions.id};
   for (const auto& [row, value] : step.writes()) {

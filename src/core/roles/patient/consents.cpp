@@ -2,6 +2,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/record_queue.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -312,7 +313,7 @@ void revoke_extensions(WriteSet& step, const PatientSelf& self, Time now, Rng& r
     if (grant.policy.expires <= now) continue;
     const ConsentId id = consent_id(grant);
     if (grant.revocation) {
-      revoked.emplace(id, grant.made);
+      if (!is_ended_by_leaving(step, grant.policy)) revoked.emplace(id, grant.made);
     } else if (revoked.contains(id) && revoked.at(id) < grant.made) {
       CHECK(begin_revocation(step, self, grant.policy.id, now, rng).has_value());
     }

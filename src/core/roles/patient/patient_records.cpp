@@ -10,6 +10,7 @@
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/record_queue.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles::patient {
@@ -67,6 +68,8 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   }
   if (there) return reject(Reject::record_place);
   if (is_desk_notice(notice.terms.doctor) && notice.title.value == readmission_title) note_readmission(step, from, notice.terms.written);
+  if (is_desk_notice(notice.terms.doctor) && notice.title.value == standing_title && step.get(hospital_cursors, from))
+    compare_soon(step, from);
   if (notice.emr) step.put(record_bytes, htxm, *std::exchange(notice.emr, std::nullopt));
   step.put(batch_sizes, batch, notice.batch_size);
   step.put(records_by_hash, htxm, name);

@@ -116,6 +116,7 @@
   X(181, postings, local, per_device)                                                         \
   X(182, mail_hosts, local, per_device)                                                       \
   /* Only the device that began these steps can finish them. */                               \
+  X(178, held_standings, local, per_device)                                                   \
   X(161, key_replacements, local, per_device)                                                 \
   X(193, email_codes, local, per_device)
 

@@ -1,6 +1,7 @@
 #include "core/roles/patient/record_queue.h"
 
 #include "core/crypto/aead.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/sharing_choices.h"
@@ -28,6 +29,7 @@ void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& ord
     if (i < order.urgent) ++queue.waiting.urgent;
   }
   step.put(record_queues, hospital, queue);
+  take_standing(step, hospital, order.standing);
   order.damaged.count > 0 ? step.put(damaged_titles, hospital, order.damaged) : step.erase(damaged_titles, hospital);
   if (queue.is_loading()) compare_soon(step, hospital);
 }

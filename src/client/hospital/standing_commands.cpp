@@ -1,0 +1,93 @@
+#include "client/hospital/standing_commands.h"
+
+#include "client/directory/front_desk_client.h"
+#include "client/hospital/order_client.h"
+#include "client/hospital/record_search.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+struct RemovalInput {
+  std::string patient;
+  bool is_undo = false;
+
+  Option declare(const Command& command) {
+    command.add_option("--patient", patient, "The full patient id, as on the patient's card").required();
+    return command.add_flag("--undo", is_undo, "Withdraw an entry that was made by mistake");
+  }
+};
+
+struct DeathInput {
+  RemovalInput whose;
+  std::string date;
+
+  void declare(const Command& command) {
+    const Option undo = whose.declare(command);
+    command.add_option("--date", date, "The date of death, if it is known: 2026-12-29").is_date().excludes(undo);
+  }
+};
+
+struct RecordedStanding {
+  std::string patient;
+  StandingOutput standing;
+  Omittable<OrderRow> order{};
+  CADUCEUS_KEYS(RecordedStanding, patient, standing, order);
+};
+
+template <class Change>
+Result<Reported<RecordedStanding>> order_standing(Desk& desk, const std::string& id, Change change) {
+  const auto patient = patient_in(id);
+  if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(id, 100)});
+  change.patient = *patient;
+  Reported<RecordedStanding> report;
+  report.output.patient = to_string(*patient);
+  TRY(report.output.order, place_order(desk, change, report));
+  TRY(auto found, notable_standings(desk, {&*patient, 1}));
+  report.output.standing = standing_output(found[*patient]);
+  if (report.output.order) return report;
+  constexpr Wording usual = "The patient is a member, and no death is recorded."_t;
+  const std::string text = standing_in_words(found[*patient], plain_name(desk.self()), desk.language());
+  report.say(text.empty() ? std::string(usual.in(desk.language())) : text);
+  return report;
+}
+
+Result<Reported<RecordedStanding>> order_death(Desk& desk, const DeathInput& input) {
+  const Text<0, 10> day{input.whose.is_undo || !input.date.empty() ? input.date : std::string(roles::Death::undated)};
+  if (day.value.size() > 10) return tl::unexpected(Failure::of(Reject::death_date));
+  return order_standing(desk, input.whose.patient, roles::RecordDeath{{}, day});
+}
+
+Result<Reported<RecordedStanding>> order_removal(Desk& desk, const RemovalInput& input) {
+  return order_standing(desk, input.patient, roles::RemovePatient{{}, !input.is_undo});
+}
+
+}  // namespace
+
+Result<std::map<Identity, roles::PatientStanding>> notable_standings(Desk& desk, std::span<const Identity> patients) {
+  std::map<Identity, roles::PatientStanding> all;
+  TRY(const bool has_standings, desk.records().has_protocol_4(desk.self()));
+  while (has_standings && !patients.empty()) {
+    const auto some = patients.first(std::min(patients.size(), roles::AskStandings::most));
+    roles::AskStandings ask;
+    ask.patients.items.assign(some.begin(), some.end());
+    TRY(const auto found, ask_front_desk<roles::AskStandings::Answer>(desk.records(), desk.self(), ask));
+    if (found.items.size() != some.size()) return tl::unexpected(Failure::of(Reject::reply_kind));
+    for (std::size_t i = 0; i < some.size(); ++i) {
+      if (found.items[i].suspends_grants()) all.emplace(some[i], found.items[i]);
+    }
+    patients = patients.subspan(some.size());
+  }
+  return all;
+}
+
+void add_standing_commands(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation(Effect::writes, "record-death", "Record a patient's death, which pauses their consents here",
+                            "hospital record-death --dir h1 --patient d077e5ce11a4b0c95f3e --date 2026-12-29", order_death)
+                      .open_to(LeastRole::clerk));
+  table.push_back(operation(Effect::writes, "remove-patient", "Remove this hospital from a patient's account; the records stay",
+                            "hospital remove-patient --dir h1 --patient d077e5ce11a4b0c95f3e", order_removal)
+                      .open_to(LeastRole::clerk));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,172 @@
+#include "client/patient/leaving.h"
+
+#include "client/patient/own_entry.h"
+#include "client/patient/patient_operations.h"
+#include "client/patient/patient_sync.h"
+#include "core/base/signed_part.h"
+#include "core/roles/patient/own_standings.h"
+#include "core/roles/patient/record_queue.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+// Returns false if the hospital knows of a representative. A choice that gets no answer stays.
+bool send_leave_choice(Wallet& wallet, roles::WriteSet& step, const Identity& hospital, const roles::LeaveChoice& choice) {
+  const pat::PatientSelf& self = wallet.self();
+  const auto is_supported = wallet.hospitals().has_protocol_4(hospital);
+  const bool is_older = !is_supported.value_or(true);
+  bool is_settled = is_older && !choice.leaves, is_refused = false;
+  if (is_supported.value_or(false)) {
+    roles::Leave request{self.identity(), hospital, choice};
+    request.signature = sign(self.ppub, self.keys.signing, roles::Leave::purpose, signed_part(request), wallet.rng());
+    const auto standing = ask_front_desk<roles::PatientStanding>(wallet.hospitals(), hospital, request);
+    is_refused = !standing && standing.error().message.find(name(Reject::leave_represented)) != std::string::npos;
+    is_settled = is_refused || standing.has_value();
+    if (standing) pat::take_standing(step, hospital, *standing);
+    if (standing && step.has_under(pat::visits, encode(hospital))) pat::compare_soon(step, hospital);
+  }
+  pat::HeldStanding held = pat::standing_at(step, hospital);
+  if (is_supported) held.is_unsupported = is_older;
+  held.tried = wall_clock();
+  std::erase_if(held.unconfirmed.items, [&](const roles::LeaveChoice& one) { return is_settled && one.scope == choice.scope; });
+  step.put(pat::held_standings, hospital, held);
+  return !is_refused;
+}
+
+void ask_own_standing(Wallet& wallet, roles::WriteSet& step, const Identity& hospital) {
+  if (!wallet.hospitals().has_protocol_4(hospital).value_or(false)) return;
+  roles::AskStandings ask;
+  ask.patients.items.push_back(wallet.self().identity());
+  const auto found = ask_front_desk<roles::AskStandings::Answer>(wallet.hospitals(), hospital, ask);
+  if (found && !found->items.empty()) pat::take_standing(step, hospital, found->items.front());
+}
+
+// No comparison of records tells of a member that only holds the keyslot, whose closure another device may have undone.
+bool has_stale_standing(const roles::WriteSet& step, const Identity& hospital, const pat::HeldStanding& held) {
+  if (held.standing.account.state == roles::LeaveState::none || step.has_under(pat::visits, encode(hospital))) return false;
+  return std::ranges::any_of(pat::visited(step), [&](const Identity& one) {
+    return pat::standing_at(step, one).standing.account.state != held.standing.account.state;
+  });
+}
+
+struct CloseAccountInput {
+  bool is_sure = false, is_undo = false;
+
+  void declare(const Command& command) {
+    command.add_flag("--yes", is_sure, "Confirm that you have read the warning");
+    command.add_flag("--undo", is_undo, "Undo it; within seven days nothing is lost");
+  }
+};
+struct LeaveInput {
+  std::string hospital;
+  CloseAccountInput choice;
+
+  void declare(const Command& command) {
+    command.add_option("--hospital", hospital, "The hospital's name").required();
+    choice.declare(command);
+  }
+};
+
+struct OwnStandings {
+  std::vector<OwnStanding> standings;
+  bool needs_card = false;  // a hospital had already deleted the keyslot
+  CADUCEUS_KEYS(OwnStandings, standings, needs_card);
+};
+
+Result<Reported<OwnStandings>> choose_leaving(Wallet& wallet, std::span<const Identity> hospitals, roles::LeaveScope scope,
+                                              const CloseAccountInput& input) {
+  const RecordsClient::Sparing sparing(wallet.hospitals());
+  roles::WriteSet step = wallet.step();
+  if (!input.is_undo && own_representation(step).appointment())
+    return wallet.refused(Phrase::choice_not_changed, Reject::leave_represented);
+  if (!input.is_undo && !input.is_sure) {
+    return failure(
+        "sharing stops at once, and new records and emergency access after seven days. Hospitals keep your records and their logs, and the chains keep hashes and encrypted entries. Save your records with caduceus patient export, and repeat this with --yes");
+  }
+  Reported<OwnStandings> report;
+  for (const Identity& hospital : hospitals) {
+    ask_own_standing(wallet, step, hospital);  // Another device's clock may be ahead.
+    if (input.is_undo && scope == roles::LeaveScope::account && pat::standing_at(step, hospital).standing.is_closed())
+      report.output.needs_card = true;
+    pat::note_leave_choice(step, hospital, scope, !input.is_undo, wall_clock());
+  }
+  TRY_VOID(wallet.commit(step));
+  TRY_VOID(send_leave_choices(wallet));
+  report.troubles = look_first(wallet, false).troubles;
+  report.output.standings = say_standings(wallet, report);
+  if (report.output.standings.empty()) report.say(std::string(("Your account stays open."_t).in(wallet.language())));
+  if (report.output.needs_card)
+    report.say(std::string(("Make a new emergency card, and turn notifications on again."_t).in(wallet.language())));
+  return report;
+}
+
+Result<Reported<OwnStandings>> leave_hospital(Wallet& wallet, const LeaveInput& input) {
+  TRY(const Identity hospital, wallet.hospital(input.hospital));
+  if (std::ranges::count(pat::visited(wallet.step()), hospital) == 0)
+    return wallet.refused(Phrase::choice_not_changed, Reject::visit_unknown);
+  return choose_leaving(wallet, {&hospital, 1}, roles::LeaveScope::hospital, input.choice);
+}
+
+Result<Reported<OwnStandings>> close_account(Wallet& wallet, const CloseAccountInput& input) {
+  return choose_leaving(wallet, wallet.chains().hospitals(), roles::LeaveScope::account, input);
+}
+
+// The browser's wallet shows no lines, and its size is limited.
+void say_held_standing([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] const Identity& hospital,
+                       [[maybe_unused]] const pat::HeldStanding& held, [[maybe_unused]] Report& report) {
+#ifndef __wasm__
+  const std::string shown = wallet.display_name(hospital);
+  if (const std::string text = standing_in_words(held.standing, shown, wallet.language()); !text.empty()) report.say(text);
+  if (held.unconfirmed.items.empty()) return;
+  const Wording waits =
+      held.is_unsupported
+          ? "{0} runs an older version. Your consents there are being revoked, but new records and emergency access go on until it upgrades."_t
+          : "{0} has not confirmed your choice yet. This device will send it again."_t;
+  report.say(clinical::Formatter(wallet.language()).say(waits, {shown}));
+#endif
+}
+
+}  // namespace
+
+std::vector<OwnStanding> say_standings(const Wallet& wallet, Report& report) {
+  std::vector<OwnStanding> all;
+  for (const auto& [hospital, held] : pat::all_standings(wallet.step())) {
+    if (held.unconfirmed.items.empty() && !held.standing.suspends_grants()) continue;
+    OwnStanding& row = all.emplace_back(OwnStanding{short_name(hospital), standing_output(held.standing)});
+    row.unsupported = held.is_unsupported;
+    for (const roles::LeaveChoice& one : held.unconfirmed.items)
+      (one.scope == roles::LeaveScope::account ? row.wants_closure : row.wants_leave) = one.leaves;
+    say_held_standing(wallet, hospital, held, report);
+  }
+  return all;
+}
+
+Result<void> send_leave_choices(Wallet& wallet) {
+  constexpr std::uint64_t pause = 60'000;  // ms
+  bool is_refused = false;
+  for (auto& [hospital, held] : pat::all_standings(wallet.step())) {
+    if (distance(held.tried, wall_clock()) < (wallet.hospitals().is_reached(hospital) && !held.is_unsupported ? pause / 12 : pause))
+      continue;
+    roles::WriteSet step = wallet.step();
+    if (has_stale_standing(step, hospital, held)) {
+      held.tried = wall_clock();
+      step.put(pat::held_standings, hospital, held);
+      ask_own_standing(wallet, step, hospital);
+    }
+    for (const roles::LeaveChoice& one : held.unconfirmed.items) is_refused = !send_leave_choice(wallet, step, hospital, one) || is_refused;
+    if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
+  }
+  if (is_refused) return wallet.refused(Phrase::choice_not_changed, Reject::leave_represented);
+  return {};
+}
+
+void add_leaving(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::writes, "leave", "Remove a hospital from your account", "patient leave --dir pat-a --hospital h2 --yes",
+                            leave_hospital));
+  table.push_back(operation(Effect::writes, "close-account", "Close your account at all hospitals",
+                            "patient close-account --dir pat-a --yes", close_account));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,23 @@
+// Lets a patient remove a hospital or close the account, and undo either (docs/protocol.md §4, "Leaving and death").
+#pragma once
+
+#include "client/directory/standing_text.h"
+#include "client/patient/wallet.h"
+
+namespace caduceus {
+
+struct OwnStanding {
+  std::string hospital;
+  Flattened<StandingOutput> standing;
+  // The choices that the hospital has not confirmed. False is an undo.
+  std::optional<bool> wants_leave{}, wants_closure{};
+  bool unsupported = false;
+  CADUCEUS_KEYS(OwnStanding, hospital, standing, wants_leave, wants_closure, unsupported);
+};
+// Lists the hospitals about which there is something to say. It asks nobody.
+[[nodiscard]] std::vector<OwnStanding> say_standings(const Wallet& wallet, Report& report);
+
+// Sends the unconfirmed choices, with pauses between attempts. Errors: the wallet cannot be written, or a hospital refuses for good.
+[[nodiscard]] Result<void> send_leave_choices(Wallet& wallet);
+
+}  // namespace caduceus

@@ -1,0 +1,62 @@
+#include "core/roles/patient/own_standings.h"
+
+namespace caduceus::roles::patient {
+
+HeldStanding standing_at(const WriteSet& step, const Identity& hospital) {
+  return step.get(held_standings, hospital).value_or(HeldStanding{});
+}
+
+std::vector<std::pair<Identity, HeldStanding>> all_standings(const WriteSet& step) {
+  std::vector<std::pair<Identity, HeldStanding>> all;
+  step.for_each_under(held_standings, {}, [&](const Identity& hospital, const HeldStanding& held) {
+    all.emplace_back(hospital, held);
+    return true;
+  });
+  std::erase_if(all, [&](const auto& one) { return step.has_under(departures, encode(one.first)); });
+  return all;
+}
+
+bool is_account_closed(const WriteSet& step) {
+  if (!step.has_under(held_standings, {})) return false;
+  const std::vector<Identity> linked = visited(step);
+  return !linked.empty() && std::ranges::all_of(linked, [&](const Identity& one) { return standing_at(step, one).standing.is_closed(); });
+}
+
+void note_leave_choice(WriteSet& step, const Identity& hospital, LeaveScope scope, bool leaves, Time now) {
+  HeldStanding held = standing_at(step, hospital);
+  std::vector<LeaveChoice>& choices = held.unconfirmed.items;
+  auto choice = std::ranges::find(choices, scope, &LeaveChoice::scope);
+  if (choice == choices.end()) choice = choices.insert(choice, {scope});
+  choice->leaves = leaves;
+  choice->decided = std::max(now, std::max(choice->decided, held.standing.leaving(scope).decided) + 1);
+  held.tried = {};
+  step.put(held_standings, hospital, held);
+}
+
+void take_standing(WriteSet& step, const Identity& hospital, const PatientStanding& standing) {
+  HeldStanding held = standing_at(step, hospital);
+  if (held.standing == standing) return;
+  // The hospital has deleted the keyslot and the lookup entry, so both are sent again.
+  if (held.standing.is_closed() && !standing.is_closed()) {
+    step.put_bytes(patient_table::slot_upkeeps.id, encode(Byte{0}), std::nullopt);
+    step.put_bytes(patient_table::sent_choices.id, encode(hospital), std::nullopt);
+  }
+  held.standing = standing;
+  step.put(held_standings, hospital, held);
+}
+
+bool is_ended_by_leaving(const WriteSet& step, const Policy& policy) {
+  const HeldStanding held = standing_at(step, policy.hospital);
+  return policy.not_before < held.standing.grants_from ||
+         (held.is_unsupported && std::ranges::any_of(held.unconfirmed.items, &LeaveChoice::leaves));
+}
+
+void revoke_after_leaving(WriteSet& step, const PatientSelf& self, Time now, Rng& rng) {
+  if (!step.has_under(held_standings, {})) return;
+  for (const HeldGrant& grant : grants_of(step, now)) {
+    if (!grant.revocation && is_ended_by_leaving(step, grant.policy))
+      CHECK(begin_revocation(step, self, grant.policy.id, now, rng).has_value());
+  }
+}
+
+}  // namespace caduceus::roles::patient
