@@ -57,7 +57,7 @@ class Reader {
   async choose(label) {
     const name = new RegExp(`^${escaped(label)}(?!\\w)`);
     const controls = ['link', 'button', 'checkbox', 'radio'].map((role) => this.#page.getByRole(role, { name }));
-    const anyControl = controls.reduce((all, one) => all.or(one));
+    const anyControl = controls.reduce((all, one) => all.or(one), this.#page.locator('summary', { hasText: name }));
     await anyControl.first().click();
   }
 

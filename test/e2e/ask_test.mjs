@@ -199,6 +199,7 @@ async function answersAReferralOnAPage(browser) {
     person = await Person.open(browser, net.linkOf('pat-a'), wrong, screen);
     if (screen.locale === 'en-GB') await takesBackAUsedUpConsent(person);
     await person.follow('Answer');
+    await person.press('Choose records');
     await person.sees('For 1 week');
     await look(`request-${screen.locale}`);
   }
@@ -208,11 +209,11 @@ async function answersAReferralOnAPage(browser) {
   await person.fill('Search these records', 'warfarin');
   await person.page.keyboard.press('Enter'); // must not give consent
   await person.page.getByRole('checkbox', { name: 'stopped' }).uncheck();
-  await person.press(/read 999 records/);
+  await person.press(/Share 999 records/);
   await person.sees('confirm that you want to leave them out');
   await look('outdated');
   await person.press('Share these too');
-  await person.press(/read 1,000 records/);
+  await person.press(/Share 1,000 records/);
   await person.sees('You shared 1,000 records');
   assert.equal(recordsIn((await colleague('grants')).grants.filter((one) => one.question === question)).length, 1000);
   assert(!(await doctor('grants')).grants.some((one) => one.question === question));

@@ -140,6 +140,7 @@ async function saveInHerPages() {
   await net.startPages(patient);
   const she = await Person.open(browser, net.linkOf(patient), wrong);
   await she.go('records', 'h1:1.1');
+  await she.unfold('More actions');
   const { path } = await she.saves(() => she.press('Save a receipt'));
   await she.sees('Anyone can check it');
   const found = await verify(path);

@@ -55,6 +55,12 @@ async function hideAndUndo(clerk, records) {
   const read = async () => (await emergency('read', '--case', opened.json.case, '--all', '--out', net.path('seen'))).json.summary;
   expectGap(await read());
   assert.notEqual(await inWallet(records[0]), 'erased');
+  const offered = await until('the proposal marks the hidden records', async () => {
+    const { records: all } = await patient('proposal', '--all');
+    return all.some((one) => one.hidden) && all;
+  });
+  assert.equal(offered.filter((one) => one.hidden).length, records.length);
+  assert.doesNotMatch(JSON.stringify(offered), /front desk/);
   for (const one of orders) await clerk('cancel-order', one);
   for (const seen of [await chart(), await chart('dr-lee'), await read()]) expectWhole(seen);
 }

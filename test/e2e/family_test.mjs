@@ -99,7 +99,7 @@ async function codeForTheOther() {
 }
 
 async function removeAndAddAgain() {
-  await tab.to('Account');
+  await tab.account('devices');
   await tab.press(`Remove ${child.name} from this device`);
   await tab.confirm('Yes, remove');
   await tab.unlock();

@@ -45,7 +45,7 @@ async function keepsTheDoctorUpToDate() {
   await box('Keep this doctor up to date').check();
   await app.sees('can check only its own records');
   await look('request');
-  await app.press('read 2 records and new ones');
+  await app.press('Share 2 records and new ones');
   await app.sees('are added: Allergies');
 
   familyDoctor = new Person(await phone.newPage(), wrong, new URL(net.linkOf(doctor)).origin);

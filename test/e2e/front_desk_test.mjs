@@ -62,7 +62,7 @@ async function inviteChild(clerk) {
 
 async function addHospitals(phone) {
   const { hospitals } = await net.of('h4', 'hospital', 'directory');
-  await phone.to('Account');
+  await phone.account('hospitals');
   await phone.press(`Add ${hospitals.at(-1).name.en}`);
   await phone.sees('is now one of your hospitals');
   await look(phone, 'hospitals');

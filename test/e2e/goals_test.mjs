@@ -1,19 +1,19 @@
 // A patient reaches each everyday goal on a phone 360 pixels wide, within a limit of taps and without typing an id. A field
 // counts as one tap. Every screen on the way is checked for accessibility and legibility.
-//   node goals_test.mjs BUILD [en-GB|zh-CN] [FOLDER]    screenshots go to the folder
+//   node goals_test.mjs BUILD [en-GB|zh-CN] [FOLDER]    screenshots go to the folder, or to $PICTURES
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { desk, doctor, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { desk, doctor, forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { openWithPin } from './pages/emergency.mjs';
 import { checkLegibility } from './pages/legibility.mjs';
 import { fixture } from './pages/long_history.mjs';
-import { Person } from './pages/person.mjs';
+import { markup, Person } from './pages/person.mjs';
 import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('goals'));
-const [locale = 'en-GB', pictures] = process.argv.slice(3);
+const [locale = 'en-GB', pictures = process.env.PICTURES] = process.argv.slice(3);
 const chinese = JSON.parse(readFileSync(new URL('wallet/goals_chinese.json', import.meta.url), 'utf8'));
 const wrong = [];
 const phones = [];
@@ -64,13 +64,62 @@ const box = (name) => app.page.getByRole('checkbox', { name: app.reads(name) });
 const open = (title) => main().locator('a strong').getByText(app.reads(title), { exact: true }).first().click();
 const invite = async (...args) => (await net.of('h1', 'hospital', 'invite', '--role', 'patient', ...args)).link;
 
-async function begin() {
+const inLanguage = (english, inChinese) => (locale === 'zh-CN' ? inChinese : english);
+const notice = inLanguage(`We keep records for 30 years. ${markup}`, '病历保存三十年。');
+const ownHospital = inLanguage(profiles.h1.name, profiles.h1['name-zh']);
+
+async function isOnFirstScreen(target) {
+  await target.waitFor();
+  const bottom = await target.evaluate((element) => element.getBoundingClientRect().bottom + scrollY);
+  const { height } = await app.page.getByRole('navigation').boundingBox();
+  if (bottom > 740 - height) app.note(`${target} ends at ${bottom} pixels`);
+}
+
+async function neverSays(pattern) {
+  const [found] = pattern.exec(await main().innerText()) ?? [];
+  if (found) app.note(`it says ${found}`);
+}
+
+async function readHelp(name, text = notice) {
+  await app.link('Help', app.page.getByRole('banner')).click();
+  const help = app.page.getByRole('dialog');
+  if (text === notice) await app.unfold('Privacy notice');
+  await help.getByText(text).waitFor();
+  await app.unfold('I have lost my phone');
+  await look(name);
+  await app.confirm('Close');
+}
+
+async function publishNotice() {
+  const publish = (content) => net.of('h1', 'hospital', 'publish-privacy-notice', '--file', net.file('privacy.txt', content));
+  for (const content of ['%PDF-1.7', ' \n', Buffer.of(0xff, 0xfe, 65, 0)]) await assert.rejects(publish(content), /not plain text/);
+  await assert.rejects(publish('x'.repeat(32_769)), /32,?768/);
+  assert.equal((await publish('x'.repeat(32_768))).paragraphs[0].length, 32_768);
+  const operator = await staff(desk);
+  await operator.go('doctors');
+  await operator.press('Upload a notice');
+  await operator.field(inLanguage('In English', '中文版')).setInputFiles(net.file('privacy.txt', `Invented.\r\n\r\n${notice}\n`));
+  await operator.look();
+  await operator.reportOf('publish-privacy-notice', () => operator.confirm('Publish'));
+  await operator.page.close();
+  const read = async (hospital) => (await net.of('pat-a', 'patient', 'privacy-notice', '--hospital', hospital)).paragraphs;
+  assert.deepEqual([await read('h1'), await read('h2')], [['Invented.', notice], []]);
+  assert.doesNotMatch(await (await fetch(`${net.origin}/chain/hospitals.json`)).text(), /dr-|Grace/);
+}
+
+async function welcome() {
   await newPhone(await invite('--known-as', 'Luna McCullough', '--born', '2008-11-06'));
+  await publishNotice();
+  await readHelp('help-welcome');
+}
+
+async function begin() {
   await goal('set up the app', 4, async () => {
     await look('welcome');
     await app.choosePassword();
     await app.button('I have kept it').waitFor();
     await look('recovery-sheet');
+    assert.deepEqual([await main().locator('.main').count(), await main().getByRole('heading').count()], [1, 1]);
     code = await app.confirmCode();
     await app.button('Make my emergency card').waitFor();
   });
@@ -102,6 +151,16 @@ async function writeRecords() {
     'allergy.json',
     JSON.stringify({ resourceType: 'AllergyIntolerance', patient: subject, code: { text: 'Penicillin' }, criticality: 'high' }),
   );
+  const potassium = {
+    resourceType: 'Observation',
+    status: 'final',
+    subject,
+    code: { text: 'Potassium' },
+    effectiveDateTime: new Date(Date.now() - 86_400_000).toISOString(),
+    valueQuantity: { value: 5.9, unit: 'mmol/L' },
+    interpretation: [{ coding: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-ObservationInterpretation', code: 'H' }] }],
+  };
+  await net.write(card, 'potassium.json', JSON.stringify(potassium));
   await net.write(card, 'School letter.txt', 'Absent because of depression.\n');
   await net.write(card, 'Rash.png', readFileSync(new URL('../../web/icon.png', import.meta.url)));
 }
@@ -109,9 +168,11 @@ async function writeRecords() {
 async function read() {
   await app.page.goto(`${net.origin}/wallet/`);
   await look('unlock');
+  await readHelp('help-locked');
   await goal('unlock', 2, () => app.unlock().then(() => app.isOpen()));
   await app.sees('Rash');
   await look('home-new');
+  await readHelp('help');
   await goal('open a photo', 2, async () => {
     await app.to('Health');
     await look('health');
@@ -128,8 +189,11 @@ async function read() {
     await app.to('Health');
     await open('Test results');
     await look('results');
+    await isOnFirstScreen(app.link('Potassium'));
+    await neverSays(/\d score|\.\d+ mmHg/);
     await open('Weight');
     await look('weight');
+    await neverSays(/\d{4}-\d\d-\d\d/);
   });
   assert.equal(await app.page.locator('.trend circle').count(), 15);
   await app.to('Health');
@@ -143,6 +207,7 @@ async function read() {
   await main().locator('a[href*="/records/"]').first().click();
   await main().locator('.record').waitFor();
   await look('record');
+  assert.equal(await main().locator('button, a.button').count(), 1);
   await box('Show medical names').check();
   await app.sees('MCV [Entitic volume]');
 }
@@ -159,15 +224,18 @@ async function share() {
   await badge().waitFor();
   await look('home-request');
   let asked, all;
-  await goal('grant what was asked for', 3, async () => {
+  await app.follow('Answer');
+  await app.press('Choose records');
+  await app.sees('it mentions Depression');
+  const ticks = await Promise.all([/sinusitis/i, /^Depression/].map((name) => box(name).first().isChecked()));
+  assert.deepEqual(ticks, [true, false]);
+  await neverSays(/Order \(completed\)/);
+  await look('request-choosing');
+  await app.to('Home');
+  await goal('grant what was asked for', 2, async () => {
     await app.follow('Answer');
-    await app.sees('it mentions Depression');
-    assert(
-      await box(/sinusitis/i)
-        .first()
-        .isChecked(),
-    );
-    assert(!(await box(/^Depression/).isChecked()));
+    await app.sees(inLanguage('1 record is left out', '另有 1 份病历'));
+    await isOnFirstScreen(app.button('Choose records'));
     await look('request');
     asked = await confirm('blood tests');
   });
@@ -218,7 +286,7 @@ async function emergency() {
   const photo = net.file('card.png', await app.page.locator('.paper-card .qr').screenshot());
   await app.to('Home');
   const onDuty = await staff(doctor);
-  await goal('a doctor opens the records in an emergency', 5, async () => {
+  await goal('a doctor opens the records in an emergency, with the PIN', 5, async () => {
     await onDuty.link('Emergency', onDuty.page.getByRole('navigation')).click();
     await onDuty.page.locator('.either input[type=file]').setInputFiles(photo);
     await onDuty.sees('The emergency card is enough.');
@@ -257,7 +325,7 @@ async function emergency() {
 
 async function addHospital() {
   await goal('add a hospital', 2, async () => {
-    await app.to('Account');
+    await app.follow('Add a hospital');
     await main().locator('.addable-hospital button').first().click();
     await main().locator('.notice.good').waitFor();
   });
@@ -272,6 +340,7 @@ async function otherScreens() {
       .locator('.page > .menu a')
       .evaluateAll((links) => links.map((one) => one.hash));
     assert(addresses.length >= 3);
+    if (tab === 'Account') await neverSays(new RegExp(ownHospital));
     for (const address of addresses) {
       await app.page.goto(`${net.origin}/wallet/${address}`);
       await look(address.slice(2).replace('/', '-'));
@@ -283,13 +352,74 @@ async function receipt() {
   await app.to('Health');
   await goal('save and check a receipt', 4, async () => {
     await app.follow('School letter');
-    const { path } = await app.saves(() => app.press('Save a receipt'));
-    const [checker] = await Promise.all([phones[0].waitForEvent('page'), app.follow('Check a saved file')]);
-    await checker.locator('.card:has([type=file]) summary').waitFor();
-    await checker.locator('input[type=file]').first().setInputFiles(path);
+    await app.unfold('More actions');
+    await app.saves(() => app.press('Save a receipt'));
+    const [checker] = await Promise.all([phones[0].waitForEvent('page'), app.follow('Check this receipt')]);
     await checker.locator('.notice.good', { hasText: app.reads('The record is unchanged') }).waitFor();
+    await checker.getByText(inLanguage(`Stored at ${ownHospital}`, `存入${ownHospital}`)).waitFor();
+    if (pictures) await checker.screenshot({ path: join(pictures, '100-receipt.png') });
     await checker.close();
   });
+  await look('more-actions');
+}
+
+async function openPdf() {
+  await net.write(card, 'Discharge letter.pdf', '%PDF-1.4\n%%EOF\n');
+  await app.to('Home');
+  await goal('open a PDF', 2, async () => {
+    await app.follow('Discharge letter');
+    const { path } = await app.saves(() => app.press('Download'));
+    assert.match(readFileSync(path, 'utf8'), /^%PDF/);
+  });
+  await look('pdf');
+}
+
+async function offline() {
+  const noNetwork = () => Promise.reject(new Error('no network'));
+  await net.whileMeddling(noNetwork, async () => {
+    await app.page.goto(`${net.origin}/wallet/`);
+    await readHelp('help-offline', inLanguage('cannot be loaded now', '暂时无法加载'));
+    await app.unlock();
+    await main().locator('.app-news .notice').first().waitFor();
+    await app.to('Health');
+    await app.sees('Penicillin');
+    await app.to('Emergency');
+    await main().locator('.paper-card .qr').waitFor();
+    await look('offline');
+    assert.equal(await main().locator('.app-news .notice').count(), 1);
+  });
+}
+
+async function shareMedicinesForAYear() {
+  card = await app.showCard();
+  const as = (who, ...args) => net.of(who, 'doctor', ...args, '--patient', card);
+  const prescribe = (medicine) => as('dr-lee', 'prescribe', '--medicine', medicine, '--dosage', '5 mg daily');
+  await prescribe('Warfarin');
+  await app.to('Home');
+  await app.sees('Warfarin');
+  await net.ask(card, 'anticoagulation', ['--topics', 'medicines', '--hours', '8760']);
+  await app.follow('Answer');
+  await isOnFirstScreen(box('Keep this doctor up to date'));
+  await box('Keep this doctor up to date').check();
+  await look('request-following');
+  await confirm('anticoagulation');
+  await prescribe('Apixaban');
+  await as('dr-lee', 'stop', '--entry', 'Warfarin', '--reason', 'bleeding');
+  await until('the other doctor has the current list', async () => {
+    const current = (await as(doctor, 'chart')).summary.medicines.map((one) => one.text).join();
+    return /Apixaban/.test(current) && !/Warfarin/.test(current);
+  });
+}
+
+// A failed step leaves the others to run.
+async function attempt(step) {
+  try {
+    await step();
+  } catch (error) {
+    wrong.push(`${step.name}: ${error.stack}\n${(await app.page.innerText('body')).slice(0, 2000)}`);
+    await app.page.keyboard.press('Escape');
+    if (step !== welcome) await app.reopen();
+  }
 }
 
 async function comeBack() {
@@ -302,21 +432,25 @@ async function comeBack() {
   await app.to('Home');
   await app.sees('You have no new records');
   await app.page.reload();
-  await goal('get in after forgetting the password', 8, () => app.recover(code, 'I forgot my password'));
+  await goal('get in after forgetting the password', 5, () => app.recover(code, 'I forgot my password'));
   await hasRecords();
   await phones[1].close();
   await newPhone(await invite('--patient', identity, '--reason', 'passport shown'));
-  await goal('get in after losing the code, too', 10, async () => {
+  await goal('get in after losing the code, too', 7, async () => {
     await app.choosePassword();
     await app.writeCodeDown();
     await hasRecords();
   });
+  await app.to('Home');
+  await app.sees('records in an emergency');
+  await look('home-readmitted');
 }
 
 await runAndReset(net, async () => {
   await net.settle();
   try {
-    for (const step of [begin, writeRecords, read, share, emergency, addHospital, otherScreens, receipt, comeBack]) await step();
+    for (const step of [welcome, begin, writeRecords, read, share, emergency, addHospital, receipt, openPdf]) await attempt(step);
+    for (const step of [otherScreens, offline, comeBack, shareMedicinesForAYear]) await attempt(step);
     assert.equal(wrong.length, 0);
   } catch (error) {
     for (const page of phones.flatMap((one) => one.pages())) console.error(await page.innerText('body'));

@@ -43,7 +43,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await represent(parent);
 
   await net.daemon('authority').stop();
-  await parent.to('Account');
+  await parent.account('devices');
   await parent.press('Sign out all other devices');
   await parent.confirm('Sign them out now');
   await parent.unlock();
@@ -55,7 +55,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   console.log('ok      new keys wait for the authority, and do not end a representation');
 
   await represent(parent, '--majority', '16');
-  await parent.to('Account');
+  await parent.account('family');
   await parent.press('Show the hand-over code');
   await parent.unlock();
   const handed = await parent.page.locator('dialog code').innerText();

@@ -74,7 +74,7 @@ async function onPages(browser) {
   await reader.sees(`${markup} (account: Okafor) of Quay Hospital read 1 record`);
   await reader.look();
 
-  await reader.go('account');
+  await reader.go('account', 'hospitals');
   await reader.sees(profiles.h3.address);
   await reader.press(`Add ${profiles.h3.name}`);
   await reader.sees(`${profiles.h3.name} is now one of your hospitals`);

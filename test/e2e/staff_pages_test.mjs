@@ -31,7 +31,8 @@ let ann, ben, mei, rosa;
 
 async function look(person, name) {
   await person.look();
-  if (process.argv[3]) await person.page.screenshot({ path: join(process.argv[3], `${name}.png`), fullPage: true });
+  const pictures = process.argv[3] ?? process.env.PICTURES;
+  if (pictures) await person.page.screenshot({ path: join(pictures, `${name}.png`), fullPage: true });
 }
 
 async function lookInBothLanguages(person, name) {
@@ -109,7 +110,7 @@ async function firstInvitation() {
   await net.write(rosa.card, 'Clinic letter.txt', 'All is well.\n');
   await net.ask(rosa.card, 'a second opinion', ['--topics', 'documents']);
   await rosa.follow('Answer');
-  await rosa.press(/Let .* read 1 record/);
+  await rosa.press('Share 1 record');
   await net.fetch(await until('the doctor has the grant', async () => (await net.grantsFor('a second opinion'))[0]), 'read');
   await rosa.to('Home');
 }
@@ -212,6 +213,20 @@ async function undoneErasure() {
   await look(ann, 'patient-clerk');
   await rosa.sees('Doctors cannot read this record now');
   await look(rosa, 'home-erasure');
+  await rosa.link('Clinic letter', rosa.page.locator('.card.warning')).click();
+  await rosa.heading('Clinic letter').waitFor();
+  await rosa.follow(/^Share$/);
+  await rosa.sees('The hospital plans to erase Clinic letter');
+  assert.equal(await rosa.page.locator('.pickable').count(), 1, "the front desk's notices are not offered");
+  await look(rosa, 'share-hidden');
+  await orderReadmission('a newer order');
+  await rosa.to('Home');
+  await rosa.page.locator('.list .card.warning').first().getByText('move your records to another phone').waitFor();
+  await look(rosa, 'home-two-orders');
+  await openOrder(ben, 'Re-admission');
+  await ben.press('Reject');
+  await openPatient(ann);
+  await ann.sees('Hidden for erasure');
   await rosa.page.goto(`${net.origin}/wallet/#/emergency/preview`);
   await rosa.seesNoMore('New records');
   await rosa.sees('Doctors cannot read this record now');

@@ -142,6 +142,7 @@ async function aReportOnThePhone() {
   clerk = await Person.open(browser, net.linkOf('h1'), wrong, { width: 1280 });
   await net.write(tab.card, 'Knee examination.txt', 'Pain in the right knee.');
   await tab.follow('Knee examination');
+  await tab.unfold('More actions');
   await tab.press('Report an error');
   await tab.fill('What is wrong?', `It was the left knee. ${markup}`);
   await look(tab, 'report');
@@ -221,6 +222,7 @@ async function photosOnThePhone() {
   await clerk.sees(mark);
   await look(clerk, 'console-records');
 
+  await tab.unfold('More actions');
   await tab.press('Withdraw this document');
   await look(tab, 'withdraw');
   await tab.confirm('Withdraw and erase');

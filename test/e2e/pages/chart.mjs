@@ -69,6 +69,7 @@ export async function withdrawnRecord(net, { she: patient }) {
 export async function exclusions(_net, { she: patient }) {
   await patient.go('health', 'records');
   await patient.follow(hiddenTitle);
+  await patient.unfold('More actions');
   await patient.press('Hide in emergencies');
   await patient.page.getByRole('dialog').locator('.notice.warning').waitFor();
   await patient.look();

@@ -40,7 +40,7 @@ async function scanCard(he) {
 
 async function photographCard(net, she, he) {
   await she.follow('Sharing');
-  await she.follow('Show your card');
+  await she.follow('Show your check-in code');
   const photo = net.file('photo.png', '');
   await she.page.locator('.own-card .qr').screenshot({ path: photo });
   await she.look();
@@ -119,6 +119,7 @@ async function allow(she) {
   await she.sees(markup);
   await she.look();
   await she.type(she.link('Answer').first(), 'Enter');
+  await she.type(she.button('Choose records'), 'Enter');
   const box = (name) => she.page.getByRole('checkbox', { name: she.reads(name) });
   expect(await box('First visit, allergy').isChecked(), 'the allergy is not proposed');
   expect(!(await box(markup).isChecked()), 'a note is proposed for the summary');
@@ -134,7 +135,7 @@ async function allow(she) {
   await she.page.keyboard.press('Escape');
   await she.type(box('First visit, allergy'), 'Space');
   await she.look();
-  await she.type(she.button(new RegExp(she.reads('Let .*Okafor read 2 records'))), 'Enter');
+  await she.type(she.button('Share 2 records'), 'Enter');
   await she.sees('You can take it back at any time.');
   await she.sees('You shared 2 records');
   await she.look();

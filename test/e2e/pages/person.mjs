@@ -1,6 +1,7 @@
 // Somebody at a browser: presses what people press, and notices what is wrong with any page.
 import { readFileSync } from 'node:fs';
 import { jargonOn } from './jargon.mjs';
+import { translationOf } from './translations.mjs';
 
 const axe = readFileSync(new URL('../../../web/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 // What the tests look for, as a page in Chinese has it. What people wrote is the same in every language.
@@ -38,9 +39,10 @@ export class Person {
     page.on('request', (request) => /^https?:/.test(request.url()) && !request.url().startsWith(`${origin}/`) && this.note(`it asks ${request.url()}`));
   }
 
-  reads(english) { return this.words?.[english] ?? english; }
+  reads(english) { return this.words?.[english] ?? (this.words?.Home && translationOf(english)) ?? english; }
   go(...path) { return this.page.goto(`${this.origin}/#/${path.map(encodeURIComponent).join('/')}`); }
   to(tab) { return this.link(tab === 'Emergency' && this.words?.Home ? '紧急授权' : tab, this.page.getByRole('navigation')).click(); } // a patient's
+  account(entry) { return this.to('Account').then(() => this.page.locator(`main .menu:has([href$="/devices"]) a[href="#/account/${entry}"]`).click()); }
   button(name, within = this.page) { return within.getByRole('button', { name: this.reads(name) }); }
   link(name, within = this.page) { return within.getByRole('link', { name: this.reads(name) }); }
   field(name) { return this.page.getByLabel(this.reads(name)); }

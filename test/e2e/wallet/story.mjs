@@ -88,7 +88,7 @@ export async function consent(net, { tab: she, card, figures }) {
   await net.write(card, 'First check-up.txt', 'All is well.\n');
   await net.ask(card, 'a second opinion', ['--topics', 'documents']);
   await she.follow('Answer');
-  await she.press(/Let .* read 1 record/);
+  await she.press('Share 1 record');
   await she.sees('You can take it back at any time.');
   figures['a grant with its network, ms'] = (await she.lastCall('grant')).ms;
   const grant = await until('he has the grant', async () => (await net.grantsFor('a second opinion'))[0]);
@@ -123,6 +123,7 @@ export async function records(net, her) {
   await seesBanner(she);
   await openSource(she);
   await openRecord(she, 'A picture');
+  await she.unfold('More actions');
   await she.press('Hide in emergencies');
   await she.confirm('Yes, hide');
   await she.sees('has confirmed this.');

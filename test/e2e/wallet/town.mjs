@@ -187,7 +187,7 @@ export class Tab extends Person {
   async answer(title) {
     await this.follow('Answer');
     await this.page.getByRole('checkbox', { name: title }).check();
-    await this.press(/Let .*Okafor read 1 record/);
+    await this.press('Share 1 record');
   }
   crash() { return Promise.race([this.page.waitForEvent('crash'), this.tools.send('Page.crash').catch(() => {})]); }
   wipe() { return this.tools.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: 'file_systems' }); }

@@ -3,6 +3,8 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { formatList, formatSize, formatTime } from "../format.ts";
 import { Button, Card, Details, Facts, FileField, Icon, Notice, type Tone } from "../parts/index.ts";
+import { usePublicProfiles } from "../public_profiles.ts";
+import { askForReceipt } from "../receipt_channel.ts";
 import { save } from "../save.ts";
 import { say } from "../words/check.ts";
 import { say as sayOrigin } from "../words/origin.ts";
@@ -32,6 +34,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
   const [outcome, setOutcome] = useState<Outcome>();
   const [trouble, setTrouble] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const { nameOf } = usePublicProfiles();
 
   useEffect(() => {
     void fetch("/chain/genesis", { cache: "no-cache" })
@@ -52,9 +55,10 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
     setOutcome(checkReceipt(receipt, on.genesis));
     setBusy(false);
   };
-  const takeReceipt = async ([file]: File[]) => {
+  const takeReceipt = async ([file]: Blob[]) => {
     if (file) await check(await file.text(), basis);
   };
+  useEffect(() => basis && askForReceipt((receipt) => void takeReceipt([receipt])), [!basis]);
   const takeGenesis = async ([file]: File[]) => {
     const own = file && (await file.arrayBuffer().then((bytes) => basisOf(bytes, true)).catch(() => undefined));
     if (!own) return setTrouble(say("no_list"));
@@ -74,14 +78,14 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
       {outcome && basis && (
         <>
           <Conclusion of={outcome} />
-          <WhichRecord of={outcome} />
+          <WhichRecord of={outcome} nameOf={nameOf} />
           {outcome.standing === "open" && <AskAgain text={text} of={outcome} check={(newer) => check(newer, basis)} />}
-          <Steps of={outcome} />
+          <Steps of={{ ...outcome, signers: outcome.signers?.map(nameOf) }} />
         </>
       )}
       {basis && (
         <Details summary={say("basis")}>
-          <p>{basis.isOwn ? say("basis_own") : say("basis_why", { hospital })}</p>
+          <p>{basis.isOwn ? say("basis_own") : say("basis_why", { hospital: nameOf(hospital) })}</p>
           <p>
             <strong>{formatList(basis.genesis.founders.seats.map((one) => one.hospital.name))}</strong>
           </p>
@@ -107,14 +111,15 @@ function Conclusion({ of: outcome }: { of: Outcome }) {
 }
 
 // A receipt does not name its patient or its file type: only the record in it says whose it is.
-function WhichRecord({ of: { standing, terms, record } }: { of: Outcome }) {
+function WhichRecord({ of: { standing, terms, record }, nameOf }: { of: Outcome; nameOf: (hospital: string) => string }) {
   if (standing === "refused" || !terms || !record) return null;
+  const origin = serviceOf(terms.doctor.name) ?? say("by_clinician");
   const start = String.fromCharCode(...record.subarray(0, 4));
   const ending = Object.entries({ pdf: "%PDF", png: "\x89PNG", jpg: "\xff\xd8" }).find(([, magic]) => start.startsWith(magic))?.[0];
   const name = `record.${ending ?? (record.includes(0) ? "bin" : "txt")}`;
   return (
     <>
-      <p>{say("which_record", { doctor: authorOf(terms.doctor.name), hospital: terms.hospital.name, time: formatTime(terms.written) })}</p>
+      <p>{say("which_record", { origin, hospital: nameOf(terms.hospital.name), time: formatTime(terms.written) })}</p>
       <Button onPress={() => save(new Blob([record.slice()]), name)}>{say("save_record")}</Button>
     </>
   );
@@ -173,9 +178,9 @@ function whatHolds(part: Shown, { block, above, signers, standing }: Outcome): s
 type Fact = [string, ComponentChildren];
 
 // This checker is independent of the program, so it reads a service signer's name itself (docs/protocol.md §5).
-function authorOf(signer: string): string {
+function serviceOf(signer: string): string | undefined {
   const kind = /^(patient-upload|hospital-system)\.[0-9a-f]{16}$/.exec(signer)?.[1];
-  return kind ? sayOrigin(kind === "patient-upload" ? "patient" : "system") : signer;
+  return kind ? sayOrigin(kind === "patient-upload" ? "patient" : "system") : undefined;
 }
 
 function factsOf(part: Shown, { record, terms, block, above, commit, committee }: Outcome): Fact[] {
@@ -187,7 +192,7 @@ function factsOf(part: Shown, { record, terms, block, above, commit, committee }
   }
   if (part === "proof" && terms) {
     return [
-      [say("written_by"), authorOf(terms.doctor.name)],
+      [say("written_by"), serviceOf(terms.doctor.name) ?? terms.doctor.name],
       [say("at_hospital"), terms.hospital.name],
       [say("written"), formatTime(terms.written)],
       [say("htxm"), code(terms.hash)],

@@ -11,6 +11,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/desk.ts";
 import { useMay } from "./account.ts";
 import { call, useReport } from "./operations.ts";
+import { PrivacyNoticeCard } from "./privacy_notice.tsx";
 import { DoctorProfileButton, HospitalProfileCard } from "./profiles.tsx";
 import { ChangeForm } from "./order_status.tsx";
 
@@ -47,6 +48,7 @@ export function Doctors() {
       />
       <div class="actions">{mayChange && <Button onPress={() => setHiring(true)}>{say("new_licence")}</Button>}</div>
       {mayChange && <HospitalProfileCard />}
+      <PrivacyNoticeCard />
       {isHiring && <Licence close={() => setHiring(false)} />}
       {change && (
         <Confirm

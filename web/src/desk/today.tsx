@@ -1,5 +1,5 @@
 // The first page, a list of work: orders, emergencies to review, disputes, error reports, licences that end, and unused invitations.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { EndingLicenceRow, UnusedInvitationRow } from "../api_types.ts";
 import { formatAge, formatDate } from "../format.ts";
 import { doctorName } from "../names.ts";
@@ -26,6 +26,11 @@ import { Work } from "./work.tsx";
 
 export function Today() {
   const { report, ...rest } = useReport("status", {});
+  // A warning can begin or end without any news, as when a backup is made or becomes too old.
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || rest.again(), 30_000);
+    return () => clearInterval(timer);
+  }, [rest.again]);
   const emergencies = useOpenEmergencies();
   const disputes = useReport("disputes", {});
   const errors = useReport("error-reports", {});

@@ -8,7 +8,11 @@ export function HospitalContact({ hospital }: { hospital: string }) {
     <p class="quiet">
       <bdi>{address}</bdi>
       {address && telephone && " · "}
-      {telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone.replaceAll(" ", "\u00a0")}</a>}
+      <Telephone number={telephone} />
     </p>
   );
+}
+
+export function Telephone({ number }: { number?: string }) {
+  return number ? <a href={`tel:${number.replace(/[^\d+]/g, "")}`}>{number.replaceAll(" ", "\u00a0")}</a> : null;
 }

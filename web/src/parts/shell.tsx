@@ -28,10 +28,11 @@ interface ShellInput {
   who?: ComponentChildren; // whose folder is open
   news?: ComponentChildren; // stands above every page
   switcher?: ComponentChildren; // a control in place of `who`
+  help?: ComponentChildren; // a link in the header
   redirect?: (path: Path) => Path; // for pages that have moved
 }
 
-export function Shell({ places, who, news, switcher, redirect = (path) => path }: ShellInput) {
+export function Shell({ places, who, news, switcher, help, redirect = (path) => path }: ShellInput) {
   const [first = places[0]!.path, ...rest] = redirect(usePath());
   const connection = useConnection();
   useEffect(watchNames, []);
@@ -48,6 +49,7 @@ export function Shell({ places, who, news, switcher, redirect = (path) => path }
           Caduceus
         </a>
         {switcher ?? <Who>{who}</Who>}
+        {help}
         <button class="plain" lang={other === "zh" ? "zh-CN" : "en"} onClick={() => setLanguage(other)}>
           {say("other_language")}
         </button>
@@ -155,7 +157,7 @@ function Who({ children }: { children?: ComponentChildren }) {
 }
 
 // The frame of a page for somebody who is not let in yet: one column, and the language.
-export function Frame({ children }: { children: ComponentChildren }) {
+export function Frame({ children, help }: { children: ComponentChildren; help?: ComponentChildren }) {
   const other = language() === "zh" ? "en" : "zh";
   return (
     <div class="shell entrance">
@@ -164,6 +166,7 @@ export function Frame({ children }: { children: ComponentChildren }) {
           <img class="mark" src="/icon.svg" alt="" />
           Caduceus
         </span>
+        {help}
         <button type="button" class="plain" lang={other === "zh" ? "zh-CN" : "en"} onClick={() => setLanguage(other)}>
           {say("other_language")}
         </button>

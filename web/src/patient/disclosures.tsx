@@ -7,28 +7,65 @@ import { useKept } from "../route.ts";
 import { say, tell } from "../words/consent.ts";
 import type { Chosen } from "./record_picker.tsx";
 
-export function Disclosures({
-  of: records,
-  chosen,
-  onChoose,
-}: {
+interface Choice {
   of: ProposedRecord[];
   chosen: Chosen;
-  onChoose: (chosen: Chosen) => void;
-}) {
+}
+
+const namedIn = ({ of: records, chosen }: Choice, what: "problems" | "dangers") => [
+  ...new Set(records.flatMap((one) => (chosen.has(one.record) ? one[what] : []))),
+];
+
+function KnownDangers(choice: Choice) {
+  const names = namedIn(choice, "dangers");
+  return names.length > 0 ? <p>{tell("discloses_dangers", { names: formatList(names) })}</p> : null;
+}
+
+function OmittedDangers(choice: Choice) {
+  const known = new Set(namedIn(choice, "dangers"));
+  const unknown = [...new Set(choice.of.flatMap((one) => (one.fits ? one.dangers : [])))].filter((one) => !known.has(one));
+  if (choice.chosen.size === 0 || unknown.length === 0) return null;
+  return <Notice tone="warning">{tell("dangers_left_out", { names: formatList(unknown) })}</Notice>;
+}
+
+// Goes above the button that shares without showing each record. Disclosed goes below it.
+export function BriefDisclosures(choice: Choice) {
+  const told = namedIn(choice, "problems").length;
+  const omitted = choice.of.filter((one) => (one.fits || one.unread) && !choice.chosen.has(one.record)).length;
+  return (
+    <>
+      {told + omitted > 0 && (
+        <p>
+          {told > 0 && say("conditions_below", { n: told })} {omitted > 0 && say("omitted", { n: omitted })}
+        </p>
+      )}
+      <OmittedDangers {...choice} />
+    </>
+  );
+}
+
+export function Disclosed(choice: Choice) {
+  const names = namedIn(choice, "problems").sort();
+  return (
+    <>
+      {names.length > 0 && <p>{tell("discloses_conditions", { names: formatList(names) })}</p>}
+      <KnownDangers {...choice} />
+      <p class="hint">{say("shared_whole")}</p>
+    </>
+  );
+}
+
+export function Disclosures({ of: records, chosen, onChoose }: Choice & { onChoose: (chosen: Chosen) => void }) {
   const [hidden, setHidden] = useKept<string[]>("hidden conditions", []);
   const [removed, setRemoved] = useKept<string[]>("removed records", []);
   const [blocked, setBlocked] = useState("");
   const removedSet = new Set(removed);
-  const picked = records.filter((one) => chosen.has(one.record));
-  const told = new Set(picked.flatMap((one) => one.problems));
+  const told = new Set(namedIn({ of: records, chosen }, "problems"));
   const problems = [
     ...new Set(
       records.filter((one) => one.proposed || chosen.has(one.record) || removedSet.has(one.record)).flatMap((one) => one.problems),
     ),
   ].sort();
-  const known = new Set(picked.flatMap((one) => one.dangers));
-  const unknown = [...new Set(records.filter((one) => one.fits).flatMap((one) => one.dangers))].filter((one) => !known.has(one));
   // Ticking a condition again brings back only what unticking removed, and nothing that names another unticked one.
   const choose = (problem: string, isShared: boolean) => {
     const naming = records.filter((one) => one.problems.includes(problem));
@@ -60,10 +97,8 @@ export function Disclosures({
           {blocked && !told.has(blocked) && <Notice>{tell("shares_a_record", { name: blocked })}</Notice>}
         </fieldset>
       )}
-      {known.size > 0 && <p>{tell("discloses_dangers", { names: formatList([...known]) })}</p>}
-      {picked.length > 0 && unknown.length > 0 && (
-        <Notice tone="warning">{tell("dangers_left_out", { names: formatList(unknown) })}</Notice>
-      )}
+      <KnownDangers of={records} chosen={chosen} />
+      <OmittedDangers of={records} chosen={chosen} />
     </>
   );
 }

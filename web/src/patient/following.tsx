@@ -33,6 +33,7 @@ interface Input {
   reader?: string; // unknown while it is in a file
   isTeam?: boolean;
   isScoped?: boolean; // the proposal has topics of its own
+  isBrief?: boolean; // the risks are explained once the box is ticked
   proposal?: RecordProposal;
   chosen: Chosen;
 }
@@ -40,7 +41,7 @@ interface Input {
 const none: string[] = [];
 type Ticks = Record<string, boolean>; // those that the patient has changed
 
-export function useFollowing({ owner, reader, isTeam, isScoped, proposal, chosen }: Input) {
+export function useFollowing({ owner, reader, isTeam, isScoped, isBrief, proposal, chosen }: Input) {
   const [ticks, setTicks] = useHistoryState<Ticks>(`following for ${owner}`, {});
   const options = proposal?.following ?? { topics: none, hospitals: none, upgraded: none, warnings: none };
   const isUpgraded = (name: string) => options.upgraded.includes(name);
@@ -61,9 +62,9 @@ export function useFollowing({ owner, reader, isTeam, isScoped, proposal, chosen
   const send = (allow: string) => (isOn ? say(allow ? "and_new" : "only_new", { allow }) : allow || sayPatient("allow_none"));
   const fields = (
     <>
-      <p class="hint">{say("sees_name")}</p>
-      {isOffered && tick("follow", say(isTeam ? "follow_team" : "follow"), isOn, say("price"))}
-      {isOffered && !isOn && <p class="hint">{say(isTeam ? "frozen_team" : "frozen")}</p>}
+      {!isBrief && <p class="hint">{say("sees_name")}</p>}
+      {isOffered && tick("follow", say(isTeam ? "follow_team" : "follow"), isOn, say(isBrief && !isOn ? "frozen" : "price"))}
+      {isOffered && !isOn && !isBrief && <p class="hint">{say(isTeam ? "frozen_team" : "frozen")}</p>}
       {!isOffered && options.topics.length > 0 && <p class="hint">{say("old_reader")}</p>}
       {isOn && (
         <>

@@ -3,15 +3,13 @@ import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { GivenConsent, PatientRequestRow } from "../api_types.ts";
 import { formatDuration } from "../format.ts";
-import { doctorName, doctorSpeciality, hospitalName } from "../names.ts";
+import { doctorName, hospitalName, loggedName } from "../names.ts";
 import {
   Button,
-  Card,
   Choice,
   Details,
   Dialog,
   Empty,
-  Facts,
   FileField,
   Form,
   Loading,
@@ -26,6 +24,7 @@ import {
 import { addressOf, go, useHistoryState } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
+import { Disclosed } from "./disclosures.tsx";
 import { useFollowing } from "./following.tsx";
 import { call, useReport } from "./operations.ts";
 import { useProposal, useSelection } from "./selection.tsx";
@@ -51,28 +50,17 @@ export function AnswerPage({ question }: { question: string }) {
   );
 }
 
-function RequestFacts({ of: request }: { of: PatientRequestRow }) {
-  const { scope, passed_by: referrer } = request;
-  const person = (doctor: string, at: string) => tellConsent("doctor_at", { doctor: doctorName(doctor), hospital: hospitalName(at) });
+function RequestSentence({ of: request, hours, follows }: { of: PatientRequestRow; hours: number; follows: boolean }) {
+  const { scope, purpose, passed_by: referrer } = request;
+  const person = (doctor: string, at: string) => tellConsent("doctor_at", { doctor: loggedName(doctor), hospital: hospitalName(at) });
+  const what = scope ? sayConsent("everywhere", { scope }) : sayConsent("records_at", { hospital: hospitalName(request.hospital) });
+  const who = <strong>{person(request.doctor, request.works_at)}</strong>;
   return (
-    <Facts
-      of={[
-        [
-          sayConsent("who_asks"),
-          <>
-            {person(request.doctor, request.works_at)}
-            <span class="hint">{doctorSpeciality(request.doctor)}</span>
-          </>,
-        ],
-        [sayConsent("passed_by"), referrer && person(referrer, request.passed_by_works_at ?? "")],
-        [
-          say("asked_for"),
-          scope ? sayConsent("everywhere", { scope }) : tellConsent("records_at", { hospital: hospitalName(request.hospital) }),
-        ],
-        [say("purpose"), request.purpose],
-        [say("his_words"), request.words],
-      ]}
-    />
+    <div>
+      <p>{tellConsent(follows ? "request_following" : "request", { who, what, duration: formatDuration(hours) })}</p>
+      <p class="hint">{tell("for_purpose", { purpose })}</p>
+      {referrer && <p class="hint">{tell("request_passed_by", { doctor: person(referrer, request.passed_by_works_at ?? "") })}</p>}
+    </div>
   );
 }
 
@@ -80,8 +68,11 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const { hours, question, uses } = request;
   const doctor = doctorName(request.doctor);
   const { report, ...rest } = useProposal({ question });
-  const { chosen, input, fields } = useSelection(question, report?.records ?? [], (one) => one.proposed);
-  const following = useFollowing({ owner: question, reader: request.doctor, isScoped: !!request.scope, proposal: report, chosen });
+  const records = report?.records ?? [];
+  const { chosen, input, fields, brief } = useSelection(question, records, (one) => one.proposed);
+  const [wantsChoice, setWantsChoice] = useHistoryState("choosing", false);
+  const isBrief = !wantsChoice && records.some((one) => one.proposed);
+  const following = useFollowing({ owner: question, reader: request.doctor, isScoped: !!request.scope, proposal: report, chosen, isBrief });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
@@ -92,10 +83,8 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
     onGranted((await call("grant", { question, ...choice, yes: isSure })).report);
   };
   return (
-    <Page title={say("answer_title", { doctor })} up={["sharing"]}>
-      <Card>
-        <RequestFacts of={request} />
-      </Card>
+    <Page title={say("answer_title")} up={["sharing"]}>
+      <RequestSentence of={request} hours={terms.hours} follows={following.isOn} />
       {isDismissed && (
         <Notice tone="warning">
           <p>{tell("dismissed", { doctor, hospital: hospitalName(request.works_at) })}</p>
@@ -106,17 +95,30 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
       {!report && !rest.error && <Loading />}
       {report && (
         <Form
-          send={following.send(chosen.size > 0 ? say("allow", { doctor, n: chosen.size }) : "")}
+          send={following.send(chosen.size > 0 ? say("allow", { n: chosen.size }) : "")}
           onSend={allow}
-          beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
+          beside={
+            <div class="actions other-answers">
+              {isBrief && <Button onPress={() => setWantsChoice(true)}>{sayConsent("choose_records")}</Button>}
+              <Button onPress={() => setDenying(true)}>{say("say_no")}</Button>
+            </div>
+          }
         >
-          {fields}
+          {isBrief ? brief : fields}
           {following.fields}
-          <Details summary={sayConsent(following.isOn ? "terms_following" : "terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
-            <TermsFields asked={{ hours, uses }} hasUses={!following.isOn} value={terms} onChange={setTerms} />
-          </Details>
-          <p>{say("seen_stays")}</p>
+          {!isBrief && (
+            <Details summary={sayConsent("terms", { duration: formatDuration(terms.hours) })}>
+              <TermsFields asked={{ hours, uses }} hasUses={!following.isOn} value={terms} onChange={setTerms} />
+            </Details>
+          )}
         </Form>
+      )}
+      {isBrief && <Disclosed of={records} chosen={chosen} />}
+      <p class="hint">{say("seen_stays")}</p>
+      {request.words && (
+        <Details summary={say("his_words")}>
+          <blockquote dir="auto">{request.words}</blockquote>
+        </Details>
       )}
       {isDenying && <DenyDialog to={request} onClose={() => setDenying(false)} />}
     </Page>
@@ -182,7 +184,7 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
     <Page title={say("give_title")} up={["sharing"]}>
       <Troubles of={{ error: error || status.error }} />
       {doctors ? (
-        <Form send={following.send(chosen.size > 0 ? say("allow_these", { n: chosen.size }) : "")} onSend={allow}>
+        <Form send={following.send(chosen.size > 0 ? say("allow", { n: chosen.size }) : "")} onSend={allow}>
           {doctors.length === 0 && <p>{say("no_doctor_yet")}</p>}
           <Select
             label={say("which_doctor")}

@@ -48,6 +48,9 @@ export function HomePage() {
       <ToDo />
       <NewRecords />
       <RecentReaders />
+      <Menu>
+        <MenuLink href={addressOf("account", "hospitals")} icon="hospital" title={say("add_hospital")} />
+      </Menu>
     </Page>
   );
 }

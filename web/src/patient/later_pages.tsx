@@ -15,6 +15,8 @@ import { SharedRecordsPage } from "./shared_records.tsx";
 import { OwnCardPage, SharingPage } from "./sharing.tsx";
 import { SummaryPage } from "./summary.tsx";
 
+export { Help } from "./help.tsx";
+
 export function health([what, which]: Path) {
   if (what === "records") return which ? <RecordPage name={which} /> : <RecordsPage />;
   if (what === "results") return <ResultsPage chosen={which} />;

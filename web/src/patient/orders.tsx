@@ -78,16 +78,6 @@ export function ReplacedNotice() {
   );
 }
 
-// Names the records that no consent can share at present, as far as Home has found them. It asks no hospital.
-export function HiddenRecords() {
-  const erasures = [...checked.values()].flatMap((one) => one.orders).filter((one) => one.action === "erasure");
-  return erasures.map((one) => (
-    <Notice key={one.order} tone="warning" title={say("is_hidden")}>
-      <bdi>{one.sentence}</bdi>
-    </Notice>
-  ));
-}
-
 export function PendingOrders({ newRecords = [], shown = 3 }: { newRecords?: readonly HeldRecord[]; shown?: number }) {
   const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
   const noticeFrom = (hospital: string) => newRecords.find((one) => one.hospital === hospital && isOrderNotice(one));
@@ -169,6 +159,7 @@ function Order({ of: order, hospital, onObject }: { of: StaffActivityRow; hospit
     <Card tone="warning" title={tell(`order_${kind}`, { hospital: hospitalName(hospital) })} actions={!hasObjected && object}>
       <p class="quiet">{tell("entered_by", { name: order.who || staffWord("role", order.role), time: formatTime(order.time) })}</p>
       <blockquote dir="auto">{order.sentence}</blockquote>
+      {order.record && <NamedRecords names={[order.record]} />}
       {whatFollows(order).map((text) => (
         <p key={text}>{text}</p>
       ))}

@@ -4,6 +4,7 @@ import { Loading, Shell } from "../parts/index.ts";
 import type { Path } from "../route.ts";
 import { say } from "../words/patient.ts";
 import type { AccountExtras } from "./account.tsx";
+import { HelpLink } from "./help_dialog.tsx";
 import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
 import { ReplacedNotice } from "./orders.tsx";
@@ -21,7 +22,7 @@ interface Input {
 // Keeps bookmarks of earlier releases working.
 export function currentPath(path: Path): Path {
   const [first, second] = path;
-  if (first === "accesses") return ["home"];
+  if (first === "accesses" || first === "help") return ["home"];
   if (first === "safety") return ["account", "recovery"];
   if (first === "records") return second === "summary" ? ["health", "summary"] : ["health", ...path];
   return path;
@@ -29,11 +30,12 @@ export function currentPath(path: Path): Path {
 
 export function PatientPages({ later, news, switcher, account = {} }: Input) {
   useEarlierName();
-  const page = (tab: keyof LaterPages) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
+  const page = (tab: Exclude<keyof LaterPages, "Help">) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
   return (
     <Shell
       who={useOwnName()}
       switcher={switcher}
+      help={<HelpLink />}
       news={
         <>
           {news}

@@ -3,7 +3,9 @@ import { useEffect, useState } from "preact/hooks";
 import { content, inBrowser } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { doctorName, hospitalName } from "../names.ts";
+import { Download } from "../parts/content_link.tsx";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { checkerAddress, offerReceipt } from "../receipt_channel.ts";
 import { OriginMark } from "../records/origin.tsx";
 import { RecordContent } from "../records/record_content.tsx";
 import { addressOf } from "../route.ts";
@@ -13,7 +15,7 @@ import { say, tell } from "../words/patient.ts";
 import { say as sayReceipt } from "../words/receipt.ts";
 import { RecordExclusion } from "./exclusions.tsx";
 import { call, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useRecord } from "./operations.ts";
-import { ReportError } from "./report_error.tsx";
+import { ErrorReportsOn, ReportError } from "./report_error.tsx";
 
 // The notice of a re-admission has no doctor, and is never registered against tampering.
 const isDeskNotice = (record: HeldRecord) => record.doctor === "desk";
@@ -47,24 +49,44 @@ function Known({ of: record }: { of: HeldRecord }) {
       }
     >
       {record.state === "erased" ? <Notice tone="warning">{say("erased")}</Notice> : <Content of={record} />}
-      <div class="actions">
-        {isCurrent(record) && (
-          <a class="button" href={addressOf("sharing", "give", nameOfRecord(record))}>
+      {record.excluded && <RecordExclusion of={record} />}
+      <ErrorReportsOn record={record} />
+      {isCurrent(record) && !isDeskNotice(record) && (
+        <div class="actions">
+          <a class="button main" href={addressOf("sharing", "give", nameOfRecord(record))}>
             <Icon name="share" />
             {say("give_this")}
           </a>
-        )}
+        </div>
+      )}
+      <div class="no-print more-actions">
+        <Details summary={say("more_actions")}>
+          <MoreActions of={record} />
+        </Details>
+      </div>
+    </Page>
+  );
+}
+
+// The page shows all of such a record, so few people need its file.
+const isStructured = (record: HeldRecord) => record.media_type === "application/fhir+json";
+
+function MoreActions({ of: record }: { of: HeldRecord }) {
+  return (
+    <>
+      <ReportError record={record} />
+      {isCurrent(record) && !record.excluded && <RecordExclusion of={record} />}
+      <div class="actions">
         {record.media_type !== "application/pdf" && ( // its viewer prints it
           <Button icon="print" onPress={() => print()}>
             {sayCommon("print")}
           </Button>
         )}
+        {isStructured(record) && record.state !== "erased" && <Download what={nameOfRecord(record)}>{sayCommon("download")}</Download>}
       </div>
-      {(isCurrent(record) || record.excluded) && <RecordExclusion of={record} />}
-      <ReportError record={record} />
-      <Proof of={record} />
       {(record.state === "in a block" || record.state === "anchored") && <Receipt of={record} />}
-    </Page>
+      <Proof of={record} />
+    </>
   );
 }
 
@@ -77,6 +99,7 @@ export function Content({ of: record }: { of: HeldRecord }) {
       what={name}
       title={record.heading}
       mediaType={record.media_type}
+      offersDownload={!isStructured(record)}
       status={record.status}
       correctionAddress={record.replaced_by ? recordAddress(record.replaced_by) : undefined}
       interpret={() => call("show", record.size > largestKept ? { record: name } : { record: name, offline: true })}
@@ -111,13 +134,15 @@ function Proof({ of: record }: { of: HeldRecord }) {
 
 // Gives her a file by which anybody can check that the record is unchanged.
 function Receipt({ of: record }: { of: HeldRecord }) {
-  const [saved, setSaved] = useState("");
+  const [saved, setSaved] = useState<{ id: string; receipt: Blob; isOpen: boolean }>();
+  useEffect(() => saved && offerReceipt(saved.id, saved.receipt), [saved]);
   const make = async () => {
     const name = nameOfRecord(record);
     const file = `record-${name.replace(":", "-")}-${Date.now()}.receipt`;
     const { report } = await call("receipt", { record: name, out: file });
-    save(await (await content(file)).blob(), file);
-    setSaved(sayReceipt(report.standing === "open" ? "saved_open" : "saved"));
+    const receipt = await (await content(file)).blob();
+    save(receipt, file);
+    setSaved({ id: crypto.randomUUID(), receipt, isOpen: report.standing === "open" });
   };
   return (
     <section class="year no-print">
@@ -125,10 +150,10 @@ function Receipt({ of: record }: { of: HeldRecord }) {
         {sayReceipt("save")}
       </Button>
       <p class="hint">{sayReceipt("save_why")}</p>
-      {saved && <Notice tone="good">{saved}</Notice>}
+      {saved && <Notice tone="good">{sayReceipt(saved.isOpen ? "saved_open" : "saved")}</Notice>}
       {inBrowser && (
-        <a class="button plain" href="/chain" target="_blank" rel="noopener">
-          {sayReceipt("check")}
+        <a class="button plain" href={saved ? checkerAddress(saved.id) : "/chain"} target="_blank" rel="noopener">
+          {sayReceipt(saved ? "check_this" : "check")}
         </a>
       )}
     </section>

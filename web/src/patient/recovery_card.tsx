@@ -69,24 +69,24 @@ export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
   const name = useOwnName();
   const addresses = recovery.qr.match(/\S+:\d+/g) ?? [];
   return (
-    <section class="year on-paper">
-      <h2>{say("recovery_title")}</h2>
-      <p>{say("recovery_keep")}</p>
+    <section class="year on-paper recovery-sheet">
       <div class="paper-card">
-        <Qr text={recovery.qr} label={say("recovery_head")} />
+        <p class="secret">{say("recovery_keep")}</p>
         <div>
-          <h3>{say("recovery_head")}</h3>
           {name && <p dir="auto">{name}</p>}
           <p>
             <code>{recovery.code}</code>
           </p>
-          {addresses.length > 0 && <p class="hint">{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
+        </div>
+        <Qr text={recovery.qr} label={say("recovery_head")} />
+        <div>
+          {addresses.length > 0 && <p class={inBrowser ? "hint only-print" : "hint"}>{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
           <p class="hint">{inBrowser ? say("recovery_use_at", { link: `${location.origin}/wallet` }) : say("recovery_use")}</p>
         </div>
       </div>
       {recovery.places.length > 0 && <p class="quiet">{say("recovery_places", { names: formatList(recovery.places.map(hospitalName)) })}</p>}
       <div class="actions">
-        <Button kind="main" icon="print" onPress={() => print()}>
+        <Button icon="print" onPress={() => print()}>
           {sayCommon("print")}
         </Button>
         {children}

@@ -50,18 +50,21 @@ function Exchange({ of }: { of: OwnErrorReportRow }) {
   );
 }
 
-export function ReportError({ record }: { record: HeldRecord }) {
+export function ErrorReportsOn({ record }: { record: HeldRecord }) {
   const reports = useErrorReports().filter((one) => one.htxm === record.htxm);
+  return reports.map((one) => (
+    <Card key={one.report} title={say("you_reported", { date: formatDate(one.time) })}>
+      <Exchange of={one} />
+    </Card>
+  ));
+}
+
+export function ReportError({ record }: { record: HeldRecord }) {
   const [isOpen, setOpen] = useState(false);
   const [title, Body] = record.origin === "patient" ? [say("withdraw_document"), WithdrawForm] : [say("report_error"), ReportForm];
   const close = () => setOpen(false);
   return (
     <>
-      {reports.map((one) => (
-        <Card key={one.report} title={say("you_reported", { date: formatDate(one.time) })}>
-          <Exchange of={one} />
-        </Card>
-      ))}
       {record.state !== "erased" && (
         <div class="actions no-print">
           <Button onPress={() => setOpen(true)}>{title}</Button>

@@ -12,6 +12,7 @@ import { say } from "../words/health.ts";
 import { say as sayRecords, tell as tellRecords } from "../words/records.ts";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { recordAddress, useChart, useReport } from "./operations.ts";
+import { isRecentlyFlagged, newestFirst, shortValue } from "./result_list.ts";
 
 function useResults() {
   const held = useReport("results", { offline: true });
@@ -29,7 +30,7 @@ function keyOf(series: ResultSeries, all: readonly ResultSeries[]): string {
 }
 
 function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; shows: (series: ResultSeries) => boolean }) {
-  const shown = all.filter(shows);
+  const shown = newestFirst(all.filter(shows));
   if (shown.length === 0) return null;
   return (
     <Section title={title}>
@@ -44,7 +45,7 @@ function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; sho
           >
             <span class="measured">
               <span>
-                <Value of={one.latest} />
+                <Value of={{ ...one.latest, value: shortValue(one) }} />
               </span>
               <Sparkline of={one} />
             </span>
@@ -70,8 +71,9 @@ export function ResultsPage({ chosen }: { chosen?: string }) {
       <Troubles of={{ error }} />
       {!all && !error && <Loading />}
       {all?.length === 0 && <Empty title={say("none_recorded")} />}
-      {all && <Latest title={say("measurements")} all={all} shows={(one) => one.is_vital_sign} />}
-      {all && <Latest title={say("laboratory")} all={all} shows={(one) => !one.is_vital_sign} />}
+      {all && <Latest title={say("flagged_lately")} all={all} shows={(one) => isRecentlyFlagged(one)} />}
+      {all && <Latest title={say("laboratory")} all={all} shows={(one) => !isRecentlyFlagged(one) && !one.is_vital_sign} />}
+      {all && <Latest title={say("measurements")} all={all} shows={(one) => !isRecentlyFlagged(one) && one.is_vital_sign} />}
       {results && results.panels.length > 0 && (
         <Details summary={sayRecords("by_date")}>
           <Panels

@@ -1,25 +1,27 @@
 // The choice of records for a reader, with its consequences.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { PatientInputs, ProposedRecord } from "../api_types.ts";
+import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Notice, Tick } from "../parts/index.ts";
 import { useHistoryState } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say } from "../words/patient.ts";
-import { Disclosures } from "./disclosures.tsx";
+import { BriefDisclosures, Disclosures } from "./disclosures.tsx";
 import { useReport } from "./operations.ts";
-import { HiddenRecords } from "./orders.tsx";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
 
-// Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
+// Returns the proposal at once, and again when long records have been fetched and the hospitals have named hidden ones.
 export function useProposal(input: PatientInputs["proposal"] | undefined) {
   const held = useReport("proposal", input && { ...input, offline: true });
-  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? input : undefined);
+  const needsNetwork = held.report?.may_be_hidden || held.report?.records.some((one) => one.unread);
+  const whole = useReport("proposal", needsNetwork ? input : undefined);
   return whole.report ? whole : held;
 }
 
 // Holds the choice of records. `fields` shows it with its consequences, and `input` returns it for an operation, or throws.
-// `owner` is the request or the patient, since a family shares the browser's history.
+// `brief` shows only the consequences. `owner` is the request or the patient, since a family shares the browser's history.
 export function useSelection(owner: string, records: ProposedRecord[], isPreselected: (record: ProposedRecord) => boolean) {
   const [ownChoice, setChosen] = useHistoryState<Chosen | undefined>(`chosen for ${owner}`, undefined);
   const [waived, setWaived] = useState<readonly string[]>([]);
@@ -34,17 +36,12 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
     return { records: [...chosen].join(",") || "none", without: without.join(","), "without-updates": lacking.length > 0 };
   };
   const caution = records.find((one) => one.caution)?.caution;
-  const fields = (
+  const hidden = picked.filter((one) => one.hidden).map((one) => one.title);
+  const withWarnings = (choice: ComponentChildren) => (
     <>
       {caution && <Notice tone="warning">{caution}</Notice>}
-      <HiddenRecords />
-      <RecordPicker
-        of={records}
-        hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}
-        chosen={chosen}
-        onChoose={setChosen}
-      />
-      <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
+      {hidden.length > 0 && <Notice tone="warning">{tellConsent("awaits_erasure", { titles: formatList(hidden) })}</Notice>}
+      {choice}
       {lacking.length > 0 && (
         <Notice tone="warning" title={sayConsent("outdated")}>
           <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
@@ -53,7 +50,18 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
       )}
     </>
   );
-  return { chosen, input, fields };
+  const fields = withWarnings(
+    <>
+      <RecordPicker
+        of={records}
+        hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
+      <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
+    </>,
+  );
+  return { chosen, input, fields, brief: withWarnings(<BriefDisclosures of={records} chosen={chosen} />) };
 }
 
 function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {

@@ -150,9 +150,6 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
         <div key={keyOf(answer)} class="grant">
           <GrantWords of={answer} />
           <GivenBy of={answer[0]!.given_by} />
-          {answer.every((grant) => grant.spends_uses) && (
-            <p class="hint">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses: answer[0]!.uses })}</p>
-          )}
           <a class="button plain" href={addressOf("sharing", "records", answer[0]!.grant)}>
             {sayFollowing("manage")}
           </a>

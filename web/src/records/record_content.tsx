@@ -21,6 +21,7 @@ interface FileInput {
 
 interface Input extends FileInput, StatusInput {
   interpret: () => Promise<{ report: Shown }>; // asks the program to show the record; called for FHIR only
+  offersDownload?: boolean;
 }
 
 const endings: Record<string, string> = {
@@ -40,7 +41,7 @@ function typeByEnding(what: string): string {
   return endings[/\.([^./]+)$/.exec(what)?.[1]?.toLowerCase() ?? ""] ?? "";
 }
 
-export function RecordContent({ what, title, mediaType = typeByEnding(what), interpret, ...status }: Input) {
+export function RecordContent({ what, title, mediaType = typeByEnding(what), interpret, offersDownload = true, ...status }: Input) {
   const type = mediaType.split(";")[0]!.trim().toLowerCase();
   const notice = <StatusNotice {...status} />;
   if (type === "application/pdf" || isPicture(type))
@@ -65,9 +66,11 @@ export function RecordContent({ what, title, mediaType = typeByEnding(what), int
           {type.startsWith("text/") && type !== "text/html" ? <TextFile what={what} /> : <p>{say("not_shown")}</p>}
         </>
       )}
-      <div class="actions">
-        <Download what={what}>{sayCommon("download")}</Download>
-      </div>
+      {offersDownload && (
+        <div class="actions">
+          <Download what={what}>{sayCommon("download")}</Download>
+        </div>
+      )}
     </div>
   );
 }

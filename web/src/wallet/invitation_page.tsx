@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { InvitationPreview } from "../api_types.ts";
 import { Button, Details, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { ApprovalWait } from "../patient/approval_wait.tsx";
+import { addressOf } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { language } from "../words/language.ts";
 import { say, tell } from "../words/wallet.ts";
@@ -76,6 +77,9 @@ export function InvitationPage({ code, onUsed, children }: Input) {
       ) : (
         <NewUnlock send={say("start")} steps={["card", "notifications"]} enter={start} isResumed={isResumed} />
       )}
+      <a class="button plain" href={addressOf("help")}>
+        {say("read_privacy")}
+      </a>
       {!family.unlock && <p class="hint">{say("not_private")}</p>}
       {children}
     </Page>

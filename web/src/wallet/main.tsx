@@ -6,6 +6,7 @@ import { runInBrowser } from "../api.ts";
 import { watchNames } from "../names.ts";
 import { Loading } from "../parts/index.ts";
 import { draw, Frame } from "../parts/shell.tsx";
+import { HelpDialog, HelpLink } from "../patient/help_dialog.tsx";
 import { onLanguage } from "../words/language.ts";
 import { Advice } from "./advice.tsx";
 import { adviceFor, isInstalled, isIos } from "./browser.ts";
@@ -27,11 +28,11 @@ import { useUpdate } from "./update.tsx";
 
 let isOpeningDemo = location.hostname === "127.0.0.1" && location.hash.startsWith("#demo=");
 
-const plain = (page: ComponentChildren) => <Frame>{page}</Frame>;
+const plain = (page: ComponentChildren) => <Frame help={<HelpLink />}>{page}</Frame>;
 
 // Frames a page that is about one person, but outside their tabs.
 const personal = (page: ComponentChildren) => (
-  <Frame>
+  <Frame help={<HelpLink />}>
     {family.unlock && family.people.length > 1 && <Switcher />}
     {page}
   </Frame>
@@ -58,12 +59,15 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
 
 function App() {
   const newer = useUpdate(!!family.shown);
-  if (useIdleLock(!!family.unlock)) return plain(<ClosingPage />);
+  if (useIdleLock(!!family.unlock)) return <Frame><ClosingPage /></Frame>;
   // The key discards every component's state with the person.
   return (
     <Fragment key={family.shown?.worker.folder}>
       <Screen newer={newer} />
       <UnlockAgainDialog />
+      <HelpDialog>
+        <Later draw={(pages) => <pages.Help isUnlocked={!!family.unlock && family.shown?.state === "open"} />} />
+      </HelpDialog>
     </Fragment>
   );
 }

@@ -23,7 +23,8 @@ export const { say, tell, table } = wordsOf({
   ],
   refused: ["This receipt does not hold", "此凭证无效"],
   refused_why: ["The first thing that is wrong: {what}.", "首先发现的问题：{what}。"],
-  which_record: ["Author: {doctor}. Stored at {hospital} on {time}. Open the record to see whose it is.", "作者：{doctor}。{time} 存入 {hospital}。打开病历即可查看它属于谁。"],
+  which_record: ["{origin}. Stored at {hospital} on {time}. Open the record to see whose it is.", "{origin}。{time} 存入{hospital}。打开病历即可查看它属于谁。"],
+  by_clinician: ["Written by a clinician", "由医护人员书写"],
   save_record: ["Download the record", "下载病历"],
   steps: ["Step by step", "逐步核对"],
 

@@ -5,6 +5,7 @@ export const { say, tell, table } = wordsOf({
   skip: ["Skip to the content", "跳到正文"],
   navigation: ["Pages", "页面"],
   other_language: ["中文", "English"],
+  help: ["Help", "帮助"],
   other_language_is: ["切换到中文", "Switch to English"],
   sign_out: ["Sign out", "退出登录"],
   close: ["Close", "关闭"],

@@ -2,11 +2,26 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
-  who_asks: ["Doctor", "医生"],
-  doctor_at: ["{doctor}, {hospital}", "{hospital}的{doctor}"],
-  passed_by: ["Passed on by", "转交人"],
-  everywhere: ["{scope}, from all your hospitals", "您在所有医院的{scope}"],
+  doctor_at: ["{doctor} of {hospital}", "{hospital}的{doctor}"],
+  everywhere: ["{scope} from all your hospitals", "您在所有医院的{scope}"],
   records_at: ["records at {hospital}", "{hospital}的病历"],
+  request: ["Share {what} with {who} for {duration}, without later records?", "是否向{who}共享{what}，为期 {duration}，不含今后的新病历？"],
+  request_following: [
+    "Share {what} with {who} for {duration}, including later records?",
+    "是否向{who}共享{what}，为期 {duration}，包括今后的新病历？",
+  ],
+  choose_records: ["Choose records", "选择病历"],
+  conditions_below: ["They name {n} {n|condition|conditions}, listed below.", "其中写有 {n} 项健康问题，详见下方。"],
+  omitted: ["{n} {n|record is|records are} left out unless you choose {n|it|them}.", "另有 {n} 份病历，须由您选择后才会共享。"],
+  discloses_conditions: ["The reader will learn of these conditions: {names}.", "对方将得知以下健康问题：{names}。"],
+  shared_whole: [
+    "Each record is shared whole, so its notes and files may say more. The reader also sees your name and date of birth.",
+    "病历整份共享，其中的文字和附件可能包含更多信息。对方还会看到您的姓名和出生日期。",
+  ],
+  awaits_erasure: [
+    "The hospital plans to erase {titles}. Doctors cannot read that at the hospital meanwhile, so tell them if it matters.",
+    "医院拟删除{titles}。在此期间医生无法从医院调阅，如有重要内容，请当面告知医生。",
+  ],
   suggested: [
     "The records that fit are selected for you. Each is shared whole. The reader is not told what you leave out, but may notice that something is missing.",
     "已为您勾选符合请求的病历，每份病历均整份共享。未勾选的内容不会告知医生，但医生可能察觉有所缺失。",
@@ -65,8 +80,7 @@ export const { say, tell, table } = wordsOf({
     "Share the records in the warning too, or confirm that you want to leave them out.",
     "请一并共享提示中的病历，或确认不共享。",
   ],
-  terms: ["For {duration}, {n} {n|time|times} (change)", "有效期 {duration}，可查看 {n} 次（更改）"],
-  terms_following: ["For {duration} (change)", "有效期 {duration}（更改）"],
+  terms: ["For {duration} (change)", "有效期 {duration}（更改）"],
   as_asked: ["{duration}, as asked", "{duration}（按医生请求）"],
   shared: ["You shared {n} {n|record|records} until {time}.", "您已共享 {n} 份病历，有效期至 {time}。"],
   keeps_copies: [

@@ -117,7 +117,7 @@ export const { say, tell, table } = wordsOf({
     "如果本院设有员工门户，请医生在登录页面使用邀请码。",
   ],
   opens_on_phone: ["The patient points their phone's camera at the code. There is nothing to install.", "患者用手机相机扫码即可，无需安装。"],
-  has_app_already: ["Already have the app? Open it, choose Account, and scan this code from there.", "已在使用本应用？请打开应用，在“账户”中扫描此码。"],
+  has_app_already: ["Already have the app? Open it, choose “Add a hospital”, and scan this code from there.", "已在使用本应用？请打开应用，在“添加医院”中扫描此码。"],
   invitation_qr: ["QR code of the invitation for {name}", "{name} 的邀请二维码"],
   save_file: ["Save as a file", "保存为文件"],
   copy: ["Copy as text", "复制文字"],

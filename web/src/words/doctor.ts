@@ -43,7 +43,7 @@ export const { say, tell, table } = wordsOf({
   what_failed: ["What went wrong", "查看失败原因"],
   read_this: ["Retrieve this record", "调取这份病历"],
   not_met: ["You have not seen this patient's card yet", "您还没有打开过该患者的就诊卡"],
-  not_met_why: ["With the card you can ask for records and write them. It is under “Sharing” in the patient's app. The printed card is for emergencies.", "打开就诊卡后，您可以请求读取或书写病历。就诊卡在患者应用的“共享”页面上；随身卡片仅供急诊使用。"],
+  not_met_why: ["With the card you can ask for records and write them. It is the check-in code under “Sharing” in the patient's app. The printed card is for emergencies.", "打开就诊卡后，您可以请求读取或书写病历。就诊卡在患者应用的“共享”页面上；随身卡片仅供急诊使用。"],
   write: ["Add records", "添加病历"],
   ends_soon: ["This consent ends {time}. To keep the chart, ask again.", "授权将于 {time} 结束。如需继续查看，请再次申请。"],
   ended: ["What has ended ({n})", "已结束的授权（{n}）"],

@@ -62,8 +62,8 @@ export const { say, tell, table } = wordsOf({
 
   offer_gone: ["There is nothing left to decide here", "此处已没有需要决定的内容"],
   renew_how: [
-    "Show or send the doctor your new card, and answer their request. What you left out before stays unticked.",
-    "请向医生出示或发送您的新就诊卡，再答复医生的请求。您之前未共享的病历仍不会被勾选。",
+    "Show or send the doctor your new check-in code, and answer their request. What you left out before stays unticked.",
+    "请向医生出示或发送您的新就诊码，再答复医生的请求。您之前未共享的病历仍不会被勾选。",
   ],
   share: ["Share", "共享"],
   decline: ["Do not share", "不共享"],

@@ -9,6 +9,7 @@ export const { say, tell, table } = wordsOf({
   ],
   saved: ["Saved. Anyone can check it on a hospital's public Caduceus page.", "已保存。任何人都可在医院的 Caduceus 公开页面核对。"],
   check: ["Check a saved file", "核对已保存的文件"],
+  check_this: ["Check this receipt", "核对这份凭证"],
   saved_open: [
     "Saved, but the hospitals have not confirmed the record yet. Save another one in some minutes: that one counts for ever.",
     "已保存，但医院尚未确认这份病历。请几分钟后再保存一份，届时长期有效。",
