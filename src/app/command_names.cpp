@@ -31,7 +31,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"doctor", "Getting started", "start serve status sync directory init"},
     {"doctor", "Patients and consent", "patients meet ask grants fetch"},
     {"doctor", "Reading records", "chart results timeline show refresh"},
-    {"doctor", "Writing records", "note allergy prescribe stop resolve check write written correct withdraw"},
+    {"doctor", "Writing records", "note allergy prescribe stop resolve check write written correct withdraw held release"},
     {"doctor", "Emergency access", "emergency pin"},
     {"doctor", "Connecting other systems", "token"},
     {"doctor", "Backup and recovery", "backup restore change-passphrase"},

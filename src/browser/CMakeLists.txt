@@ -63,13 +63,13 @@ wallet_unit(core chains
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox outbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
-    replica author_request grant_messages profession
+    replica author_request hold_requests grant_messages profession
     front_desk representation endpoints
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts retired_vaults patient_devices replication shared_tables
     packed_terms record_queue own_standings
-    author_reads earlier_logs consents grant_audit shared_records sharing_choices
+    author_reads late_records earlier_logs consents grant_audit shared_records sharing_choices
     emergency_scan patient_error_reports document_copies export_parts photo_metadata
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
@@ -78,7 +78,7 @@ wallet_unit(core clinical
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary unconfirmed
     original patient_statements person presentation record_heading record_view
-    base64 mentions plain_names search proposal resources result_entries terminology topics updates value versions)
+    base64 mentions plain_names search proposal security_labels resources result_entries terminology topics updates value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
@@ -97,7 +97,7 @@ wallet_unit(linked client
   client/patient/ access_logs desk_code own_entry leaving wallet_names patient_privacy pending_erasures
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
-    author_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
+    author_logs opaque_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
     error_reports own_documents record_pages
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

@@ -45,7 +45,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h patient/leaving.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/author_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
+          patient/author_logs.h patient/opaque_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/pending_erasures.h patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
@@ -59,7 +59,7 @@ caduceus_library(patient_client
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/staff_activity.cpp patient/patient_privacy.cpp patient/pending_erasures.cpp
-          patient/author_logs.cpp patient/earlier_keys.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
+          patient/author_logs.cpp patient/opaque_logs.cpp patient/earlier_keys.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
           patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp
           patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
@@ -82,7 +82,7 @@ caduceus_library(doctor_client
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
-          doctor/case_numbers.cpp
+          doctor/case_numbers.cpp doctor/doctor_holds.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/index_reader.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/renamed_patients.cpp doctor/readable_records.cpp

@@ -115,6 +115,7 @@ struct HospitalServeOptions : LanguageOption {
   std::string metrics;
   InitOverrides overrides;
   CapacityOptions capacity;
+  std::uint64_t hold_days = roles::usual_hold_days;
   std::filesystem::path config_file;  // app/config_file.h has read it by now
   bool only_checks = false;
   PassphraseOptions passphrase;
@@ -148,6 +149,9 @@ struct HospitalServeOptions : LanguageOption {
                        "Serve /metrics, /healthz and /readyz at this ADDRESS:PORT, or PORT on loopback; off by default");
     overrides.declare(command);
     capacity.declare(command);
+    command.add_option("--hold-days", hold_days, "Days until a record labelled NOPAT reaches its patient unless a clinician releases it")
+        .range(0, roles::most_hold_days)
+        .shows_default();
     passphrase.declare(command);
     declare_language(command);
     command.add_flag("--json", json, "Print one JSON object once the server is listening");
@@ -401,6 +405,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.journal = &journal->journal();
   record_options.on_checkpoint = std::bind_front(&ChainMirror::add_to, &mirror);
   record_options.backups = options.capacity.backups();
+  record_options.hold_days = options.hold_days;
   record_options.scrub = scrub_options(folder.path(), config.journal);
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };

@@ -48,6 +48,20 @@ void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::ag
   // An emergency's list does not depend on grants, and names its own gaps.
   if (one.lacks_grant && !one.is_listed_in_emergency) all.push_back({say(language, Phrase::chart_lacks_grant, {name}), true});
   if (one.unreadable > 0) all.push_back({say(language, Phrase::chart_held_unreadable, {name, std::to_string(one.unreadable)}), true});
+  if (one.hold_gaps.has_unseen && !one.is_listed_in_emergency)
+    all.push_back(
+        {in_words(
+             language,
+             Failure(
+                 "{0} had not released every record to the patient when this consent was given. Ask that hospital, or ask for a consent that includes later records.",
+                 {name})),
+         true});
+  if (one.hold_gaps.omits_confidential && !one.is_listed_in_emergency)
+    all.push_back(
+        {in_words(
+             language,
+             Failure("{0}: confidential records are never included in a representative's consent. Ask the patient in private.", {name})),
+         true});
   const bool is_said_by_case = is_emergency && !one.is_granted;
   if (!one.has_answered()) {
     if (one.is_behind && !is_said_by_case) all.push_back({say(language, Phrase::list_no_answer, {name}), true});
@@ -68,7 +82,7 @@ std::set<std::size_t> doubted_by_keywords(const clinical::Chart& chart) {
 
 using OrderedSources = std::vector<std::pair<roles::agent::LoadOrder, std::size_t>>;
 
-void warn_of_sources(clinical::Chart& chart, Phrase warning, OrderedSources sources) {
+void warn_of_sources(clinical::Chart& chart, Phrase warning, OrderedSources sources, bool is_gap = true) {
   constexpr std::size_t most_named = 12;
   if (sources.empty()) return;
   std::ranges::sort(sources);
@@ -77,7 +91,7 @@ void warn_of_sources(clinical::Chart& chart, Phrase warning, OrderedSources sour
   for (const auto& [order, i] : std::span(sources).first(std::min(sources.size(), most_named)))
     names.push_back(format.labelled(chart.sources.at(i).hospital_name, shown_text(chart.sources[i].title, 80)));
   if (sources.size() > most_named) names.emplace_back("…");
-  chart.coverage.push_back({say(chart.language, warning, {std::to_string(sources.size()), format.clauses(names)}), true});
+  chart.coverage.push_back({say(chart.language, warning, {std::to_string(sources.size()), format.clauses(names)}), is_gap});
   chart.patient_warnings.push_back(chart.coverage.back().text);
 }
 
@@ -122,10 +136,12 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
 }
 
 void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
-  OrderedSources hidden, damaged;
+  OrderedSources hidden, damaged, undiscussed, confidential;
   for (std::size_t i = 0; i < basis.records.size(); ++i) {
     const roles::agent::ReadableRow& one = basis.records[i];
     if (one.row.state != roles::ItemState::current) continue;
+    if (one.row.hold.until) undiscussed.emplace_back(one.order, i);
+    if (one.row.hold.is_confidential) confidential.emplace_back(one.order, i);
     if (one.is_hidden) {
       hidden.emplace_back(one.order, i);
     } else if (one.is_damaged && chart.sources.at(i).content == clinical::Content::not_fetched) {
@@ -134,6 +150,13 @@ void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& ba
   }
   warn_of_sources(chart, Phrase::chart_hidden, std::move(hidden));
   warn_of_sources(chart, Phrase::chart_damaged, std::move(damaged));
+  warn_of_sources(chart, Phrase::chart_undiscussed, std::move(undiscussed), false);
+  warn_of_sources(chart, Phrase::chart_confidential, std::move(confidential), false);
+  for (clinical::Entry& entry : chart.entries) {
+    const roles::HoldMark& hold = basis.records.at(entry.source).row.hold;
+    if (hold.until) entry.labels.push_back(say(chart.language, Phrase::hold_undiscussed));
+    if (hold.is_confidential) entry.labels.push_back(say(chart.language, Phrase::hold_confidential));
+  }
 }
 
 void warn_of_standings(clinical::Chart& chart, const roles::agent::ChartBasis& basis, const HospitalNames& name) {

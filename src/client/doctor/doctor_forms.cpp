@@ -269,7 +269,7 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   if (kind == clinical::Kind::allergy && has_unseen_entry(session, patient, *chart, *line))
     return session.fail(Phrase::form_allergy_changed);
   // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
-  const auto is_labelled = [&](std::size_t i) { return clinical::has_security_label(chart->json_of(chart->chart.entries[i].source)); };
+  const auto is_labelled = [&](std::size_t i) { return clinical::is_sensitive_record(chart->json_of(chart->chart.entries[i].source)); };
   const FormInput form{input.patient, input.time,
                        input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled))};
   const auto make = [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); };

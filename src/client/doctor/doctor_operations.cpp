@@ -9,6 +9,7 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_doctor_status(table);
   add_writing(table);
   add_corrections(table);
+  add_holds(table);
   add_asking(table);
   add_doctor_grants(table);
   add_fetching(table);

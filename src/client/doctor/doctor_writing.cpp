@@ -248,6 +248,7 @@ void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources)
   release_moved_numbers(session, chart.patient(), subjects);
   Judgement& judged = chart.judged = judge(session.step(), chart.known, subjects, session.language());
   if (chart.is_old_card) judged.warnings.push_back(session.say(Phrase::card_is_old));
+  warn_of_holds(session, chart, sources);
   if (name_history_of(session.step(), chart.patient()).is_waiting) judged.warnings.push_back(session.say(Phrase::card_is_retired));
   const bool is_guess = !judged.is_recognised && judged.names.empty() && std::ranges::any_of(sources.left_out, &LeftOut::is_of_stranger);
   if (is_guess && judged.refusal.empty()) judged.refusal = session.say(Phrase::records_of_strangers);

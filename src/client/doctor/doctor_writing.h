@@ -102,6 +102,8 @@ struct Chart {
 [[nodiscard]] fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart);
 // Judges whether the records are the patient's, and notes it in the chart.
 void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources);
+// Tells the writer what the labels of these records will do.
+void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources);
 // Judges the records, and meets the card's owner. Errors: something speaks against them, and nobody said --yes.
 [[nodiscard]] Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sources, bool is_sure);
 // "for Ann Lee (patient:d077…)"

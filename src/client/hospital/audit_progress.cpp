@@ -129,8 +129,9 @@ class ChainAudit {
 
   Result<void> verify_entry(roles::WriteSet& step, const roles::LogEntry& entry) {
     const auto asked = roles::request_of(entry.request);
+    const bool is_listed = asked && entry.of_patient != 0;  // A read of held records is in no patient's chain.
     if (!roles::follows(progress_.head, entry) ||
-        (asked && !roles::follows_of_patient(in_pass(step, audited_heads, entry.patient), entry))) {
+        (is_listed && !roles::follows_of_patient(in_pass(step, audited_heads, entry.patient), entry))) {
       return failure(say(language_, Phrase::entry_is_missing));
     }
     progress_.head = {entry.number, roles::entry_hash(entry)};
@@ -140,7 +141,7 @@ class ChainAudit {
       return {};
     }
     ++(std::holds_alternative<GrantRequest>(*asked) ? progress_.consented : progress_.emergencies);
-    step.put(audited_heads, entry.patient, {progress_.pass, {entry.of_patient, progress_.head.hash}});
+    if (is_listed) step.put(audited_heads, entry.patient, {progress_.pass, {entry.of_patient, progress_.head.hash}});
     const Bytes32 request = std::visit([](const auto& one) { return request_hash(one); }, *asked);
     if (const std::uint64_t first = in_pass(step, audited_requests, request); first != 0) {
       return failure(say(language_, Phrase::entry_is_repeated, {std::to_string(first)}));

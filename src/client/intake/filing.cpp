@@ -128,7 +128,10 @@ bool Filing::label(const std::string& name, const Subject& subject) {
   const std::string_view text = as_text(std::get<Bytes>(record.content));
   if (text.empty() || text.size() > fhir::most_bundle_size || !can_correct(name, subject)) return false;
   const bool is_fhir = text.starts_with(R"({"resourceType":"Bundle")");
-  if (is_fhir && clinical::has_security_label(text)) return true;
+  const clinical::SecurityLabels own = clinical::security_labels(is_fhir ? text : ""), wanted = clinical::security_labels(labels);
+  if ((own.awaits_release || !wanted.awaits_release) && (own.is_sensitive || !wanted.is_sensitive) &&
+      (own.is_restricted || !wanted.is_restricted))
+    return true;
   if (is_fhir) record.keywords = clinical::keywords_of(clinical::record_entries(text, Language::english, 0).entries);
   record.media_type = is_fhir ? "application/fhir+json" : fhir::media_type_of(as_bytes(text.substr(0, typed_size)), record.title);
   formats::label_record(labels, record);
@@ -375,9 +378,35 @@ void Filing::follow_attachments() {
   }
 }
 
+// Returns the resources that wait for a clinician, with the reports, results and files that would give them away. The rest of a
+// visit is not held with them, unless a label that it shares by being in their record would be lost.
+std::set<std::string> Filing::held_apart() const {
+  std::multimap<std::string, std::string> tied;
+  std::vector<std::string> waiting;
+  for (const auto& [name, one] : unplaced_) {
+    const fhir::Resource& resource = one.resource.resource;
+    const clinical::SecurityLabels labels = clinical::security_labels(resource.text);
+    if (labels.is_sensitive || (labels.awaits_release && resource.type == "Encounter")) return {};
+    if (labels.awaits_release) waiting.push_back(name);
+    for (const std::string& other : resource.references) {
+      if (!unplaced_.contains(other) || other.starts_with("Encounter/")) continue;
+      tied.emplace(name, other);
+      tied.emplace(other, name);
+    }
+  }
+  std::set<std::string> held;
+  while (!waiting.empty()) {
+    const auto [name, is_new] = held.insert(std::move(waiting.back()));
+    waiting.pop_back();
+    for (auto [one, end] = tied.equal_range(*name); is_new && one != end; ++one) waiting.push_back(one->second);
+  }
+  return held;
+}
+
 void Filing::finish() {
   place_wrappers();
-  std::map<Identity, std::vector<Unplaced>> by_patient;
+  const std::set<std::string> held = held_apart();
+  std::map<std::pair<Identity, bool>, std::vector<Unplaced>> by_patient;
   for (auto& [name, one] : unplaced_) {
     const Identity& patient = *one.subject->member;
     const auto referrer = referrers_.find(name);
@@ -387,7 +416,7 @@ void Filing::finish() {
     } else if (referrer != referrers_.end() && drafts_.owner_of(referrer->second) == patient) {
       place(one, referrer->second);
     } else {
-      by_patient[patient].push_back(std::move(one));
+      by_patient[{patient, held.contains(name)}].push_back(std::move(one));
     }
   }
   for (auto& of_patient : by_patient) place_by_encounter(of_patient.second);

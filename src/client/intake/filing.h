@@ -127,6 +127,7 @@ class Filing {
   void place(Unplaced& one, const Bytes32& record);
   void follow_attachments();
   void place_wrappers();
+  [[nodiscard]] std::set<std::string> held_apart() const;
   void place_by_encounter(std::vector<Unplaced>& of_patient);
   [[nodiscard]] std::string shared_text(const std::string& name, const Bytes32& record);
 

@@ -4,8 +4,10 @@
 #include <map>
 
 #include "core/clinical/chart.h"
+#include "core/clinical/security_labels.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/labels.h"
 
 namespace caduceus::intake {
 namespace {
@@ -98,6 +100,9 @@ class ResultRecords {
       const std::string composition = with_json_member(member_json(entries.front(), "resource"), "confidentiality", label);
       entries.front() = with_json_member(entries.front(), "resource", composition);
     }
+    if (const auto source = member_json(entries_[last.source].front(), "resource"); clinical::security_labels(source).awaits_release)
+      entries.front() =
+          with_json_member(entries.front(), "resource", fhir::with_labels_of(source, member_json(entries.front(), "resource")));
     return changes(resource_of(own.back()), json);
   }
 

@@ -4,6 +4,7 @@
 
 #include "client/patient/author_logs.h"
 #include "client/patient/earlier_keys.h"
+#include "client/patient/opaque_logs.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_history.h"
@@ -96,12 +97,15 @@ std::vector<Bytes> accounts_needed_for(Wallet& wallet, const HospitalCalls& logs
 void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vector<std::string>& troubles) {
   roles::WriteSet step = wallet.step();
   HospitalCalls calls;
+  std::vector<std::size_t> author_calls;  // Each is followed by the call for the opaque entries.
   for (const RecordsClient::Call& log : logs) {
     if (log.answer<roles::Accesses>() == nullptr) continue;
     auto binding = wallet.hospitals().key_binding(log.hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
     if (binding) calls.push_back({log.hospital, *std::move(binding)});
     if (!pat::visit_at(step, log.hospital)) continue;
+    author_calls.push_back(calls.size());
     calls.push_back(author_log_call(step, log.hospital));
+    calls.push_back(opaque_log_call(step, log.hospital));
     calls.push_back(earlier_log_call(step, log.hospital));
     calls.push_back({log.hospital, roles::AskHistory{pat::cursor_at(step, log.hospital).after}});
   }
@@ -112,8 +116,9 @@ void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vec
       pat::note_all_records_known(step, call.hospital);
   }
   if (!step.writes().empty()) static_cast<void>(wallet.commit(step));
-  for (const RecordsClient::Call& call : calls) {
-    const auto read = std::holds_alternative<roles::AskConsent>(call.request) ? take_author_log(wallet, call) : Result<void>();
+  for (const std::size_t i : author_calls) {
+    const RecordsClient::Call& call = calls[i];
+    const auto read = take_author_log(wallet, call).and_then([&] { return take_opaque_log(wallet, calls[i + 1]); });
     if (!read) troubles.push_back(short_name(call.hospital) + ": " + wallet.say(read.error()));
   }
   if (const auto read = read_earlier_logs(wallet, calls); !read) troubles.push_back(wallet.say(read.error()));

@@ -11,6 +11,7 @@
 #include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
 #include "core/roles/emergency_reasons.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_succession.h"
@@ -135,7 +136,8 @@ struct PatientAccessesOutput {
   bool complete = false;
   Omittable<std::optional<Time>> as_of;  // only offline
   Omittable<EarlierKeysOutput> earlier_keys{};
-  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys);
+  Omittable<std::size_t> opaque_entries{};  // reads of held records; no screen shows it
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys, opaque_entries);
 };
 
 PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
@@ -225,6 +227,8 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
                                       reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
+  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0) report.output.opaque_entries = opaque;
+  report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {
     report.output.as_of.emplace(say_freshness(wallet, look_first(wallet, true), report));

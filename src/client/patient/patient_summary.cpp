@@ -18,6 +18,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
@@ -136,6 +137,36 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   return all;
 }
 
+// Marks the entries that a held record corrects or ends. The words are the same whatever holds that record.
+void warn_of_held_updates(const roles::WriteSet& step, PatientSummary& summary) {
+  std::set<std::pair<pat::RecordName, std::uint32_t>> outdated;
+  step.for_each_under(pat::hold_news, {}, [&](const Identity& hospital, const roles::HoldNews& news) {
+    for (const auto& [place, position] : news.outdated.items) outdated.emplace(pat::RecordName{hospital, place}, position);
+    return true;
+  });
+  if (outdated.empty()) return;
+  clinical::Chart& chart = summary.chart;
+  std::set<std::string> names;
+  const auto is_marked = [&](std::size_t source, std::size_t position) {
+    return chart.sources[source].feeds_chart() && outdated.contains({summary.records[source].name(), static_cast<std::uint32_t>(position)});
+  };
+  for (std::size_t i = 0; i < summary.records.size(); ++i) {
+    if (is_marked(i, roles::HoldNews::whole_record)) names.insert(shown_text(chart.sources[i].title, 80));
+  }
+  for (clinical::Entry& entry : chart.entries) {
+    const bool is_whole = is_marked(entry.source, roles::HoldNews::whole_record);
+    if (!is_whole && !is_marked(entry.source, entry.position)) continue;
+    if (!is_whole) names.insert(shown_text(entry.name, 80));
+    entry.labels.push_back(in_words(chart.language, Failure("may no longer be current")));
+    entry.assessment = clinical::Assessment::doubtful;
+  }
+  if (names.empty()) return;
+  const Failure warning("This may no longer be current, so ask your doctor before you rely on it: {0}",
+                        {clinical::Formatter(chart.language).clauses({names.begin(), names.end()})});
+  chart.coverage.push_back({in_words(chart.language, warning), true});
+  chart.patient_warnings.push_back(chart.coverage.back().text);
+}
+
 // Hashes all that a chart depends on. Where a record stands on MED and in the index is no part of that.
 Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, const std::set<TransactionHash>& hidden) {
   constexpr std::uint64_t life = 600'000;  // ms
@@ -145,7 +176,7 @@ Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, cons
     all = hash({all, first, second});
     return true;
   };
-  for (const roles::TableId table : {pat::held_standings.id, pat::record_notes.id, pat::record_losses.id,
+  for (const roles::TableId table : {pat::held_standings.id, pat::record_notes.id, pat::hold_news.id, pat::record_losses.id,
                                      roles::patient_table::record_readings.id, roles::patient_table::held_hospital_names.id})
     step.for_each_bytes(table, {}, {}, add);
   for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
@@ -265,6 +296,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     if (std::ranges::count(summary.chart.sources, hospital.name.value, &clinical::Source::hospital) == 0) continue;
     add_register_note(summary.chart, hospital, names != nullptr ? names->display_name(hospital) : short_name(hospital), held.standing.note);
   }
+  warn_of_held_updates(step, summary);
   for (std::string& notice : damage_notices(step, language, names)) summary.chart.patient_warnings.push_back(std::move(notice));
   return summary;
 }

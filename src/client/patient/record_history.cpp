@@ -4,6 +4,7 @@
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/error_reports.h"
 #include "client/patient/record_pages.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
@@ -147,6 +148,7 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);
     lacks_accesses = lacks_accesses || (accesses && (was_away || *accesses > pat::log_head_of(step, hospital).number));
+    lacks_accesses = lacks_accesses || (accesses && pat::opaque_cursor_at(step, hospital).is_due);
     pat::stall_queue(step, hospital);
     cursor.asked = now;
     if (accesses) cursor.complete = now;

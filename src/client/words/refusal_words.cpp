@@ -185,6 +185,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"record_unknown", "there is no such record at this hospital: look for its number in the list of records"},
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
     {"records_loading", "your records have not all been loaded yet: try again when they have"},
+    {"record_not_held", "this record is already released, or has a newer version: look at the held records again"},
     {"record_hidden", "the record is hidden while its erasure is pending: the hospital's front desk can undo that"},
     {"record_damaged", "the hospital's copy of this record is damaged: ask the hospital to repair it"},
     {"record_notice", "this is the hospital's own notice to the patient: only the operator can erase it"},

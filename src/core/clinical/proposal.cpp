@@ -175,18 +175,6 @@ class Proposer {
   std::vector<SourceProposal> all_;
 };
 
-// Takes a code, a Coding or a CodeableConcept.
-bool is_restricting(const Value& label) {
-  if (!label["coding"].list().empty()) return std::ranges::any_of(label["coding"].list(), is_restricting);
-  return !is_among((label.is_object() ? label["code"] : label).raw(), {"U", "L", "M", "N", "HTEST", "TREAT"}) &&
-         !label["system"].raw().ends_with("/v3-ObservationValue");
-}
-
-bool is_labelled(const Value& value) {
-  if (is_among(value.key(), {"security", "securityLabel", "confidentiality"})) return std::ranges::any_of(value.list(), is_restricting);
-  return std::ranges::any_of(value.is_array() ? value.list() : value.members(), is_labelled);
-}
-
 }  // namespace
 
 std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const std::set<std::size_t>& sensitive) {
@@ -215,12 +203,6 @@ Texts indications_of(const Entry& entry) {
                                                           "复查",         "随访",      "体检",        "疼痛",      "发热",   "感染"});
   });
   return all;
-}
-
-bool has_security_label(std::string_view json) {
-  // Most records need no parsing. A key may be written with escapes.
-  const auto has = [&](std::string_view text) { return json.find(text) != std::string_view::npos; };
-  return (has("security") || has("confidentiality") || has("\\u00")) && is_labelled(Value::parse(json));
 }
 
 }  // namespace caduceus::clinical

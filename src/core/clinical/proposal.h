@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/clinical/chart.h"
+#include "core/clinical/security_labels.h"
 #include "core/clinical/topics.h"
 
 namespace caduceus::clinical {
@@ -33,8 +34,5 @@ struct SourceProposal {
 [[nodiscard]] Texts indications_of(const Entry& entry);
 // A record with one of these topics is not held back for the medicine or the reason that it shares with a withheld one.
 inline constexpr Topics urgent_topics = bit_of(Topic::allergies) | bit_of(Topic::alerts);
-
-// Says whether a FHIR record has, anywhere, a security label that is not known to be harmless.
-[[nodiscard]] bool has_security_label(std::string_view json);
 
 }  // namespace caduceus::clinical

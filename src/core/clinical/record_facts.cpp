@@ -169,7 +169,7 @@ Checked<void> FactFinder::describe(std::size_t i, const Read& read) {
   TRY(const SecretBytes bytes, read(i));
   const Chart record = read_alone(records_[i], as_text(bytes.expose()), now_);
   RecordFacts& found = records_[i].facts.emplace(facts_of_entries(record));
-  found.is_labelled = record.sources.front().content == Content::fhir && has_security_label(as_text(bytes.expose()));
+  found.is_labelled = record.sources.front().content == Content::fhir && is_sensitive_record(as_text(bytes.expose()));
   const UpdateKeys keys = update_keys(record);
   found.offers = hashed_keys(keys.offers);
   found.seeks = hashed_keys(keys.seeks);

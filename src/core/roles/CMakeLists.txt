@@ -1,14 +1,14 @@
 caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h own_pages.h letter.h logged_entry.h long_value.h mailbox.h outbox.h newcomer.h
           notification_request.h
-          author_request.h catalogue_request.h emergency_right.h grant_messages.h profession.h
+          author_request.h hold_requests.h record_hold.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h lost_period.h derived_random.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h patient_standing.h privacy_notice.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp outbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
-          author_request.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
+          author_request.cpp hold_requests.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
           directory_excerpt.cpp endpoints.cpp front_desk.cpp number_request.cpp representation.cpp
@@ -30,7 +30,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
-          hospital/damaged_records.h hospital/hidden_records.h
+          hospital/damaged_records.h hospital/hidden_records.h hospital/opaque_log.h hospital/record_release.h
           hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
@@ -48,7 +48,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
-          hospital/damaged_records.cpp hospital/hidden_records.cpp
+          hospital/damaged_records.cpp hospital/hidden_records.cpp hospital/opaque_log.cpp hospital/record_release.cpp
           hospital/handed_patients.cpp hospital/later_endings.cpp hospital/repeated_erasures.cpp hospital/hospital_progress.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
@@ -69,7 +69,7 @@ caduceus_library(patient_roles
           patient/emergency_scan.h patient/patient_tables.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
-          patient/author_reads.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
+          patient/author_reads.h patient/late_records.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
           patient/patient_error_reports.h
           patient/document_copies.h patient/export_parts.h patient/photo_metadata.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
           patient/patient_letters.h patient/family_members.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
@@ -77,7 +77,7 @@ caduceus_library(patient_roles
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/earlier_logs.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
-          patient/author_reads.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp
+          patient/author_reads.cpp patient/late_records.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp
           patient/patient_error_reports.cpp
           patient/document_copies.cpp patient/export_parts.cpp patient/photo_metadata.cpp patient/lost_records.cpp patient/record_queue.cpp patient/packed_terms.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp

@@ -77,7 +77,7 @@ void AccessLog::add(const Identity& patient, const HandedOver& record, Time now)
   append({all.number + 1, 0, all.hash, {}, now, patient, record});
 }
 
-LogEntry AccessLog::add(const Identity& patient, const AuthorRequest& request, Time now) {
+LogEntry AccessLog::add_unlisted(const Identity& patient, const LoggedRight& request, Time now) {
   const LogHead all = head();
   LogEntry entry{all.number + 1, 0, all.hash, {}, now, patient, request};
   append(entry);

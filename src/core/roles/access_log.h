@@ -102,7 +102,9 @@ class AccessLog {
   // The entry of a request that is about to be answered, at the end of both chains.
   LogEntry add(const Identity& patient, AccessRequest request, Time now);
   void add(const Identity& patient, const HandedOver& record, Time now);
-  LogEntry add(const Identity& patient, const AuthorRequest& request, Time now);
+  LogEntry add(const Identity& patient, const AuthorRequest& request, Time now) { return add_unlisted(patient, request, now); }
+  // Adds an entry to the hospital's chain only.
+  LogEntry add_unlisted(const Identity& patient, const LoggedRight& request, Time now);
   // Adds at most one entry a day for a record, so that asking again and again fills no disk.
   void add(const Identity& patient, const SentToPatient& record, Time now);
 

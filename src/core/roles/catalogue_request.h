@@ -14,6 +14,7 @@
 #include "core/roles/lost_period.h"
 #include "core/roles/newcomer_request.h"
 #include "core/roles/patient_standing.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -106,10 +107,11 @@ struct CatalogueItem {
   bool is_hidden = false;  // in any state: its erasure is pending
   bool is_damaged = false;  // the hospital cannot read it
   OpenReports reports{};
+  HoldMark hold{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.state, self.terms, self.earlier, self.corrected_by, self.title, self.media_type, self.size, self.rank,
-                 self.outdated, self.keywords, self.is_hidden, self.is_damaged, self.reports);
+                 self.outdated, self.keywords, self.is_hidden, self.is_damaged, self.reports, self.hold);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;
@@ -141,10 +143,12 @@ struct CataloguePage {
   std::optional<PatientName> registered{};
   std::uint16_t settled_names = 0;  // how many earlier names the hospital knows; 0 if records wait under one
   RegisterNote note{};  // for every right, unless an emergency is excluded here
+  HoldGaps hold_gaps{};  // of a grant
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,
-                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp, self.registered, self.settled_names, self.note);
+                 self.unreadable, self.waiting, self.urgent_waiting, self.stamp, self.registered, self.settled_names, self.note,
+                 self.hold_gaps);
   }
   // Errors: catalogue_page.
   [[nodiscard]] Checked<void> check() const;

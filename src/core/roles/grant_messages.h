@@ -3,6 +3,7 @@
 
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
+#include "core/roles/hold_requests.h"
 #include "core/roles/letter.h"
 #include "core/roles/own_pages.h"
 #include "core/roles/staff_activity.h"
@@ -180,6 +181,6 @@ struct AskReading {
 
 // Travels in an AskConsent. The EncodedAnswer holds the question's Answer.
 using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading,
-                                     AskOwnOrder, AskOwnPage, AskStaffActivity, SetCaseNumber>;
+                                     AskOwnOrder, AskOwnPage, AskStaffActivity, SetCaseNumber, AskHolds, ReleaseHold, AskOpaqueLog>;
 
 }  // namespace caduceus::roles

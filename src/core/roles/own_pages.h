@@ -4,6 +4,7 @@
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/patient_standing.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -28,8 +29,11 @@ struct OwnOrder {
   LostPeriods lost_periods{};
   DamagedTitles damaged{};
   PatientStanding standing{};
+  HoldNews holds{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing, self.holds);
+  }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.
 struct AskOwnOrder {

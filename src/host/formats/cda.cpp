@@ -208,8 +208,10 @@ class BodyReader {
 };
 
 bool is_restricting_label(Node node) {
-  return is_named(node, "confidentialityCode") && !is_among(attribute_of(node, "code"), {"", "U", "L", "M", "N"});
+  return is_named(node, "confidentialityCode") && !is_among(attribute_of(node, "code"), {"", "U", "L", "M", "N", "NOPAT"});
 }
+
+bool is_hold_label(Node node) { return is_named(node, "confidentialityCode") && attribute_of(node, "code") == "NOPAT"; }
 
 }  // namespace
 }  // namespace cda
@@ -232,6 +234,7 @@ Result<Derived> read_cda(std::string_view bytes) {
   Derived derived;
   TRY(derived.heading, cda::header_of(document));
   derived.is_restricted = !document.root().find_node(cda::is_restricting_label).empty();
+  derived.awaits_release = !document.root().find_node(cda::is_hold_label).empty();
   cda::BodyReader body(document, derived);
   const std::size_t of_header = derived.resources.size();
   body.read_sections(document.root(), cda::Listing::none, false);

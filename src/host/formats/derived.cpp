@@ -121,6 +121,8 @@ Json derived_composition(const Derived& derived) {
         {{"url", "http://hl7.org/fhir/StructureDefinition/composition-clinicaldocument-versionNumber"}, {"valueString", heading.version}});
   }
   if (derived.is_restricted) made["confidentiality"] = "R";
+  if (derived.awaits_release)
+    made["meta"]["security"].push_back(Json{{"system", "http://terminology.hl7.org/CodeSystem/v3-ActCode"}, {"code", "NOPAT"}});
   if (!heading.replaces.value.empty())
     made["relatesTo"].push_back({{"code", "replaces"}, {"targetIdentifier", derived_identifier(heading.replaces)}});
   for (const Narrative& part : derived.narrative) {

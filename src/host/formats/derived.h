@@ -50,6 +50,7 @@ struct Derived {
   std::vector<Narrative> narrative{};
   std::vector<Unread> unread{};
   bool is_restricted = false;  // the original has a confidentiality label
+  bool awaits_release = false;  // that label is NOPAT
   clinical::Texts names{};  // of the resources; their addresses are made of these
   std::map<std::string, std::size_t> name_uses{};
 

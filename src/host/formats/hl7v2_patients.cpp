@@ -14,11 +14,17 @@ bool is_clinical(const Segment& segment) {
   return clinical::is_among(segment.name(), {"AL1", "IAM", "DG1", "PRB", "PR1", "OBR", "OBX", "RXO", "RXE", "RXA", "RXD"});
 }
 
-bool is_confidential(const Segment& segment) {
+std::string confidentiality_code(const Segment& segment) {
   const std::string_view name = segment.name();
   const std::size_t field = name == "TXA" || name == "DG1" ? 18 : name == "ORC" ? 28 : name == "PRB" ? 25 : name == "MSH" ? 26 : 0;
-  return name == "ARV" || (field != 0 && !clinical::is_among(segment[field].code(), {"", "U", "UC", "N", "L", "M"}));
+  if (name == "ARV") return segment[3].code() == "NOPAT" ? "NOPAT" : "R";
+  return field == 0 ? std::string() : std::string(segment[field].code());
 }
+
+bool is_confidential(const Segment& segment) {
+  return !clinical::is_among(confidentiality_code(segment), {"", "U", "UC", "N", "L", "M", "NOPAT"});
+}
+bool asks_for_hold(const Segment& segment) { return confidentiality_code(segment) == "NOPAT"; }
 
 // A title is stored, so it is in the message's own language and not the reader's.
 std::string title_by_type(const Translation& to) {
@@ -97,6 +103,7 @@ PatientPart read_part(const Message& message, Segments segments) {
   to.pid = &pid;
   to.derived.heading.patient = person_in(pid);
   to.derived.is_restricted = is_confidential(message.header()) || std::ranges::any_of(segments, is_confidential);
+  to.derived.awaits_release = asks_for_hold(message.header()) || std::ranges::any_of(segments, asks_for_hold);
   if (message.is_test()) {
     to.derived.heading.title = "[TEST] " + title_by_type(to);
     to.derived.heading.date = to.sent;

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/catalogues.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/patient_file.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/records/record_access.h"
 
@@ -234,6 +235,7 @@ void RecordCatalogues::start() {
     roles::WriteSet step = context_.step();
     next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
     next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
+    roles::release_due_holds(step, std::min(context_.now(), context_.chains().heights().sup_time));
     if (next_patient_) find_long_files(step);
     if (!step.writes().empty()) context_.write(step, [] {});
     for (const auto& row :

@@ -8,7 +8,9 @@
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/opaque_log.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/staff_log.h"
 #include "core/roles/hospital/team_grants.h"
 #include "host/formats/current_reading.h"
@@ -159,9 +161,34 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskMark
 
 Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOwnOrder& ask) {
   TRY_VOID(link_of_caller(call));
+  const auto give = [this, call, ask](bool /*is_analysed*/) {
+    roles::WriteSet step = context_.step();
+    roles::set_loads_pages(step, call.caller, true);
+    answer(call, step, [order = ranked_own_records(step, context_.self(), call.caller, ask)](Rng& /*random*/) { return encode(order); });
+  };
+  roles::holds_await_analysis(context_.step(), call.caller) ? analyses_.run(call.caller, RecordAnalyses::patience, give) : give(true);
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskHolds& ask) {
+  TRY_VOID(context_.check_own_doctor(call.caller));
+  answer(call, context_.step(), [all = roles::list_holds(context_.step(), call.caller, ask)](Rng& /*random*/) { return encode(all); });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::ReleaseHold& ask) {
+  TRY_VOID(context_.check_own_doctor(call.caller));
   roles::WriteSet step = context_.step();
-  roles::set_loads_pages(step, call.caller, true);
-  answer(call, step, [order = ranked_own_records(step, context_.self(), call.caller, ask)](Rng& /*random*/) { return encode(order); });
+  TRY(const roles::HoldMark left, roles::release_hold(step, call.caller, ask, context_.now()));
+  answer(call, step, [left](Rng& /*random*/) { return encode(left); });
+  return {};
+}
+
+Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOpaqueLog& ask) {
+  TRY_VOID(link_of_caller(call));
+  answer(call, context_.step(), [this, page = roles::opaque_log_of(context_.step(), call.caller, ask)](Rng& random) {
+    return encode(roles::sign_opaque_log(context_.ppub(), context_.keys().keys.signing, page, random));
+  });
   return {};
 }
 
@@ -180,8 +207,7 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskRead
   using roles::SealedReading;
   TRY(const auto link, link_of_caller(call));
   roles::WriteSet step = context_.step();
-  TRY(const auto record, roles::record_at(step, call.caller, ask.place));
-  if (roles::is_hidden(step, record.first)) return reject(Reject::record_hidden);
+  TRY(const auto record, roles::record_for_wallet(step, call.caller, ask.place));
   if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
   if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
   roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());

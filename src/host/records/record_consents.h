@@ -33,6 +33,9 @@ class RecordConsents {
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOwnPage& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskStaffActivity& ask);
   [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::SetCaseNumber& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskHolds& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::ReleaseHold& ask);
+  [[nodiscard]] Checked<void> serve(const RecordCall& call, const roles::AskOpaqueLog& ask);
 
   // Errors: caller_other unless the caller is a patient; visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> link_of_caller(const RecordCall& call);

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_professions.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/sup/succession.h"
 #include "host/formats/current_reading.h"
 #include "host/records/record_visits.h"
@@ -23,11 +24,32 @@ constexpr std::uint64_t copied_with_entry = 1U << 20U;  // bytes of a record, at
 // The store keeps bytes; what they are stands in the tables.
 MediaType any_bytes() { return {{"application/octet-stream"}}; }
 
+constexpr std::uint64_t most_labelled = 256U << 20U;  // bytes; no FHIR record is longer
+
+// Says whether a record begins as JSON, XML or HL7 v2 does.
+bool may_have_labels(ByteView start) {
+  std::string_view text = as_text(start);
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r\n\v\xEF\xBB\xBF")));
+  return text.starts_with('{') || text.starts_with('<') || text.starts_with("MSH");
+}
+
 Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return encode(std::pair(std::pair(Byte{3}, doctor), id)); }
 
 }  // namespace
 
-RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
+RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters, std::uint64_t hold_days)
+    : context_(context), letters_(letters), hold_days_(hold_days) {}
+
+roles::RecordHold RecordDeliveries::hold_for(ByteView record) const {
+  if (!may_have_labels(record)) return {};
+  return roles::hold_for(clinical::security_labels(formats::current_reading(std::string(as_text(record)))), context_.now(), hold_days_);
+}
+
+Checked<roles::RecordHold> RecordDeliveries::read_hold(const Arriving& arriving, const Bytes32& id) const {
+  if (arriving.hold) return *arriving.hold;
+  TRY(const RecordBody body, context_.read_whole(id, {}, {}));
+  return hold_for(body.emr.expose());
+}
 
 Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
   if (caller.role == Role::patient) {
@@ -142,6 +164,9 @@ Checked<void> RecordDeliveries::begin(const UploadId& id, const roles::Upload& f
     }
   }
   if (!may_begin(id.first)) return reject(Reject::hospital_busy);
+  // A patient's own document is never held, and a closed hospital hands its holds over.
+  const bool is_written_here = id.first.role == Role::doctor || id.first == context_.self();
+  if (!is_written_here || first.size > most_labelled || !may_have_labels(first.bytes.value)) arriving.hold.emplace();
   arriving_.emplace(id, std::make_shared<Arriving>(std::move(arriving)));
   return {};
 }
@@ -164,6 +189,7 @@ void RecordDeliveries::append(const RecordCall& call, const std::shared_ptr<Arri
           arriving->writer.emplace(std::move(writer));
         }
         if (bytes.size() == arriving->size) arriving->digest = record_digest(bytes);
+        if (bytes.size() == arriving->size && !arriving->hold) arriving->hold = hold_for(bytes);
         TRY_VOID(or_busy(arriving->writer->append(bytes)));
         return bytes.size();
       },
@@ -182,13 +208,17 @@ void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arri
   const auto key = std::make_shared<store::Batch>();
   const auto keep = [this, call, arriving, whole, key](bool is_stored) {
     if (!is_stored) return give_up(call, arriving, Reject::hospital_busy);
-    context_.work([this, key](RecordContext::Worker& /*own*/) { return or_busy(context_.records().keep(*key)); },
-                  [this, call, arriving, whole](const Checked<void>& kept) {
-                    if (!kept) return give_up(call, arriving, kept.error());
-                    arriving->writer.reset();
-                    arriving->whole = whole;
-                    context_.answer(call, roles::Uploaded{arriving->bytes});
-                  });
+    context_.work(
+        [this, key, arriving, whole](RecordContext::Worker& /*own*/) -> Checked<roles::RecordHold> {
+          TRY_VOID(or_busy(context_.records().keep(*key)));
+          return read_hold(*arriving, whole.body);
+        },
+        [this, call, arriving, whole](const Checked<roles::RecordHold>& kept) {
+          if (!kept) return give_up(call, arriving, kept.error());
+          arriving->writer.reset();
+          arriving->whole.emplace(whole).hold = *kept;
+          context_.answer(call, roles::Uploaded{arriving->bytes});
+        });
   };
   context_.write(step, [this, arriving, whole, key, keep] {
     context_.work([arriving, key](RecordContext::Worker& /*own*/) { return or_busy(arriving->writer->commit_into(*key)).has_value(); },

@@ -18,7 +18,7 @@ struct RecordIntake::Write {
   std::vector<RecordCall> turns{};
 
   // Stores a few bodies, so that a doctor's request need not wait for them all. The keys of all share one sync.
-  Result<void> store_some(RecordStore& records, Rng& rng) {
+  Result<void> store_some(RecordStore& records, const RecordDeliveries& uploads, Rng& rng) {
     constexpr std::size_t at_once = 16;
     for (std::size_t i = 0; i < at_once && !unstored.empty(); ++i, unstored.pop_back()) {
       roles::UploadedRecord& body = terms.bodies.at(unstored.back()->key);
@@ -28,6 +28,7 @@ struct RecordIntake::Write {
       TRY_VOID(writer.commit_into(keys));
       body.hash = writer.hash();
       body.digest = record_digest(unstored.back()->record->bytes.value);
+      body.hold = uploads.hold_for(unstored.back()->record->bytes.value);
     }
     return unstored.empty() ? records.keep(keys) : Result<void>();
   }
@@ -147,7 +148,7 @@ void RecordIntake::expect_bodies(const Writing& job) {
 
 void RecordIntake::store_bodies(const Writing& job) {
   if (job->unstored.empty()) return take_turns(job);
-  context_.work([this, job](RecordContext::Worker& own) { return or_busy(job->store_some(context_.records(), own.random)); },
+  context_.work([this, job](RecordContext::Worker& own) { return or_busy(job->store_some(context_.records(), uploads_, own.random)); },
                 [this, job](const Checked<void>& stored) { stored ? store_bodies(job) : finish(job, stored); });
 }
 

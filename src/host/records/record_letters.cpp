@@ -14,6 +14,7 @@
 #include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/retired_names.h"
 #include "host/net/callers.h"
 #include "host/records/record_pages.h"
@@ -333,7 +334,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
       roles::has_representation_ended(step, notice.patient, context_.now()))
     return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {
-    if (roles::is_hidden(step, record->htxm)) return Draft{number, *std::move(to), std::monostate{}};
+    if (!roles::may_reach_wallet(step, record->htxm)) return Draft{number, *std::move(to), std::monostate{}};
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), *std::move(held)};
@@ -346,7 +347,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   }
   if (const auto* receipt = std::get_if<roles::ErasureReceipt>(&notice.what)) return Draft{number, *std::move(to), *receipt};
   if (const auto* noted = std::get_if<roles::NewNote>(&notice.what)) {
-    if (roles::is_hidden(step, noted->htxm)) return Draft{number, *std::move(to), std::monostate{}};
+    if (!roles::may_reach_wallet(step, noted->htxm)) return Draft{number, *std::move(to), std::monostate{}};
     const auto held = step.get(roles::held_records, noted->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), roles::NotedRecord{noted->htxm, held->note.value.value_or(roles::RecordNote{})}};

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/record_release.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -21,9 +22,10 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
   roles::OwnOrder order{.lost_periods = roles::lost_periods_of(step)};
   order.standing = roles::patient_standing(step, patient);
   order.damaged = roles::titles_of_damaged(step, patient);
+  order.holds = roles::hold_news_of(step, patient);
   if (!has_later) return order;
   const roles::PatientFile file(step, hospital, patient);
-  for (const clinical::Ranked& one : roles::rank_file(file, [](std::size_t /*record*/) { return true; })) {
+  for (const clinical::Ranked& one : roles::rank_file(file, [&](std::size_t i) { return !file.records()[i].hold.mark.is_held(); })) {
     const RecordPlace& place = file.records()[one.record].place;
     if (file.records()[one.record].is_hidden || file.records()[one.record].damage) continue;
     if (ask.after >= place || order.records.items.size() == roles::OwnOrder::most) continue;
@@ -40,7 +42,7 @@ std::vector<PagedRecord> plan_own_page(roles::WriteSet& step, const Identity& pa
     if (bytes >= roles::OwnPage::full) break;
     PagedRecord& one = all.emplace_back();
     const auto htxm = step.get(roles::records_by_place, {patient, place});
-    if (!htxm || roles::is_hidden(step, *htxm)) continue;
+    if (!htxm || !roles::may_reach_wallet(step, *htxm)) continue;
     const roles::HeldRecord& record = one.held.emplace(step.get(roles::held_records, *htxm).value());
     if (record.note.value) bytes += encode(*record.note.value).size();
     if (record.is_erased) {

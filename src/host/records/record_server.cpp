@@ -73,7 +73,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       notifications_(*context_, options.notifications),
       streams_(*context_),
       visits_(*context_, endings_),
-      deliveries_(*context_, letters_),
+      deliveries_(*context_, letters_, options.hold_days),
       answers_(*context_, streams_, letters_),
       history_(*context_, endings_),
       vault_(*context_, letters_, [this] { return has_room(); }),

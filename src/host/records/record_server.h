@@ -53,6 +53,7 @@ class RecordServer final : public TransportEvents {
     BlobScrub::Options scrub{};
     Journal* journal = nullptr;  // of the store, if the hospital keeps one
     RecordAdmin::OnCheckpoint on_checkpoint{};
+    std::uint64_t hold_days = roles::usual_hold_days;
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {

@@ -2,6 +2,7 @@
 #include "host/records/record_streams.h"
 
 #include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/record_release.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 
@@ -139,9 +140,8 @@ Checked<roles::Part> RecordStreams::next_part(Stream& stream, const roles::AskPa
 void RecordStreams::on(RecordCall call, const roles::AskOwn& ask) {
   const auto visit = context_.visit_of(call.caller);
   if (!visit) return context_.refuse(call, visit.error());
-  const auto record = roles::record_at(context_.step(), call.caller, ask.place);
+  const auto record = roles::record_for_wallet(context_.step(), call.caller, ask.place);
   if (!record) return context_.refuse(call, record.error());
-  if (roles::is_hidden(context_.step(), record->first)) return context_.refuse(call, Reject::record_hidden);
   Place place = reserve(call.caller);
   if (!place) return context_.refuse(call, Reject::hospital_busy);
   std::vector<std::optional<StreamedBody>> bodies;

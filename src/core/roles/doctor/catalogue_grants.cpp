@@ -3,6 +3,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/dates.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus::roles {
 
@@ -57,10 +58,13 @@ std::vector<RecordPlaces> requests_for(const WriteSet& view, const Policy& polic
   const GrantTerms terms = view.get(catalogue_grants, policy.id).value_or(ReceivedTerms{}).terms;
   const GrantHistory history = view.get(doctor_grant_histories, policy.id).value_or(GrantHistory{});
   std::vector<RecordPlaces> all;
-  std::map<std::pair<bool, bool>, std::size_t> open;
+  const RightKey right = key_of(policy);
+  std::map<std::tuple<bool, bool, bool>, std::size_t> open;
   for (const RecordPlace& place : places) {
     const std::vector<std::uint32_t> spent = terms.positions_spent({&place, 1});
-    const auto [request, is_new] = open.try_emplace(std::pair(spent.empty(), spent.empty() || history.has_use(spent.front(), policy.uses)));
+    const bool is_held = row_at(view, right, place, {}).hold.is_held();  // The read of these alone is an opaque entry.
+    const auto [request, is_new] =
+        open.try_emplace(std::tuple(is_held, spent.empty(), spent.empty() || history.has_use(spent.front(), policy.uses)));
     if (is_new || all[request->second].items.size() == most_records_at_once) {
       request->second = all.size();
       all.emplace_back();

@@ -68,6 +68,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
   if (!item.is_hidden && item.state != ItemState::erased) take_return(row, right.key.id);
   row.take_state(item.state);
+  row.hold = item.hold;
   if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
   if (row.keywords.items.empty()) row.keywords.items = item.keywords.items;
@@ -168,6 +169,7 @@ void take_totals(WriteSet& step, Right& right, const CataloguePage& page) {
   if (std::exchange(listing.waiting, page.waiting) != page.waiting) count_change(step);
   listing.waits_for_urgent = page.urgent_waiting > 0;
   listing.stamp = page.stamp;
+  if (std::exchange(listing.hold_gaps, page.hold_gaps) != page.hold_gaps) count_change(step, right.key.patient);
   if (page.has_more && page.items.items.empty()) return;  // There may have been no room for the tags.
   auto tags = updated_marks(listing, listing.outdated_tags.items, page.outdated_tags.items);
   if (tags != listing.outdated_tags.items || page.unreadable != listing.unreadable) count_change(step, right.key.patient);

@@ -337,6 +337,8 @@ class BasisBuilder {
   void add_consent(HospitalBasis& hospital, const Right& right) {
     const Listing& listing = right.listing;
     hospital.is_granted = true;
+    hospital.hold_gaps.has_unseen |= listing.hold_gaps.has_unseen;
+    hospital.hold_gaps.omits_confidential |= listing.hold_gaps.omits_confidential;
     if (!right.successor) hospital.topics |= right.grant.topics;
     hospital.successor = right.successor;
     hospital.unreadable = std::max(hospital.unreadable, listing.unreadable);

@@ -50,6 +50,7 @@ struct HospitalBasis {
   std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
   std::uint32_t unreadable = 0;
   std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
+  HoldGaps hold_gaps{};
 
   [[nodiscard]] bool has_answered() const { return as_of != Time(UINT64_MAX); }
 };

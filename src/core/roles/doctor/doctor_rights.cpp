@@ -1,5 +1,7 @@
 #include "core/roles/doctor/doctor_rights.h"
 
+#include "core/roles/doctor/record_catalogue.h"
+
 namespace caduceus::roles {
 
 void note_dismissal(WriteSet& step, bool is_dismissed) {
@@ -14,7 +16,10 @@ Checked<void> check_may_read(const WriteSet& step, Time licensed_until, Time now
 
 void report_access(WriteSet& step, const DoctorSelf& self, const GrantRequest& request, Time now, Rng& rng) {
   const auto card = step.get(doctor_patients, request.policy.patient);
-  if (!card) return;
+  const auto is_held = [&](const RecordPlace& place) {
+    return agent::row_at(step, agent::key_of(request.policy), place, {}).hold.is_held();
+  };
+  if (!card || std::ranges::all_of(request.records.items, is_held)) return;
   send_letter(step, self, card->party(), AccessReport{request.policy.id, request_hash(request), request.time, request.records}, now, rng);
 }
 

@@ -21,8 +21,8 @@ auto noticed_in(const Row& row) {
   const bool is_covered = count_standing(row, Standing::gone) < row.covers.items.size();
   std::set<std::uint32_t> marks;
   for (const Cover& one : row.covers.items) marks.insert(one.outdated.items.begin(), one.outdated.items.end());
-  return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks, row.reports,
-                    std::ranges::any_of(row.covers.items, &Cover::is_hidden),
+  return std::tuple(is_covered, row.has_ended(), count_standing(row, Standing::lost) > 0, row.copies.items.empty(), marks, row.hold,
+                    row.reports, std::ranges::any_of(row.covers.items, &Cover::is_hidden),
                     row.copies.items.empty() && std::ranges::any_of(row.covers.items, &Cover::is_damaged));
 }
 

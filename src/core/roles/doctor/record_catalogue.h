@@ -70,6 +70,7 @@ struct Listing {
   bool is_suspended = false;  // the patient has died or is leaving; no copy is shown until a page comes again
   RegisterNote note{};
   Time noted{};  // when that last changed
+  HoldGaps hold_gaps{};
 
   [[nodiscard]] bool is_loading() const { return contact == Contact::unfinished && waiting > 0; }
   // Counts the records that further queries can be expected to list.
@@ -77,7 +78,7 @@ struct Listing {
   static auto fields(auto& self, auto visit) {
     return visit(self.contact, self.refusal, self.as_of, self.was_complete, self.cursor, self.is_shown, self.is_older, self.has_restarted,
                  self.expects_records, self.missing, self.undecided, self.outdated_tags, self.unreadable, self.items, self.waiting,
-                 self.waits_for_urgent, self.stamp, self.settled_names, self.is_suspended, self.note, self.noted);
+                 self.waits_for_urgent, self.stamp, self.settled_names, self.is_suspended, self.note, self.noted, self.hold_gaps);
   }
 };
 
@@ -178,6 +179,7 @@ struct Row {
   Many<Copy> copies{};  // the newest first
   std::uint64_t change = 0;  // the Progress::version of its last news
   OpenReports reports{};
+  HoldMark hold{};
 
   [[nodiscard]] bool has_ended() const { return state && state != ItemState::current && state != ItemState::withdrawal; }
   // Takes a hospital's word. A record that has ended never becomes current again.
@@ -189,7 +191,7 @@ struct Row {
 
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.since, self.htxm, self.state, self.writer, self.written, self.earlier, self.corrected_by, self.title,
-                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change, self.reports);
+                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change, self.reports, self.hold);
   }
 };
 

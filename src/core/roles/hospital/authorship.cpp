@@ -1,6 +1,7 @@
 #include "core/roles/hospital/authorship.h"
 
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/opaque_log.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
@@ -40,6 +41,7 @@ Checked<RecordsAsked> authored_records(const WriteSet& step, const AuthorRequest
 }
 
 void record_author_read(WriteSet& step, const AuthorRequest& request, Time now) {
+  if (log_if_held(step, file_name_of(step, request.patient), request, request.records.items, now)) return;
   const Identity patient = present_name(step, request.patient);
   step.put(author_reads, {patient, AccessLog(step).add(patient, request, now).number}, Byte{1});
 }

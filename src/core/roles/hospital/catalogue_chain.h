@@ -18,11 +18,12 @@ struct ChainItem {
   bool is_hidden = false;
   bool is_damaged = false;
   List<Bytes32, most_open_reports> reports{};  // the ids of the open ones, also on its earlier versions
+  HoldMark hold{};
 
   [[nodiscard]] bool may_be_fetched() const { return state == ItemState::current || state == ItemState::withdrawal; }
   static auto fields(auto& self, auto visit) {
     return visit(self.htxm, self.place, self.state, self.rank, self.earlier, self.corrected_by, self.outdated, self.is_hidden,
-                 self.is_damaged, self.reports);
+                 self.is_damaged, self.reports, self.hold);
   }
   friend bool operator==(const ChainItem&, const ChainItem&) = default;
 };

@@ -13,6 +13,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -25,14 +26,17 @@ struct CatalogueHead {
   List<std::uint16_t, CataloguePage::most_tags> outdated_tags{};
   std::uint32_t unreadable = 0;
   RegisterNote note{};
+  HoldGaps hold_gaps{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.file, self.cursor, self.outdated_tags, self.unreadable, self.note); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.file, self.cursor, self.outdated_tags, self.unreadable, self.note, self.hold_gaps);
+  }
 };
 constexpr Table<RightId, CatalogueHead> catalogue_heads{hospital_table::catalogue_heads};
 
 CatalogueStamp stamp_of_head(const RightId& right, const CatalogueHead& head) {
-  const Bytes32 whole =
-      hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable), encode(head.note)});
+  const Bytes32 whole = hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable),
+                              encode(head.note), encode(head.hold_gaps)});
   return decode<CatalogueStamp>(ByteView(whole).first(sizeof(CatalogueStamp))).value();
 }
 
@@ -62,6 +66,7 @@ ChainItem item_of(const PatientFile& file, const FileRecord& record, const Recor
   ChainItem item{record.htxm, record.place, record.is_erased ? ItemState::erased : item_state(record.state), rank};
   if (record.is_erased) return item;
   item.is_hidden = record.is_hidden;
+  item.hold = record.hold.mark;
   item.is_damaged = record.damage.has_value();
   if (item.state != ItemState::current) {
     item.corrected_by = file.revisions().status_of(record.terms).corrected_by;
@@ -164,6 +169,7 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   head.cursor =
       append_changes(step, right.id, head.cursor,
                      changed_items(file, cover, changes_after(step, right.id, {}).value(), open_error_reports(step, version.first)));
+  if (const auto* const grant = std::get_if<KnownGrant>(&right.basis)) head.hold_gaps = hold_gaps_of(step, file, cover, grant->policy);
   step.put(catalogue_heads, right.id, head);
   if (outgrows_outline(step, version.first)) step.put(changed_files, version.first, Byte{1});
   if (head.cursor != before.cursor && catalogue_policy_of(right) != nullptr) send_prompts(step, right, lister);
@@ -178,6 +184,7 @@ bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem&
   CatalogueItem item{listed.place, listed.state, {}, listed.earlier, listed.corrected_by};
   if (listed.state != ItemState::gone) item.terms = record.terms;
   item.is_hidden = listed.is_hidden;
+  item.hold = listed.hold;
   item.is_damaged = listed.is_damaged;
   std::optional<SecretKey> token;
   if (listed.may_be_fetched()) {
@@ -223,6 +230,7 @@ CataloguePage page_after(const WriteSet& step, const KnownRight& right, const Ca
   auto after = query.cursor == head.cursor ? std::optional(std::vector<ChainChange>()) : changes_after(step, right.id, query.cursor);
   CataloguePage page{.is_from_beginning = !after || query.cursor == CatalogueCursor{}, .unreadable = head.unreadable};
   page.cursor = {after ? query.cursor.change : 0, head.cursor.hash};
+  page.hold_gaps = head.hold_gaps;
   const std::vector<ChainChange> pending = after ? *std::move(after) : changes_after(step, right.id, {}).value();
   const std::size_t tag_bytes = head.outdated_tags.items.size() * sizeof(std::uint16_t);
   const bool has_room = tag_bytes <= room;
@@ -264,6 +272,7 @@ bool is_lost_record(const WriteSet& step, const Identity& hospital, const KnownR
 bool is_barred_from(const WriteSet& step, const KnownGrant& grant, const RecordPlace& place) {
   auto htxm = step.get(records_by_place, {grant.policy.patient, place});
   if (!htxm) return false;
+  if (hold_of(step, *htxm).mark.is_confidential) return true;
   for (std::set<TransactionHash> seen; seen.insert(*htxm).second;) {
     const auto record = step.get(held_records, *htxm);
     if (record && record->terms.doctor == desk() && is_catalogue_grant(grant.policy)) return true;

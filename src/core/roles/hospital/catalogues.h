@@ -8,7 +8,7 @@
 namespace caduceus::roles {
 
 // A refusal, and a page without items and lost records, take at most this many bytes of an answer.
-constexpr std::size_t least_query_room = 400;
+constexpr std::size_t least_query_room = 402;
 
 // Brings the catalogue up to date, and returns the next page. `query.shown` is not looked at. What the page has beyond
 // least_query_room is taken from `room`. `is_caught_up`: all records that came before the request are analysed, so the others can wait.

@@ -3,6 +3,7 @@
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
@@ -58,7 +59,9 @@ class GrantJudge {
     const auto found = file_.index_of(number);
     return found ? &cases_[*found] : nullptr;
   }
-  [[nodiscard]] bool is_old(const Case& one) const { return open_.withheld.is_old(one.record->place); }
+  [[nodiscard]] bool is_old(const Case& one) const { return open_.withheld.is_old(one.record->place) && !is_late(one); }
+  // The patient could not see the record when choosing.
+  [[nodiscard]] bool is_late(const Case& one) const { return one.record->hold.was_held_at(made()); }
   [[nodiscard]] bool is_released(const FileRecord& record) const {
     return file_.has_choices() && file_.is_set(released_subject(policy_, record.htxm));
   }
@@ -67,7 +70,7 @@ class GrantJudge {
     cases_.reserve(file_.records().size());
     for (const FileRecord& record : file_.records()) {
       Case one{&record, &no_facts_, is_taken_back_from(grant_.reader(), file_, record)};
-      const bool is_barred = one.is_taken_back || record.is_notice;
+      const bool is_barred = one.is_taken_back || record.is_notice || record.hold.mark.is_confidential;
       one.is_chosen = !is_barred && (open_.terms.is_chosen(record.place) || is_released(record));
       one.is_settled = is_barred || one.is_chosen || is_old(one);
       cases_.push_back(std::move(one));
@@ -165,6 +168,8 @@ class GrantJudge {
 
   // Returns whether the record is newly withheld.
   bool withhold(Case& one) {
+    // The reason for holding another record back would tell the representative of this one.
+    if (one.record->hold.mark.is_confidential) return false;
     if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
     const Reason own = why_withheld(one);
     one.withheld = own ? own : why_repeat(one, one.facts->mentions);
@@ -250,7 +255,7 @@ class GrantJudge {
     constexpr std::uint64_t late_delivery = 600, day = 86'400, late_record = 30 * day;  // s
     const RecordTerms& terms = one.record->terms;
     const std::uint64_t began = grant_.policy.not_before.value() / 1000;
-    if (terms.written.value() / 1000 + late_delivery < began) return true;
+    if (terms.written.value() / 1000 + late_delivery < began && !is_late(one)) return true;
     const auto& recorded = one.facts->recorded;
     return is_bulk(one) ? recorded.value_or(0) < began - began % day : recorded && *recorded + late_record < began;
   }
@@ -294,7 +299,8 @@ class GrantJudge {
 // Decides for a list grant, an emergency or an author.
 bool covers_record(const KnownRight& right, const PatientFile& file, const FileRecord& record) {
   if (const auto* const grant = std::get_if<KnownGrant>(&right.basis))
-    return std::ranges::binary_search(grant->policy.records.items, record.place) && !is_taken_back_from(grant->reader(), file, record);
+    return std::ranges::binary_search(grant->policy.records.items, record.place) && !is_taken_back_from(grant->reader(), file, record) &&
+           !record.hold.mark.is_confidential;
   if (const auto* const author = std::get_if<KnownAuthor>(&right.basis))
     return is_written_by(record.terms, file.hospital(), author->licence);
   return record.is_for_emergencies();
@@ -311,6 +317,19 @@ FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownR
   return cover;
 }
 
+HoldGaps hold_gaps_of(const WriteSet& step, const PatientFile& file, const FileCover& cover, const Policy& policy) {
+  const Time made = policy.not_before + request_window;
+  const auto open = terms_of(step, policy);
+  HoldGaps gaps{.omits_confidential = is_childs_wallet(step, policy.patient, made)};
+  for (std::size_t i = 0; i < cover.records.size(); ++i) {
+    const FileRecord& record = file.records()[i];
+    if (record.hold.mark.is_confidential) gaps.omits_confidential = true;
+    if (record.hold.is_restricted || record.is_erased || cover.records[i].is_in || (open && open->terms.follows())) continue;
+    if (record.terms.written < made && record.hold.was_held_at(made)) gaps.has_unseen = true;
+  }
+  return gaps;
+}
+
 Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now) {
   TRY_VOID(check_in_force(step, policy, now));
   const auto open = terms_of(step, policy);
@@ -321,6 +340,7 @@ Checked<HeldBack> held_back(const WriteSet& step, const Policy& policy, Time now
   HeldBack found;
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     const FileRecord& record = file.records()[i];
+    if (record.hold.mark.is_held()) continue;
     if (const auto reason = cover.records[i].held_back; reason && !record.is_erased) found.records.items.push_back({record.place, *reason});
     if (cover.records[i].is_in && !open->terms.is_chosen(record.place)) found.added.items.push_back(record.place);
   }

@@ -21,6 +21,7 @@ struct FileCover {
   bool awaits_analysis = false;  // Some record is out only until a FileAnalysis has found its facts.
 };
 [[nodiscard]] FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownRight& right);
+[[nodiscard]] HoldGaps hold_gaps_of(const WriteSet& step, const PatientFile& file, const FileCover& cover, const Policy& policy);
 
 // Returns what a catalogue grant adds to the patient's choice, and what it holds back. The terms are left empty.
 // Errors: right_unknown; hospital_busy until the file is analysed; those of check_in_force().

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/patient_file.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -58,7 +59,7 @@ DamagedTitles titles_of_damaged(const WriteSet& step, const Identity& patient) {
   DamagedTitles all;
   for (const auto& [htxm, damage] : damage_of(step, patient)) {
     const auto record = unerased_record(step, htxm);
-    if (!record || record->patient != patient || is_hidden(step, htxm)) continue;
+    if (!record || record->patient != patient || !may_reach_wallet(step, htxm)) continue;
     if (++all.count <= DamagedTitles::most) all.titles.items.push_back(record->title);
   }
   return all;

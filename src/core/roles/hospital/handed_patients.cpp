@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/paper_entries.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -47,6 +48,12 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
   }
   handed.is_on_paper = paper_state_of(step, holder).has_value();
   handed.death = patient_standing(step, step.get(patient_standings, patient) ? patient : holder).note.death;
+  for (const HeldRecord& record : records_to_transfer(step, holder)) {
+    constexpr std::size_t most_unheld = 2048;  // so that a long file of restricted records fits the message
+    const TransactionHash htxm = hash_of(record.terms);
+    const RecordHold hold = hold_of(step, htxm);
+    if (hold.mark.is_held() || (hold.is_restricted && handed.holds.items.size() < most_unheld)) handed.holds.items.emplace_back(htxm, hold);
+  }
   if (with_numbers) {
     HeldNumbers held = NumberTable(step).held_by(holder);
     handed.numbers = std::move(held.numbers);
@@ -117,6 +124,7 @@ Checked<bool> take_handed_patient(WriteSet& step, const Identity& self, const Ha
   // Beyond the limit, the wallet keeps this hospital out of the emergency index.
   for (const Exclusion& one : handed.exclusions.items)
     static_cast<void>(keep_exclusion(step, patient, {one.subject, one.is_excluded, std::min(one.time, now)}));
+  for (const auto& [htxm, hold] : handed.holds.items) adopt_hold(step, htxm, hold, now);
   return take_handed_numbers(step, patient, handed, now, rng);
 }
 

@@ -12,6 +12,7 @@
 #include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/protocol_3_readers.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/record_origin.h"
 
@@ -107,7 +108,8 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     hold_record(step, htxm, held);
     if (one.upload.digest) step.put(record_digests, htxm, *one.upload.digest);
     step.erase(bodies_in_doubt, one.upload.body);
-    mail_record(step, htxm, held);
+    place_hold(step, htxm, held, one.upload.hold);
+    if (!is_held(step, htxm)) mail_record(step, htxm, held);
     if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
     bytes += one.upload.size;
   }

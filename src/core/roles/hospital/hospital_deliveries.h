@@ -5,6 +5,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -14,8 +15,9 @@ struct UploadedRecord {
   Bytes32 hash{};  // hEMR
   std::uint64_t size = 0;
   std::optional<RecordDigest> digest{};  // if it came in one piece; a wallet has the digest of no longer record
+  RecordHold hold{};  // that its labels ask for
 
-  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size, self.digest); }
+  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size, self.digest, self.hold); }
 };
 
 // What the hospital answered to a delivery, in case that it comes again.

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/kept_calls.h"
+#include "core/roles/hospital/opaque_log.h"
 #include "core/roles/hospital/patient_file.h"
 
 namespace caduceus::roles {
@@ -107,6 +108,7 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
   TRY_VOID(request.kind == EmergencyKind::open ? count_opening(step, request, now)
                                                : count_read(step, request.licence.licence.doctor, patient, now));
   step.put(emergency_memories, request.htxu, to_persist);
+  if (request.kind == EmergencyKind::read && log_if_held(step, patient, request, request.scope.records.items, now)) return std::nullopt;
   LogEntry entry = AccessLog(step).add(patient, request, now);
   announce(step, {patient, NewAccess{entry.number}}, NotificationKind::emergency);
   return entry;

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -48,7 +49,7 @@ void put_error_report(WriteSet& step, const HeldErrorReport& held) {
 
 Checked<void> take_error_report(WriteSet& step, const Identity& patient, const ReportError& said, Time now) {
   const auto record = step.get(held_records, said.htxm);
-  if (!record || record->patient != patient) return reject(Reject::record_unknown);
+  if (!record || record->patient != patient || is_held(step, said.htxm)) return reject(Reject::record_unknown);
   if (step.get(held_error_reports, said.id())) return {};
   const auto states = report_states_of(step, patient);
   const auto open = std::ranges::count_if(states, [](const auto& one) { return !one.second; });

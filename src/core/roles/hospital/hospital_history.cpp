@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/patient_file.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/rights.h"
 
 namespace caduceus::roles {
@@ -70,9 +71,11 @@ std::vector<Exclusion> exclusions_of(const WriteSet& step, const Identity& patie
 
 History history_of(const WriteSet& step, const Identity& patient, const AskHistory& ask) {
   History history;
+  auto held = holds_of(step, patient);
+  std::erase_if(held, [](const auto& one) { return !one.second.mark.is_held(); });
   const Bytes first = ask.after ? encode(std::pair(patient, *ask.after)) : encode(patient);
   step.for_each_from(records_by_place, encode(patient), first, [&](const auto& key, const TransactionHash& htxm) {
-    if (ask.after == key.second) return true;
+    if (ask.after == key.second || held.contains(htxm)) return true;
     history.is_all = history.records.items.size() < History::most;
     if (history.is_all) history.records.items.push_back({key.second, htxm, false, false});
     return history.is_all;
@@ -85,7 +88,7 @@ History history_of(const WriteSet& step, const Identity& patient, const AskHisto
   }
   if (!history.is_all) return history;
   step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) {
-    history.erased.items.push_back(key.second);
+    if (!held.contains(key.second)) history.erased.items.push_back(key.second);
     return history.erased.items.size() < History::most_erased;
   });
   history.exclusions.items = exclusions_of(step, patient);
@@ -98,7 +101,7 @@ std::vector<Notice> notices_about(const WriteSet& step, const Identity& patient,
     return {{patient, DisputeReply{subject, {dispute->answer->value}}}};
   }
   const auto record = step.get(held_records, subject);
-  if (!record || record->patient != patient) return {};
+  if (!record || record->patient != patient || is_held(step, subject)) return {};
   std::vector<Notice> all{{patient, NewRecord{subject}}};
   if (auto receipt = step.get(erasure_receipts, subject)) all.front().what = *std::move(receipt);
   if (record->note.value) all.push_back({patient, NewNote{subject}});

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
@@ -82,7 +83,8 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
   for (const IntakeChange& change : order.changes.items) {
     IntakeRow row{change.revision + 1, change.note};
     if (const auto& record = change.record) {
-      const UploadedRecord& body = terms.bodies.at(change.key);
+      UploadedRecord body = terms.bodies.at(change.key);
+      if (terms.is_import) body.hold = backdated(body.hold, record->title.value, terms.now);
       const RecordNote note{record->keywords, step.get(intake_rows, change.key).value_or(IntakeRow{}).record, record->withdraws};
       if (note.replaces) step.erase(noted_intake_records, *note.replaces);
       batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});

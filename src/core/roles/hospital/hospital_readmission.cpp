@@ -20,6 +20,7 @@
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/retirement_notices.h"
 #include "core/roles/hospital/rights.h"
 #include "core/roles/hospital/search_index.h"
@@ -347,6 +348,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     pass_standing_on(step, patient, patient, true, now);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
+  bool is_desks_order = false;
   for (const Identity& one : before) {
     move_error_reports(step, one, patient);
     if (loads_pages(step, one)) set_loads_pages(step, patient, true);
@@ -356,6 +358,8 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, !is_own, now);
     pass_standing_on(step, one, patient, !is_own, now);
+    pass_holds_on(step, one, patient, !is_own);
+    is_desks_order = is_desks_order || !is_own;
     erase_readmission(step, one);
     step.erase(wanted_records, patient);
     if (step.get(replaced_patients, one) == patient) continue;
@@ -371,6 +375,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     for (std::uint32_t i = 0; i < n; ++i) move(step, records[begin + i], patient, {batch, i + 1}, n, std::move(factors[begin + i]));
     step.put(batches_of_patients, patient, batch);
   }
+  for (const TransactionHash& htxm : records) move_hold(step, htxm, patient, is_desks_order, now);
   if (records.empty()) return {};
   if (!before.empty()) redirect_notices(step, before, patient);
   tell_again(step, patient, {});

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -111,7 +112,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);
   // Of a record that waits for her first visit she is told then.
-  if (!waits) notify(step, {record->patient, receipt});
+  if (!waits && !is_held(step, receipt.htxm)) notify(step, {record->patient, receipt});
 }
 
 }  // namespace caduceus::roles

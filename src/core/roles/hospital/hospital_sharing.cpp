@@ -5,6 +5,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/opaque_log.h"
 
 namespace caduceus::roles {
 namespace {
@@ -28,6 +29,7 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
   if (to_persist.used == before.used) return std::nullopt;
   const Identity& patient = request.policy.patient;
   step.put(grant_memories, {patient, policy_hash(request.policy)}, to_persist);
+  if (log_if_held(step, patient, request, request.records.items, now)) return std::nullopt;
   LogEntry entry = AccessLog(step).add(patient, request, now);
   notify(step, {patient, NewAccess{entry.number}});
   return entry;

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -126,8 +127,10 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
   }
   if (outlined > 0) apply_erasures(step, patient);
   const auto damage = damage_of(step, patient);
+  const auto holds = holds_of(step, patient);
   for (FileRecord& record : records_) {
     if (const auto found = damage.find(record.htxm); found != damage.end()) record.damage = found->second;
+    if (const auto found = holds.find(record.htxm); found != holds.end()) record.hold = found->second;
   }
   find_states();
   for (const Exclusion& one : exclusions_of(step, patient)) {

@@ -10,6 +10,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -43,6 +44,7 @@ struct FileRecord {
   RecordState state = RecordState::current;
   std::optional<Time> excluded_since{};  // from emergencies
   std::optional<RecordDamage> damage{};
+  RecordHold hold{};
 
   [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
   static auto fields(auto& self, auto visit) {

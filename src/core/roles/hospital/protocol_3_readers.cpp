@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/file_ranking.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/opaque_log.h"
 #include "core/roles/logged_entry.h"
 
 namespace caduceus::roles {
@@ -13,7 +14,7 @@ namespace {
 using Readings = std::map<RecordPlace, std::map<Identity, Time>>;
 Readings readings_of(const WriteSet& step, const Identity& patient) {
   constexpr Table<std::uint64_t, LoggedEntry> unverified_entries{hospital_table::log_entries};
-  std::vector<std::uint64_t> numbers;
+  std::vector<std::uint64_t> numbers = opaque_emergency_reads(step, patient);
   step.for_each_under(log_of_patients, encode(patient), [&](const auto& /*key*/, std::uint64_t number) {
     numbers.push_back(number);
     return true;

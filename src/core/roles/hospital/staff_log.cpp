@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/orders.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
@@ -132,7 +133,7 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
     row.order.value = to_hex(encode(order.id));
     row.due = order.due.value_or(Time());
     const auto* const erasure = std::get_if<EraseRecord>(&order.change);
-    const auto record = erasure == nullptr ? std::nullopt : step.get(held_records, erasure->htxm);
+    const auto record = erasure == nullptr || is_held(step, erasure->htxm) ? std::nullopt : step.get(held_records, erasure->htxm);
     if (record && record->patient == patient) row.record = record->place;
     const std::string title = record && !record->title.value.empty() ? record->title.value + ": " : "";
     row.sentence.value = shown_text(title + describe_to_patient(order, language), StaffActivity::longest_text);

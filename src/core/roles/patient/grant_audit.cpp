@@ -4,6 +4,7 @@
 
 #include "core/clinical/original.h"
 #include "core/clinical/proposal.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -81,9 +82,9 @@ bool GrantAudit::is_named(const Audited& one, const HeldRecord& record) const {
 
 bool GrantAudit::is_uncovered(const Audited& one, const HeldRecord& record) const {
   if (!one.withheld || is_named(one, record)) return false;
-  if (one.withheld->is_old(record.notice.place)) return true;
+  if (one.withheld->is_old(record.notice.place) && !was_held_at(step_, record.name(), one.grant.held.policy.not_before)) return true;
   if (one.cursor < record.notice.place) return false;
-  const bool is_labelled = clinical::has_security_label(held_fhir(step_, record).value_or(""));
+  const bool is_labelled = clinical::is_sensitive_record(held_fhir(step_, record).value_or(""));
   if (one.grant.topics() != 0 && !is_labelled) return false;
   for (const TransactionHash& htxm : versions_up_to(step_, record.htxm())) {
     const auto name = step_.get(records_by_hash, htxm);
@@ -91,7 +92,7 @@ bool GrantAudit::is_uncovered(const Audited& one, const HeldRecord& record) cons
     const auto json = version ? held_fhir(step_, *version) : std::nullopt;
     if (!json || json->find(clinical::update_tag) != std::string::npos) return false;
     // Today's readers may find the label in the earlier version, too.
-    if (is_named(one, *version)) return is_labelled && !clinical::has_security_label(*json) && !clinical::needs_new_reading(*json);
+    if (is_named(one, *version)) return is_labelled && !clinical::is_sensitive_record(*json) && !clinical::needs_new_reading(*json);
   }
   return true;
 }

@@ -17,6 +17,7 @@ namespace {
 // The same tables, read in another way.
 constexpr Table<std::pair<Identity, std::uint64_t>, LoggedAccess> shown_letters{patient_table::log_letters};
 constexpr Table<std::pair<Identity, Bytes32>, LoggedAccess> shown_others{patient_table::other_entries};
+constexpr Table<std::pair<Identity, Bytes32>, LoggedAccess> shown_disclosed{patient_table::disclosed_entries};
 
 std::vector<RecordName> names(const Identity& hospital, std::span<const RecordPlace> places) {
   std::vector<RecordName> all;
@@ -127,6 +128,7 @@ std::vector<LoggedAccess> logged_accesses(const WriteSet& step) {
   };
   step.for_each_under(shown_letters, {}, add);
   step.for_each_under(shown_others, {}, add);
+  step.for_each_under(shown_disclosed, {}, add);
   return all;
 }
 

@@ -14,6 +14,13 @@ bool may_be_about(const Identity& patient, const AccessRequest& request) {
   return scope.patient == patient || is_lookup(scope);
 }
 
+Checked<void> verify_own_entry(const PatientSelf& self, const VerificationKey& hospital, const SignedLogEntry& entry) {
+  TRY_VOID(verify(self.ppub, hospital, entry));
+  const auto asked = request_of(entry.entry.request);
+  if (!asked || entry.entry.patient != self.identity() || !may_be_about(self.identity(), *asked)) return reject(Reject::access_log);
+  return {};
+}
+
 void keep_beside(WriteSet& step, const SignedLogEntry& entry) { step.put(other_entries, {entry.hospital, entry_hash(entry.entry)}, entry); }
 
 // Moves the head of her chain on, as far as entries follow each other.
@@ -51,9 +58,7 @@ void change_dispute(WriteSet& step, const TransactionHash& htxu, const auto& how
 }  // namespace
 
 Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const SignedLogEntry& entry) {
-  TRY_VOID(verify(self.ppub, hospital, entry));
-  const auto asked = request_of(entry.entry.request);
-  if (!asked || entry.entry.patient != self.identity() || !may_be_about(self.identity(), *asked)) return reject(Reject::access_log);
+  TRY_VOID(verify_own_entry(self, hospital, entry));
   const Bytes32 hash = entry_hash(entry.entry);
   const std::pair place{entry.hospital, entry.entry.of_patient};
   const auto there = step.get(log_letters, place);
@@ -65,6 +70,12 @@ Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const Verifica
     advance(step, entry.hospital);
   }
   return true;
+}
+
+Checked<void> take_disclosed_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const SignedLogEntry& entry) {
+  TRY_VOID(verify_own_entry(self, hospital, entry));
+  step.put(disclosed_entries, {entry.hospital, entry_hash(entry.entry)}, entry);
+  return {};
 }
 
 Checked<void> take_report(WriteSet& step, const Identity& doctor, const AccessReport& report) {
@@ -115,7 +126,8 @@ void verify_requests(WriteSet& step, const G1& ppub, const Identity& doctor, con
   for (const LoggedAccess& one : logged_accesses(step)) {
     const Bytes32 hash = entry_hash(one.entry);
     if (one.licence().doctor != doctor || (key && step.get(verified_requests, hash) == true)) continue;
-    const auto beside = step.get(other_entries, {one.hospital, hash});
+    auto beside = step.get(other_entries, {one.hospital, hash});
+    if (!beside) beside = step.get(disclosed_entries, {one.hospital, hash});
     const auto entry = beside ? beside : step.get(log_letters, {one.hospital, one.entry.of_patient});
     step.put(verified_requests, hash, key && is_signed(ppub, *key, *entry));
   }

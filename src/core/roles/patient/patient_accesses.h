@@ -28,6 +28,8 @@ inline constexpr Table<TransactionHash, FoundEmergency> found_emergencies{patien
 inline constexpr Table<Byte, Height> scanned_up_to{patient_table::scanned_up_to};  // one, under 0: SUP's blocks below it
 // By H(entry): those that are not of the same log.
 inline constexpr Table<std::pair<Identity, Bytes32>, SignedLogEntry> other_entries{patient_table::other_entries};
+// By H(entry): the reads of records that were held at the time.
+inline constexpr Table<std::pair<Identity, Bytes32>, SignedLogEntry> disclosed_entries{patient_table::disclosed_entries};
 // By H(entry): whether the doctor signed the request in it.
 inline constexpr Table<Bytes32, bool> verified_requests{patient_table::verified_requests};
 
@@ -54,6 +56,9 @@ void compare_reports(WriteSet& step, const Identity& hospital);
 // elsewhere. Errors: Reject::access_log (about somebody else), signature_….
 [[nodiscard]] Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital,
                                        const SignedLogEntry& entry);
+// Takes the entry that an opaque one stood for. Errors: as take_entry().
+[[nodiscard]] Checked<void> take_disclosed_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital,
+                                                 const SignedLogEntry& entry);
 // Up to this entry nothing is missing.
 [[nodiscard]] LogHead log_head_of(const WriteSet& step, const Identity& hospital);
 // Says after which of her entries to ask the hospital: the head's, and of one that has shown two logs after none.

@@ -8,6 +8,7 @@
 #include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/emergency_scan.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/record_queue.h"
@@ -83,6 +84,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   }
   step.put(held_records, name, record);
   scan_for_record(step, from, htxm, moved || erased);
+  note_if_late(step, name);
   return true;
 }
 

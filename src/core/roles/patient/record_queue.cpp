@@ -1,6 +1,7 @@
 #include "core/roles/patient/record_queue.h"
 
 #include "core/crypto/aead.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_letters.h"
@@ -31,6 +32,7 @@ void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& ord
   step.put(record_queues, hospital, queue);
   take_standing(step, hospital, order.standing);
   order.damaged.count > 0 ? step.put(damaged_titles, hospital, order.damaged) : step.erase(damaged_titles, hospital);
+  take_hold_news(step, hospital, order.holds);
   if (queue.is_loading()) compare_soon(step, hospital);
 }
 

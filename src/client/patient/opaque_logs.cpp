@@ -1,0 +1,58 @@
+#include "client/patient/opaque_logs.h"
+
+#include "client/patient/access_logs.h"
+#include "client/patient/consent_upkeep.h"
+#include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/late_records.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+Result<void> keep_opaque_page(Wallet& wallet, const Identity& hospital, const roles::LogHead& asked, const roles::OpaqueLog& page) {
+  TRY(const roles::Party keeper, wallet.party(hospital));
+  const auto verified = roles::verify_opaque_log(wallet.self().ppub, keeper.key, wallet.self().identity(), asked, page);
+  if (!verified) return wallet.refused(Phrase::log_refused, verified.error());
+  roles::WriteSet step = wallet.step();
+  for (const auto& [opaque, disclosed] : page.entries.items) {
+    std::optional<VerificationKey> doctor;
+    if (const Licence* const licence = disclosed ? pat::licence_in(disclosed->logged.entry) : nullptr) {
+      TRY(const auto party, wallet.find_party(licence->doctor));
+      if (party) doctor = party->key;
+    }
+    const auto taken = pat::take_opaque_entry(step, wallet.self(), keeper.key, opaque, disclosed, doctor);
+    if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
+  }
+  return wallet.commit(step);
+}
+
+}  // namespace
+
+RecordsClient::Call opaque_log_call(const roles::WriteSet& step, const Identity& hospital) {
+  return {hospital, consent_question(roles::AskOpaqueLog{pat::opaque_cursor_at(step, hospital).disclosed})};
+}
+
+Result<void> take_opaque_log(Wallet& wallet, const RecordsClient::Call& call) {
+  if (call.is_unsupported) return {};
+  if (!call.response) return tl::unexpected(call.response.error());
+  TRY(roles::OpaqueLog page, RecordsClient::decoded<roles::OpaqueLog>(call.hospital, *call.response));
+  std::set<Bytes32> listed;
+  for (roles::LogHead asked = pat::opaque_cursor_at(wallet.step(), call.hospital).disclosed; !page.entries.items.empty();) {
+    TRY_VOID(keep_opaque_page(wallet, call.hospital, asked, page));
+    for (const auto& one : page.entries.items) {
+      if (!listed.insert(one.first.entry).second) return wallet.refused(Phrase::log_refused, Reject::access_log);
+    }
+    if (page.entries.items.size() < roles::OpaqueLog::most) break;
+    asked = page.entries.items.back().first.head();
+    TRY(const auto response, wallet.hospitals().exchange(call.hospital, consent_question(roles::AskOpaqueLog{asked})));
+    TRY(page, RecordsClient::decoded<roles::OpaqueLog>(call.hospital, response));
+  }
+  roles::WriteSet step = wallet.step();
+  if (const auto whole = pat::end_opaque_log(step, call.hospital, listed); !whole)
+    return wallet.refused(Phrase::log_refused, whole.error());
+  if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
+  return listed.empty() ? Result<void>() : verify_logged_requests(wallet);
+}
+
+}  // namespace caduceus

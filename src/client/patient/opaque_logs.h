@@ -1,0 +1,12 @@
+// Fetches the log of reads of held records (docs/protocol.md §5, "Opaque entries").
+#pragma once
+
+#include "client/patient/wallet.h"
+
+namespace caduceus {
+
+[[nodiscard]] RecordsClient::Call opaque_log_call(const roles::WriteSet& step, const Identity& hospital);
+// Takes the answer to that call, and asks for the pages after it. A hospital of an earlier release has no such log.
+[[nodiscard]] Result<void> take_opaque_log(Wallet& wallet, const RecordsClient::Call& call);
+
+}  // namespace caduceus

@@ -1,0 +1,47 @@
+// Decides which records may reach their patient's wallet (docs/protocol.md §5, "Held records").
+#pragma once
+
+#include "core/clinical/security_labels.h"
+#include "core/roles/hold_requests.h"
+#include "core/roles/hospital/hidden_records.h"
+
+namespace caduceus::roles {
+
+[[nodiscard]] RecordHold hold_of(const WriteSet& step, const TransactionHash& htxm);
+// Says whether the wallet must not learn that this record exists.
+[[nodiscard]] inline bool is_held(const WriteSet& step, const TransactionHash& htxm) { return hold_of(step, htxm).mark.is_held(); }
+[[nodiscard]] inline bool may_reach_wallet(const WriteSet& step, const TransactionHash& htxm) {
+  return !is_held(step, htxm) && !is_hidden(step, htxm);
+}
+// Errors: record_unknown, also for a held record; record_erased, record_hidden.
+[[nodiscard]] Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet& step, const Identity& patient,
+                                                                                const RecordPlace& place);
+// Says whether a child's representative has, or may have, this patient's keys.
+[[nodiscard]] bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now);
+// Returns a patient's records that are or were held, or those that a doctor wrote and can release.
+[[nodiscard]] std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person);
+
+// Returns UploadedRecord::hold.
+[[nodiscard]] RecordHold hold_for(const clinical::SecurityLabels& labels, Time now, std::uint64_t days);
+// Counts an imported record's deadline from the date that begins its title.
+[[nodiscard]] RecordHold backdated(RecordHold hold, std::string_view title, Time now);
+// Holds a record that has just been stored, if its labels or its earlier version call for that.
+void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, RecordHold hold);
+// Keeps a closed hospital's hold, unless the record has a hold or a number here already.
+void adopt_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Time now);
+// Has to be called when a name is replaced, after its representation was passed on.
+void pass_holds_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order);
+// Has to be called when a record has got a new number. Only the front desk has seen who has the new keys.
+void move_hold(WriteSet& step, const TransactionHash& htxm, const Identity& patient, bool is_desks_order, Time now);
+
+[[nodiscard]] AskHolds::Answer list_holds(const WriteSet& step, const Identity& doctor, const AskHolds& ask);
+// Releases a record with its earlier versions. Errors: record_not_held.
+[[nodiscard]] Checked<HoldMark> release_hold(WriteSet& step, const Identity& doctor, const ReleaseHold& order, Time now);
+// Releases a bounded number of the records whose deadline has come.
+void release_due_holds(WriteSet& step, Time now);
+
+// Says whether a held record has yet to be analysed, without which hold_news_of() may miss a stop.
+[[nodiscard]] bool holds_await_analysis(const WriteSet& step, const Identity& patient);
+[[nodiscard]] HoldNews hold_news_of(const WriteSet& step, const Identity& patient);
+
+}  // namespace caduceus::roles

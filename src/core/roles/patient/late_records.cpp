@@ -1,0 +1,93 @@
+#include "core/roles/patient/late_records.h"
+
+#include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/lost_records.h"
+#include "core/roles/patient/patient_accesses.h"
+#include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/record_queue.h"
+
+namespace caduceus::roles::patient {
+namespace {
+
+Checked<void> take_disclosure(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const EarlierLogEntry& one,
+                              const std::optional<VerificationKey>& doctor) {
+  if (one.logged.entry.of_patient != 0) return reject(Reject::access_log);
+  if (one.logged.entry.patient != self.identity()) return take_earlier_entry(step, self.ppub, hospital, one, doctor);
+  if (!std::holds_alternative<AuthorRequest>(one.logged.entry.request)) return take_disclosed_entry(step, self, hospital, one.logged);
+  // The list of authors' reads lacks this one, so its cursor stays.
+  auto cursor = step.get_bytes(last_author_reads.id, encode(hospital.identity));
+  TRY_VOID(take_author_read(step, self, hospital, one.logged, doctor));
+  step.put_bytes(last_author_reads.id, encode(hospital.identity), std::move(cursor));
+  return {};
+}
+
+}  // namespace
+
+OpaqueCursor opaque_cursor_at(const WriteSet& step, const Identity& hospital) {
+  return step.get(opaque_cursors, hospital).value_or(OpaqueCursor{});
+}
+
+void take_hold_news(WriteSet& step, const Identity& hospital, const HoldNews& news) {
+  if (step.get(hold_news, hospital).value_or(HoldNews{}) == news) return;
+  step.put(hold_news, hospital, news);
+  const LogHead disclosed = opaque_cursor_at(step, hospital).disclosed;
+  step.put(opaque_cursors, hospital, {disclosed, news.opaque_entries != disclosed.number});
+  HospitalCursor cursor = cursor_at(step, hospital);
+  const auto is_passed = [&](const auto& one) {
+    const RecordName name{hospital, one.first};
+    return cursor.after >= name.place && (!step.get(held_records, name) || step.get(record_losses, name));
+  };
+  if (std::ranges::none_of(news.released.items, is_passed)) return;
+  cursor.after.reset();
+  step.put(hospital_cursors, hospital, cursor);
+}
+
+void note_if_late(WriteSet& step, const RecordName& name) {
+  if (step.has_under(opaque_entries, encode(name.hospital))) compare_soon(step, name.hospital);
+  if (cursor_at(step, name.hospital).after < name.place) return;
+  HoldNews news = step.get(hold_news, name.hospital).value_or(HoldNews{});
+  if (news.released.items.size() < HoldNews::most) news.released.items.emplace_back(name.place, Time(UINT64_MAX));
+  step.put(hold_news, name.hospital, news);
+  compare_soon(step, name.hospital);
+}
+
+bool was_held_at(const WriteSet& step, const RecordName& name, Time time) {
+  const auto news = step.get(hold_news, name.hospital);
+  return news && std::ranges::any_of(news->released.items, [&](const auto& one) { return one.first == name.place && time < one.second; });
+}
+
+Checked<void> take_opaque_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const OpaqueEntry& opaque,
+                                const std::optional<EarlierLogEntry>& disclosed, const std::optional<VerificationKey>& doctor) {
+  OpaqueCursor cursor = opaque_cursor_at(step, hospital.identity);
+  if (opaque.previous == LogHead{}) cursor.disclosed = {};
+  if (disclosed) {
+    TRY_VOID(take_disclosure(step, self, hospital, *disclosed, doctor));
+    step.erase(opaque_entries, {hospital.identity, opaque.entry});
+    if (cursor.disclosed == opaque.previous) cursor.disclosed = opaque.head();
+  } else {
+    step.put(opaque_entries, {hospital.identity, opaque.entry}, opaque);
+  }
+  step.put(opaque_cursors, hospital.identity, cursor);
+  return {};
+}
+
+Checked<void> end_opaque_log(WriteSet& step, const Identity& hospital, const std::set<Bytes32>& listed) {
+  bool has_all = true;
+  step.for_each_under(opaque_entries, encode(hospital), [&](const auto& key, const OpaqueEntry& /*entry*/) {
+    has_all = listed.contains(key.second);
+    return has_all;
+  });
+  if (!has_all && !step.get(hospital_losses, hospital)) return reject(Reject::access_log);
+  if (const OpaqueCursor cursor = opaque_cursor_at(step, hospital); cursor.is_due)
+    step.put(opaque_cursors, hospital, {cursor.disclosed, false});
+  return {};
+}
+
+std::size_t count_opaque_entries(const WriteSet& step) {
+  std::size_t count = 0;
+  step.for_each_bytes(opaque_entries.id, {}, {}, [&](ByteView /*key*/, ByteView /*entry*/) { return ++count > 0; });
+  return count;
+}
+
+}  // namespace caduceus::roles::patient

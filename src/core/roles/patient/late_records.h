@@ -1,0 +1,36 @@
+// Keeps what a wallet knows of records that its hospitals release late, and of their reads (docs/protocol.md §5, "Held records").
+#pragma once
+
+#include "core/roles/hold_requests.h"
+#include "core/roles/patient/patient_records.h"
+
+namespace caduceus::roles::patient {
+
+inline constexpr Table<Identity, HoldNews> hold_news{patient_table::hold_news};
+// Has the entries that are not disclosed yet, by hospital and H(LogEntry).
+inline constexpr Table<std::pair<Identity, Bytes32>, OpaqueEntry> opaque_entries{patient_table::opaque_entries};
+
+struct OpaqueCursor {
+  LogHead disclosed{};  // and all before it
+  bool is_due = false;
+
+  static auto fields(auto& self, auto visit) { return visit(self.disclosed, self.is_due); }
+};
+inline constexpr Table<Identity, OpaqueCursor> opaque_cursors{patient_table::opaque_cursors};
+[[nodiscard]] OpaqueCursor opaque_cursor_at(const WriteSet& step, const Identity& hospital);
+
+// Starts the comparison over if a record was released behind the cursor, and no message has brought it.
+void take_hold_news(WriteSet& step, const Identity& hospital, const HoldNews& news);
+// Counts a new record behind the cursor as just released, until the hospital says when that was.
+void note_if_late(WriteSet& step, const RecordName& name);
+[[nodiscard]] bool was_held_at(const WriteSet& step, const RecordName& name, Time time);
+
+// `doctor` is the key of the disclosed entry's reader. REQUIRES: verify_opaque_log() holds. Errors: access_log, signature_….
+[[nodiscard]] Checked<void> take_opaque_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital,
+                                              const OpaqueEntry& opaque, const std::optional<EarlierLogEntry>& disclosed,
+                                              const std::optional<VerificationKey>& doctor);
+// Ends a reading of the log, which had these entries. Errors: access_log if it has dropped one without a restore.
+[[nodiscard]] Checked<void> end_opaque_log(WriteSet& step, const Identity& hospital, const std::set<Bytes32>& listed);
+[[nodiscard]] std::size_t count_opaque_entries(const WriteSet& step);
+
+}  // namespace caduceus::roles::patient
