@@ -24,7 +24,7 @@ struct PaperOrderInput {
 
   void declare(const Command& command) {
     const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
-    command.add_option("--born", person.born.value, "The patient's date of birth: 1950-03-02").needs(known_as);
+    command.add_option("--born", person.born.value, "The patient's date of birth: 1950-03-02").is_date().needs(known_as);
     command.add_option("--patient", patient, "The full id of a registered patient, whose card or app then stops working")
         .excludes(known_as);
     command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").required();

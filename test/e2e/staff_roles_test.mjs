@@ -8,10 +8,10 @@ import { until } from './newcomers.mjs';
 // Whatever is not listed here must be refused to clerks and privacy officers.
 const names = (text) => text.trim().split(/\s+/);
 const forAll = names(`directory disputes doctors error-reports feeds invitations members namesakes numbers orders patients records
-  refused-merges shares status`);
+  refused-merges paper-patients shares status`);
 const rights = {
   clerk: names(`answer answer-report approve bind-number cancel-invitation cancel-order dismiss-merge erase finger-code finger-touch invite
-    name-patient represent reset-pin unbind-number`),
+    name-patient enrol-on-paper paper-card paper-done represent reset-pin unbind-number`),
   'privacy-officer': names('audit emergencies log logged-doctors review staff-log'),
 };
 const isAllowed = (role, name) => !rights[role] || forAll.includes(name) || rights[role].includes(name);

@@ -2,3 +2,4 @@
 export { Doctors } from "./doctors.tsx";
 export { TakeFinger } from "./finger.tsx";
 export { Members } from "./members.tsx";
+export { CardsNeeded, EnrolOnPaper, MakePaperCard, PaperSheetPage, PaperStatus } from "./paper.tsx";

@@ -4,13 +4,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
-import { laterFrom } from "../parts/later.tsx";
 import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
 import { type OperationName, useAccount, useMay } from "./account.ts";
 import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 import { Emergencies, useOpenEmergencies } from "./emergencies.tsx";
 import { Log } from "./log.tsx";
+import { Later } from "./later.ts";
 import { useReport } from "./operations.ts";
 import { PatientPage, Patients } from "./patients.tsx";
 import { Records } from "./records.tsx";
@@ -18,8 +18,6 @@ import { Today } from "./today.tsx";
 import { OrderPage } from "./orders.tsx";
 import { StaffLog } from "./staff_log.tsx";
 import { staffWord } from "../words/staff_actions.ts";
-
-const Later = laterFrom(() => import("./later_pages.tsx"));
 
 function IfAllowed({ operation, children }: { operation: OperationName; children: ComponentChildren }) {
   const isAllowed = useMay(operation);
@@ -30,7 +28,7 @@ function IfAllowed({ operation, children }: { operation: OperationName; children
 const needing = (operation: OperationName, page: ComponentChildren) => <IfAllowed operation={operation}>{page}</IfAllowed>;
 
 function ofToday([what, id]: readonly string[]) {
-  if (what === "order" && id) return <OrderPage id={id} />;
+  if (what === "order" && id) return <OrderPage key={id} id={id} />;
   return what === "members" ? <Later draw={({ Members }) => <Members />} /> : <Today />;
 }
 
@@ -39,6 +37,7 @@ const ofLog = ([what, patient]: readonly string[]) =>
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
+  if (what === "paper") return needing("enrol-on-paper", <Later draw={({ EnrolOnPaper }) => <EnrolOnPaper key={patient} patient={patient} />} />);
   if (what === "finger") return needing("finger-code", <Later draw={({ TakeFinger }) => <TakeFinger />} />);
   if (what !== "invite" && what !== "readmit") return <PatientPage patient={what} />;
   return needing("invite", patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);

@@ -1,6 +1,6 @@
 // The list of pending orders, and the page on which a second account decides one.
 import { useState } from "preact/hooks";
-import type { MadeInvitation, OrderRow } from "../api_types.ts";
+import type { MadeInvitation, OrderRow, PaperSheet } from "../api_types.ts";
 import { formatDay, formatTime } from "../format.ts";
 import { doctorName } from "../names.ts";
 import { Button, Facts, Form, Loading, Page, Tick, Troubles } from "../parts/index.ts";
@@ -10,6 +10,7 @@ import { say as sayDesk } from "../words/desk.ts";
 import { say } from "../words/orders.ts";
 import { useAccount, useMay } from "./account.ts";
 import { HandOver } from "./admission.tsx";
+import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { isOpen, OrderStatus } from "./order_status.tsx";
 import { Badge, Table } from "./table.tsx";
@@ -82,7 +83,9 @@ export function PendingOrders({ patient }: { patient?: string }) {
 export function OrderPage({ id }: { id: string }) {
   const { report, ...rest } = useReport("orders", { order: id });
   const [invitation, setInvitation] = useState<MadeInvitation>();
+  const [sheet, setSheet] = useState<PaperSheet>();
   const order = report?.orders[0];
+  if (sheet) return <Later draw={({ PaperSheetPage }) => <PaperSheetPage order={id} of={sheet} />} />;
   if (invitation) return <HandOver of={invitation} name={doctorName(invitation.identity)} next={() => go("doctors", "invite")} />;
   return (
     <Page title={say(order?.kind ?? "order")} up={["today"]}>
@@ -101,6 +104,9 @@ export function OrderPage({ id }: { id: string }) {
             ]}
           />
           <OrderStatus of={order} />
+          {order.kind === "paper" && order.state === "approved" && (
+            <Later draw={({ MakePaperCard }) => <MakePaperCard order={id} onMade={setSheet} />} />
+          )}
           {isOpen(order) && <Decision of={order} onInvitation={setInvitation} />}
         </>
       )}

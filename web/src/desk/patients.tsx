@@ -7,6 +7,7 @@ import { plainName } from "../doctor/identity.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { useMay } from "./account.ts";
+import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { searchFor, useSettled } from "./patient_search.ts";
@@ -33,6 +34,9 @@ export function Patients() {
     <>
       <a class="button main" href={addressOf("patients", "invite")}>
         {say("invite_patient")}
+      </a>
+      <a class="button" href={addressOf("patients", "paper")}>
+        {say("no_smartphone")}
       </a>
       <a class="button" href={addressOf("patients", "finger")}>
         {say("take_finger")}
@@ -103,6 +107,7 @@ export function PatientPage({ patient }: { patient: string }) {
         )}
       </div>
       {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
+      {known && <Later draw={({ PaperStatus }) => <PaperStatus patient={patient} />} />}
       <PendingOrders patient={patient} />
       {known && !known.replaced_by && <NumbersCard patient={patient} />}
       {known && !known.replaced_by && <RepresentativeCard of={known} />}

@@ -15,6 +15,7 @@ import { EmergencyTable, useOpenEmergencies } from "./emergencies.tsx";
 import { ErrorReports } from "./error_reports.tsx";
 import { Feeds } from "./feeds.tsx";
 import { Health, Warnings } from "./health.tsx";
+import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { type People, usePeople } from "./people.ts";
 import { RefusedMerges } from "./record_numbers.tsx";
@@ -61,6 +62,7 @@ export function Today() {
       {hasNoRole && <Notice tone="warning">{say("no_role")}</Notice>}
       {report && <Warnings of={report} />}
       <PendingOrders />
+      <Later draw={({ CardsNeeded }) => <CardsNeeded />} />
       {mayReview && (
         <Work title={say("to_review")} count={toReview.length} from={emergencies}>
           <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />

@@ -28,7 +28,7 @@ const outcomeActions = ["approve", "cancel-order", "order-executed", "order-laps
 const isOutcome = (one: StaffActivityRow) => one.outcome === "done" && outcomeActions.includes(one.action);
 
 // A long list is folded, so what can take records away comes first.
-const urgency = (one: StaffActivityRow) => ["erasure", "readmission"].indexOf(one.action);
+const urgency = (one: StaffActivityRow) => ["erasure", "paper", "readmission"].indexOf(one.action);
 
 const checked = new Map<string, Checked>(); // by hospital
 onPersonChange(() => checked.clear());

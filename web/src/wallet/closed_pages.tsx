@@ -18,6 +18,11 @@ export function LockedPage({ person }: { person: Person }) {
   return (
     <Page title={say("locked_title")}>
       {person.standing.invitation ? <Notice>{say("interrupted")}</Notice> : deskCode && <Notice>{say("unlock_for_code")}</Notice>}
+      {family.hasNewPassword !== undefined && (
+        <Notice tone={family.hasNewPassword ? "good" : "warning"}>
+          {say(family.hasNewPassword ? "password_changed" : "password_kept")}
+        </Notice>
+      )}
       <UnlockForm passkey={passkey} onUnlock={unlockAll} />
       <div class="other-ways">
         <Button kind="plain" onPress={addPerson}>

@@ -7,7 +7,7 @@ import { say as sayBegin } from "../words/begin.ts";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
 import { bareCode, deskCode, setDeskCode } from "./desk_code.ts";
-import { family, hasBegun, removeOpenPerson, type Standing, show, shownPerson } from "./family.ts";
+import { family, hasBegun, removeOpenPerson, type Standing, show, shownPerson, withHospital } from "./family.ts";
 import { InvitationPage } from "./invitation_page.tsx";
 import { Later } from "./later.tsx";
 import { NewUnlock } from "./new_unlock.tsx";
@@ -80,10 +80,8 @@ function AskForCode({ children }: { children: ComponentChildren }) {
 function RecoveryPage({ isUsed, children }: { isUsed: boolean; children: ComponentChildren }) {
   const [text, setText] = useState("");
   const recover = async (passphrase: string) => {
-    const here = await fetch("hospital.json").catch(() => undefined);
-    if (!here?.ok) throw new Error(say("no_module"));
     const code = text.trim().split(/\n\s*\n/)[0]; // a saved sheet goes on with advice
-    return ask<Standing>("recover", `${code} ${((await here.json()) as { records: string }).records}`, passphrase);
+    return ask<Standing>("recover", await withHospital(code ?? ""), passphrase);
   };
   return (
     <Page title={sayBegin("recover")} lead={sayBegin("recover_why")}>

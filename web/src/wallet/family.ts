@@ -7,6 +7,7 @@ import { say } from "../words/wallet.ts";
 import { missingFeature } from "./browser.ts";
 import { createFolder, listFolders, readNote, removeFolder } from "./folders.ts";
 import { Fault, type FaultKind } from "./messages.ts";
+import { settlePassword } from "./password_change.ts";
 import type { ShutOut } from "./shut_out.ts";
 import { WalletWorker } from "./wallet_worker.ts";
 
@@ -14,6 +15,7 @@ export interface Standing {
   invitation: string; // with which the setup began, until it has ended
   has_keys: boolean;
   is_code_due: boolean;
+  staged_password?: string; // the label of a change that is not settled
   // These are known once the records are open.
   is_question_due?: boolean; // whether a phone was lost
   is_signed_out?: boolean;
@@ -43,7 +45,7 @@ export interface Person {
 // Each has a worker with its own memory.
 export const mostPeople = 6;
 
-export const family: { people: Person[]; shown?: Person; fault?: FaultKind; unlock?: Unlock } = { people: [] };
+export const family: { people: Person[]; shown?: Person; fault?: FaultKind; unlock?: Unlock; hasNewPassword?: boolean } = { people: [] };
 
 export let redraw = () => {};
 
@@ -80,6 +82,11 @@ async function loadPerson(folder: string): Promise<Person> {
   const person: Person = { worker, standing, passkey: "", steps: [], state: "locked", troubles: [] };
   try {
     person.standing = (await worker.ask<Standing>("standing")).report;
+    const staged = person.standing.staged_password;
+    if (staged) {
+      const notes = await Promise.all((await listFolders()).map((one) => readNote(one, "password")));
+      family.hasNewPassword = await settlePassword(worker, staged, notes);
+    }
     person.passkey = await readNote(folder, "passkey");
     person.steps = ((await readNote(folder, "steps")).match(/card|notifications/g) ?? []) as Step[];
   } catch {
@@ -207,6 +214,32 @@ export async function enter(unlock: Unlock, steps: Step[], wayIn: WayIn): Promis
   family.unlock = unlock;
   void navigator.storage.persist?.();
   redraw();
+}
+
+// Returns a recovery code with the address of the hospital that serves the app.
+export async function withHospital(code: string): Promise<string> {
+  const here = await fetch("hospital.json").catch(() => undefined);
+  if (!here?.ok) throw new Error(say("no_module"));
+  return `${code} ${((await here.json()) as { records: string }).records}`;
+}
+
+// Recovers one more person into the unlocked app, and goes on showing the present one. Returns nothing if that fails.
+export async function recoverBeside(code: string): Promise<Person | undefined> {
+  const { unlock } = family;
+  if (!unlock || family.people.length >= mostPeople) return undefined;
+  const person = await loadPerson(await createFolder());
+  family.people.push(Object.assign(person, { state: "opening", passkey: unlock.passkey }));
+  try {
+    await person.worker.ask("passkey", unlock.passkey);
+    person.standing = (await person.worker.ask<Standing>("recover", await withHospital(code), unlock.passphrase)).report;
+    await person.worker.send("sync", '{"pages":1}'); // brings the name and the representative
+    await readStatus(person);
+    person.state = "open";
+    return person;
+  } catch {
+    await erase(person);
+    return undefined;
+  }
 }
 
 async function erase(person: Person): Promise<void> {

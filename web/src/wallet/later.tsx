@@ -13,6 +13,7 @@ let loaded: Pages | "failed" | undefined;
 export async function loadLater(): Promise<void> {
   const [pages, hasTexts] = await Promise.all([import("./later_pages.tsx").catch(() => undefined), loadLaterTexts()]);
   loaded = pages && hasTexts ? pages : "failed";
+  void pages?.watchFamily();
   redraw();
 }
 

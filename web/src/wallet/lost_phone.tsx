@@ -3,15 +3,16 @@ import { useEffect, useState } from "preact/hooks";
 import { formatList } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { hospitalName, memberName } from "../names.ts";
-import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Tick, Troubles } from "../parts/index.ts";
 import { plainWords } from "../plain_words.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/keys.ts";
 import { say as sayWallet } from "../words/wallet.ts";
-import { type Person, redraw, removeOpenPerson } from "./family.ts";
-import { ask } from "./program.ts";
-import { roundNow } from "./rounds.ts";
-import { attemptOf, beginShutOut, type Ending, isUnderWay, updateStanding } from "./shut_out.ts";
+import { family, nameOf, type Person, redraw, removeOpenPerson } from "./family.ts";
+import { openEntries, readLists, restoreFamily, shutOutTogether } from "./family_codes.ts";
+import { FamilyProgress, StillExposed } from "./family_cover.tsx";
+import { tiedTo } from "./family_plan.ts";
+import { attemptOf, type Ending, isUnderWay, updateStanding } from "./shut_out.ts";
 import { switchToNew } from "./switcher.tsx";
 import { unlockAgain } from "./unlock_again.tsx";
 
@@ -40,7 +41,7 @@ function LostPhoneQuestion({ person }: Input) {
         {reason === "handed_over" && representative && !representative.ended && (
           <Notice>{say("take_over_early", { name: representative.name })}</Notice>
         )}
-        <Confirmation onConfirm={() => signOut(person)} />
+        <Confirmation person={person} />
         <Button kind="plain" onPress={() => setReason(undefined)}>
           {say("go_back")}
         </Button>
@@ -48,29 +49,67 @@ function LostPhoneQuestion({ person }: Input) {
     );
   return (
     <Page title={say("lost_title")} lead={say("lost_why")}>
-      <Button onPress={() => setReason("lost")}>{say("lost_yes")}</Button>
-      <Button onPress={() => updateStanding(person, "keep-devices")}>{say("lost_no")}</Button>
+      <Button onPress={() => restoreFamily(person).then(() => setReason("lost"))}>{say("lost_yes")}</Button>
+      <Button onPress={() => keepDevices(person)}>{say("lost_no")}</Button>
       <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
-      <p>{say("family_missing")}</p>
       <p class="hint">{say("lost_later")}</p>
     </Page>
   );
 }
 
-const signOut = (person: Person) => beginShutOut(person).then(roundNow);
+async function keepDevices(person: Person): Promise<void> {
+  await restoreFamily(person);
+  for (const one of inseparableFrom(person).reverse()) await updateStanding(one, "keep-devices");
+}
 
-function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
-  const [ending, setEnding] = useState<Ending>();
+// A representative who has just got new keys needs no others for a person who is recovered afterwards.
+function inseparableFrom(person: Person): Person[] {
+  const all = openEntries().filter((one) => one.person === person || !(person.standing.is_question_due && one.person.standing.shut_out));
+  const own = all.find((one) => one.person === person);
+  const tied = own ? tiedTo(own, all).map((one) => one.person) : [person];
+  // A restored wallet may not have heard from its hospital yet who represents it.
+  const restored = all.filter(({ identity, name }) => !name && own?.members.some((row) => row.code && row.identity === identity));
+  return [...new Set([...tied, ...restored.map((one) => one.person)])];
+}
+
+async function endingsOfAll(): Promise<Map<Person, Ending>> {
+  await readLists();
+  const read = async ({ person }: Input) => [person, (await person.worker.ask<Ending>("what-ends")).report] as const;
+  return new Map(await Promise.all(openEntries().map(read)));
+}
+
+function Confirmation({ person }: Input) {
+  const [endings, setEndings] = useState<Map<Person, Ending>>();
+  const [ticked, setTicked] = useState<Person[]>([]);
   const [error, setError] = useState("");
-  useEffect(() => {
-    ask<Ending>("what-ends").then(
-      ({ report }) => setEnding(report),
-      (reason: Error) => setError(reason.message),
-    );
-  }, []);
-  if (!ending) return error ? <Troubles of={{ error }} /> : <Loading />;
+  useEffect(() => void endingsOfAll().then(setEndings, (reason: Error) => setError(reason.message)), [openEntries().length]);
+  if (!endings) return error ? <Troubles of={{ error }} /> : <Loading />;
+  const people = [...new Set([person, ...ticked].flatMap(inseparableFrom))];
+  const isSafe = (one: Person) => person.standing.is_question_due && one.standing.shut_out;
+  const left = family.people.filter((one) => one.standing.has_keys && !people.includes(one) && !isSafe(one));
+  const optional = [...endings.keys()].filter((one) => left.includes(one) || ticked.includes(one));
+  const all = people.flatMap((one) => endings.get(one) ?? []);
+  const ending: Ending = {
+    doctors: [...new Set(all.flatMap((one) => one.doctors))],
+    had_card: all.some((one) => one.had_card),
+    had_fingers: all.some((one) => one.had_fingers),
+  };
+  // A recovery code has just proved who is holding the phone.
+  const onConfirm = async () =>
+    (people.every((one) => one.standing.is_question_due) || (await unlockAgain())) && shutOutTogether(person, people);
   return (
     <>
+      {people.length > 1 && (
+        <Notice title={say("covers", { names: formatList(people.map((one) => nameOf(one))) })}>{say("covers_why")}</Notice>
+      )}
+      {optional.map((one) => (
+        <Tick
+          key={one.worker.folder}
+          label={say("also_for", { name: nameOf(one) })}
+          isTicked={ticked.includes(one)}
+          onTick={(isOn) => setTicked(isOn ? [...ticked, one] : ticked.filter((other) => other !== one))}
+        />
+      ))}
       <p>{say("you_keep")}</p>
       <ul class="steps">
         {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(memberName)) })}</li>}
@@ -79,9 +118,7 @@ function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
         {ending.had_fingers && <li>{say("ends_fingers")}</li>}
         <li>{say("ends_requests")}</li>
       </ul>
-      <Notice tone="warning" title={say("family_title")}>
-        {say("family_still_open")}
-      </Notice>
+      <StillExposed person={person} left={left} />
       <p class="hint">{say("not_erased")}</p>
       <Button kind="danger" onPress={onConfirm}>
         {say("sign_out_now")}
@@ -123,6 +160,7 @@ function ProgressPage({ person }: Input) {
       ) : (
         <>
           {stage !== "done" && <HeldUp person={person} />}
+          <FamilyProgress person={person} />
           {stage !== "enrolling" && <p>{say("new_code_next")}</p>}
           <Button kind="main" onPress={leave}>
             {say("go_on")}
@@ -133,6 +171,8 @@ function ProgressPage({ person }: Input) {
   );
 }
 
+const dismissForAll = () => Promise.all(openEntries().map(({ person }) => updateStanding(person, "shut-out-seen")));
+
 // Stays until every hospital has confirmed, and the patient has read what is left to do.
 export function ShutOutNotice({ person }: Input) {
   const { shut_out: shutOut } = person.standing;
@@ -142,12 +182,10 @@ export function ShutOutNotice({ person }: Input) {
   return (
     <>
       {!isDone && <HeldUp person={person} />}
+      <FamilyProgress person={person} />
       {shutOut.stage !== "enrolling" && (
         <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
           <p>{say("show_new_code")}</p>
-          <p>
-            <strong>{say("family_title")}</strong> {say("family_still_open")}
-          </p>
           {shutOut.unread.length > 0 && <p>{say("history_gap", { names: hospitalsIn(shutOut.unread) })}</p>}
           <div class="actions">
             {(lacksCard || shutOut.had_fingers) && (
@@ -156,7 +194,7 @@ export function ShutOutNotice({ person }: Input) {
               </a>
             )}
             <Button onPress={switchToNew}>{sayWallet("add_person")}</Button>
-            {isDone && <Button onPress={() => updateStanding(person, "shut-out-seen")}>{say("understood")}</Button>}
+            {!family.people.some(isUnderWay) && <Button onPress={dismissForAll}>{say("understood")}</Button>}
           </div>
         </Notice>
       )}
@@ -169,10 +207,10 @@ export function ShutOutOthers({ person }: Input) {
   return (
     <Card title={say("lost_card")}>
       <p>{say(isUnderWay(person) ? "under_way" : "sign_out_why")}</p>
-      {!isUnderWay(person) && <Button onPress={() => setAsked(true)}>{say("sign_out")}</Button>}
+      {!isUnderWay(person) && <Button onPress={() => restoreFamily(person).then(() => setAsked(true))}>{say("sign_out")}</Button>}
       {isAsked && (
         <Dialog title={say("sign_out")} onClose={() => setAsked(false)}>
-          <Confirmation onConfirm={async () => (await unlockAgain()) && signOut(person)} />
+          <Confirmation person={person} />
         </Dialog>
       )}
     </Card>

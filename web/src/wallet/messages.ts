@@ -2,7 +2,8 @@
 import type { Answer } from "../api.ts";
 
 // A small file beside a wallet's log, which is not encrypted. A call of this name writes it.
-export type Note = "passkey" | "steps";
+export const notes = ["passkey", "steps", "password", "shut-outs"] as const;
+export type Note = (typeof notes)[number];
 
 export interface Call {
   folder: string; // the same in all calls of a worker

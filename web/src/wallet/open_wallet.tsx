@@ -1,4 +1,7 @@
 // One person's open records: what is left of the first run, a desk's code that waits, and then the patient's pages.
+import { ChangePassword } from "./change_password.tsx";
+import { FamilyCover } from "./family_cover.tsx";
+import { say as sayKeys } from "../words/keys.ts";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, Card, Page, useWork, WorkNews } from "../parts/index.ts";
@@ -38,6 +41,7 @@ function Family({ person }: { person: Person }) {
     <>
       <p>{say("add_person_how")}</p>
       <Button onPress={switchToNew}>{say("add_person")}</Button>
+      <FamilyCover person={person} />
       <HandOver person={person} />
     </>
   );
@@ -45,7 +49,7 @@ function Family({ person }: { person: Person }) {
 
 function accountExtras(person: Person): AccountExtras {
   return {
-    entries: [{ path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> }],
+    entries: [{ path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> }, { path: "password", icon: "safety", title: sayKeys("change_password"), content: () => <ChangePassword /> }],
     devices: (
       <>
         <ShutOutOthers person={person} />

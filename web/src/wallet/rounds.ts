@@ -93,7 +93,7 @@ async function roundIfDue(person: Person): Promise<void> {
 // Before its first round, only a device that has never synced counts as loading.
 export const isLoading = (person: Person) => rounds.get(person)?.isLoading ?? !person.status?.last_sync;
 
-function hurry(person: Person): void {
+export function hurry(person: Person): void {
   const state = rounds.get(person);
   if (state) state.next = 0;
 }

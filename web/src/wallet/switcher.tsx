@@ -9,11 +9,11 @@ import { addPerson, family, knownName, lock, nameOf, type Person, show, shownPer
 export const switchTo = (person: Person) => finishWork().then(() => show(person));
 export const switchToNew = () => finishWork().then(addPerson);
 
-function newsOf({ waiting, state, standing, fault }: Person): string {
+function newsOf({ waiting, state, standing, steps, fault }: Person): string {
   if (waiting?.emergencies) return say("emergency_waits");
   if (waiting?.requests) return say("requests_wait", { n: waiting.requests });
   if (waiting?.answers) return say("answer_waits");
-  if (standing.invitation || standing.is_code_due) return say("setup_waits");
+  if (standing.invitation || standing.is_code_due || standing.is_question_due || steps.includes("card")) return say("setup_waits");
   return fault || (state === "locked" && standing.has_keys) ? say("not_open") : "";
 }
 

@@ -2,7 +2,7 @@
 // or storage, the next call gets a new instance, which has what the log has.
 import { laterModule, preloadLaterModule } from "./later_module.ts";
 import { Log, type LogFile } from "./log.ts";
-import { type Call, Fault, type Outcome, type Told } from "./messages.ts";
+import { type Call, Fault, notes, type Outcome, type Told } from "./messages.ts";
 import { instantiate } from "./module.ts";
 
 type OpenFile = LogFile & { close(): void };
@@ -92,7 +92,7 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
     for (const file of files) replaceAndClose(file, bytesOf());
     return done; // the page ends this worker
   }
-  if (name === "passkey" || name === "steps") {
+  if (notes.some((one) => one === name)) {
     replaceAndClose(await openFile(folder, name), bytesOf(input));
     return done;
   }
@@ -104,7 +104,7 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
   if (isNew && opens) instance("open", bytesOf(), opens, isChinese);
   const secret = bytesOf(passphrase);
   const outcome = instance(name, bytesOf(input), secret, isChinese);
-  if (passphrase && "report" in outcome) opens = secret;
+  if (passphrase && name !== "password-stage" && "report" in outcome) opens = secret;
   else secret.fill(0);
   return outcome;
 }

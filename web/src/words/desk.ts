@@ -266,6 +266,7 @@ export const { say, tell, table } = wordsOf({
 
   // Fingerprints.
   code_of_finger: ["Code of the {finger}", "{finger}的二维码"],
+  no_smartphone: ["Enrol without a smartphone", "无智能手机建档"],
   take_finger: ["Take a fingerprint", "采集指纹"],
   take_finger_why: ["Take four touches of one finger. The patient's phone reads the result from this screen, and the hospital keeps nothing.", "请用同一根手指按压四次。患者用手机从本屏幕读取结果，医院不保留任何内容。"],
   no_touch_yet: ["Take the touches first.", "请先采集指纹。"],

@@ -19,6 +19,7 @@ export const { say, tell, table } = wordsOf({
   unbind_number: ["Remove a record number", "解绑病历号"],
   representative: ["Representative", "变更代理人"],
   doctor: ["New doctor", "新增医生"],
+  paper: ["Printed emergency card", "纸质急救卡"],
   pin: ["New PIN", "重置 PIN"],
   erasure: ["Erasure", "删除病历"],
 

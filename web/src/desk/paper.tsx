@@ -1,0 +1,172 @@
+// Enrols a patient without a smartphone, and prints the sheet with the emergency card.
+import { useState } from "preact/hooks";
+import type { NamesakeRow, PaperPatientRow, PaperSheet } from "../api_types.ts";
+import { formatDate, formatDay } from "../format.ts";
+import { directory, hospitalName } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Button, Facts, Form, List, Notice, Page, Qr, TextField, Tick, Troubles } from "../parts/index.ts";
+import { addressOf, go } from "../route.ts";
+import { say as sayDesk, tell as tellDesk } from "../words/desk.ts";
+import { say } from "../words/paper.ts";
+import { useMay } from "./account.ts";
+import { call, useReport } from "./operations.ts";
+import { nameAndBirth, nameIn, usePeople } from "./people.ts";
+import { useNumberFields } from "./record_numbers.tsx";
+import { Work } from "./work.tsx";
+
+const personRow = (one: NamesakeRow | PaperPatientRow, address: string) => (
+  <a class="row" href={address}>
+    <strong dir="auto">{one.known_as || sayDesk("unnamed_patient")}</strong>
+    <span class="quiet">{one.born && formatDay(one.born)}</span>
+  </a>
+);
+
+// Without `patient`, the person is new.
+export function EnrolOnPaper({ patient }: { patient?: string }) {
+  const people = usePeople();
+  const isOnPaper = !!useReport("paper-patients", patient ? { patient } : undefined).report?.patients.length;
+  const [name, setName] = useState("");
+  const [born, setBorn] = useState("");
+  const [reason, setReason] = useState("");
+  const [isSeen, setSeen] = useState(false);
+  const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
+  const [isOther, setOther] = useState(false);
+  const { fields: numberFields, number } = useNumberFields();
+  const send = async () => {
+    if (!isSeen) throw new Error(sayDesk("see_her_first"));
+    const person = { "known-as": name.trim(), born };
+    const found = patient ? [] : (await call("namesakes", person)).report.namesakes;
+    setNamesakes(found);
+    if (found.length > 0 && !isOther) throw new Error(say("choose_entry"));
+    const { report } = await call("enrol-on-paper", { ...(patient ? { patient } : person), reason, number });
+    go("today", "order", report.order.order);
+  };
+  return (
+    <Page title={say(isOnPaper ? "new_card" : "enrol")} up={patient ? ["patients", patient] : ["patients"]} lead={say("enrol_why")}>
+      <Form send={say("request")} onSend={send}>
+        {patient ? (
+          <>
+            <Facts of={[[sayDesk("patient"), nameAndBirth(people, patient)]]} />
+            <Notice tone="warning">{say(isOnPaper ? "ends_card" : "ends_app")}</Notice>
+          </>
+        ) : (
+          <>
+            <TextField label={sayDesk("her_name")} required mostBytes={256} value={name} onValue={setName} />
+            <TextField label={sayDesk("born")} type="date" required value={born} onValue={setBorn} />
+          </>
+        )}
+        {numberFields}
+        <TextField label={sayDesk("proof")} hint={sayDesk("proof_hint")} required mostBytes={256} value={reason} onValue={setReason} />
+        <Tick
+          label={tellDesk("she_is_here", { name: patient ? nameIn(people, patient) : name || sayDesk("patient") })}
+          isTicked={isSeen}
+          onTick={setSeen}
+        />
+        {namesakes.length > 0 && (
+          <Notice tone="warning" title={sayDesk("namesake")}>
+            <List of={namesakes} keyOf={(one) => one.patient} each={(one) => personRow(one, addressOf("patients", "paper", one.patient))} />
+            <Tick label={say("other_person")} isTicked={isOther} onTick={setOther} />
+          </Notice>
+        )}
+      </Form>
+    </Page>
+  );
+}
+
+export function MakePaperCard({ order, onMade }: { order: string; onMade: (sheet: PaperSheet) => void }) {
+  if (!useMay("paper-card")) return null;
+  return (
+    <Form send={say("make")} onSend={async () => onMade((await call("paper-card", { order })).report)}>
+      <p>{say("make_why")}</p>
+    </Form>
+  );
+}
+
+export function PaperSheetPage({ order, of: sheet }: { order: string; of: PaperSheet }) {
+  const { patient, code } = sheet;
+  const hospital = directory.identity;
+  const finish = () => call("paper-done", { order, patient }).then(() => go("patients", patient));
+  const who = (
+    <p>
+      <strong dir="auto">{sheet.known_as}</strong> {sheet.born && sayDesk("born_on", { date: formatDay(sheet.born) })}
+    </p>
+  );
+  return (
+    <Page title={say("sheet", { hospital: hospitalName(hospital) })}>
+      <div class="no-print">
+        <Notice tone="warning">
+          <p>{say(code ? "shown_once" : "no_cards_yet")}</p>
+          <div class="actions">
+            <Button kind="main" icon="print" onPress={() => print()}>
+              {sayDesk("print")}
+            </Button>
+            {code && <Button onPress={finish}>{say("handed_over")}</Button>}
+          </div>
+        </Notice>
+      </div>
+      {code && (
+        <div class="sheet-part cut-out">
+          <Qr text={code} label={say("card")} />
+          <div>
+            <h2>{say("card")}</h2>
+            {who}
+            <p>{say("for_doctors")}</p>
+            <code>{code}</code>
+            <p>
+              <bdi>{hospitalName(hospital)}</bdi> · {formatDate(Date.now())}
+            </p>
+          </div>
+        </div>
+      )}
+      <ul class="sheet-advice">
+        {code && <li>{say("carry")}</li>}
+        {code && <li>{say("one_hospital")}</li>}
+        {sheet.has_exclusions && <li>{say("stays_hidden")}</li>}
+        <li>{say("no_choices")}</li>
+        <li>{say("come_back")}</li>
+      </ul>
+      <HospitalContact hospital={hospital} />
+      <div class="sheet-part">
+        <Qr text={sheet.card_code.toUpperCase()} label={say("visit_code")} />
+        <div>
+          <h2>{say("visit_code")}</h2>
+          {who}
+          <p>{say("visit_code_why")}</p>
+        </div>
+      </div>
+    </Page>
+  );
+}
+
+export function PaperStatus({ patient }: { patient: string }) {
+  const live = useReport("paper-patients", { patient });
+  const entry = live.report?.patients[0];
+  const isReplaced = usePeople().get(patient)?.replaced_by;
+  const link = useMay("enrol-on-paper") && (
+    <div class="actions">
+      <a class="button" href={addressOf("patients", "paper", patient)}>
+        {say(entry ? "new_card" : "enrol")}
+      </a>
+    </div>
+  );
+  if (!entry) return live.report && !isReplaced ? link : <Troubles of={live} />;
+  return (
+    <Notice tone={entry.has_card ? "info" : "warning"} title={say(entry.has_card ? "has_card" : "needs_card")}>
+      <p>{entry.has_card ? say("move_how", { button: sayDesk("readmit") }) : say("needs_card_why")}</p>
+      {entry.has_exclusions && <p>{say("stays_hidden")}</p>}
+      {link}
+    </Notice>
+  );
+}
+
+export function CardsNeeded() {
+  const live = useReport("paper-patients", { "without-card": true });
+  const all = live.report?.patients ?? [];
+  if (all.length === 0) return null;
+  return (
+    <Work title={say("waiting")} count={all.length} from={live}>
+      <p>{say("needs_card_why")}</p>
+      <List of={all} step={8} keyOf={(one) => one.patient} each={(one) => personRow(one, addressOf("patients", one.patient))} />
+    </Work>
+  );
+}

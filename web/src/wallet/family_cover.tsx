@@ -1,0 +1,74 @@
+// Says whom a recovery code brings back, and whom a lost phone can still reach.
+
+import { formatList } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { Button, Notice } from "../parts/index.ts";
+import { say } from "../words/keys.ts";
+import { family, nameOf, type Person } from "./family.ts";
+import { absentMembers, entryOf, includeInCode, type Known, openEntries, restoreFamily, shutOutTogether } from "./family_codes.ts";
+import { hasCodeOf, mayCarry } from "./family_plan.ts";
+import { isUnderWay } from "./shut_out.ts";
+import { unlockAgain } from "./unlock_again.tsx";
+
+export function FamilyCover({ person }: { person: Person }) {
+  const [holder, all] = [entryOf(person), openEntries()];
+  const line = (one: Known) => {
+    const names = { name: nameOf(one.person), holder: nameOf(person) };
+    const hasCode = hasCodeOf(holder, one, all);
+    return (
+      <Notice key={one.identity} tone={hasCode ? "good" : "info"}>
+        <p>{say(hasCode ? "code_covers" : "code_omits", names)}</p>
+        {!hasCode && mayCarry(holder, one) && (
+          <Button onPress={async () => (await unlockAgain()) && includeInCode(holder, one)}>{say("include_in_code", names)}</Button>
+        )}
+      </Notice>
+    );
+  };
+  const absent = absentMembers(person).map((one) => one.name || say("someone_else"));
+  return (
+    <>
+      {!holder.representative && all.filter((one) => one.person !== person).map(line)}
+      {absent.length > 0 && <p>{say("family_missing", { names: formatList(absent) })}</p>}
+    </>
+  );
+}
+
+// `left` are people on this phone whose other devices stay signed in.
+export function StillExposed({ person, left }: { person: Person; left: Person[] }) {
+  const absent = absentMembers(person);
+  const names = new Set([...absent.map((one) => one.name || say("someone_else")), ...left.map((one) => nameOf(one))]);
+  const again = async () => {
+    const restored = await restoreFamily(person);
+    if (restored.length === 0) throw new Error(say("not_restored"));
+    if (person.standing.shut_out) await shutOutTogether(person, restored);
+  };
+  if (names.size === 0) return <p>{say("others_not_covered")}</p>;
+  return (
+    <Notice tone="warning" title={say("still_exposed", { names: formatList([...names]) })}>
+      <p>{say("still_exposed_how")}</p>
+      {absent.some((one) => one.code) && <Button onPress={again}>{say("restore_again")}</Button>}
+    </Notice>
+  );
+}
+
+export function FamilyProgress({ person }: { person: Person }) {
+  const others = family.people.filter((one) => one !== person);
+  const line = (one: Person) => {
+    const lacksCard = one.standing.shut_out?.had_card && !one.status?.has_biometrics;
+    const unread = one.standing.shut_out?.unread ?? [];
+    const state = isUnderWay(one) ? "member_under_way" : lacksCard ? "member_needs_card" : "member_done";
+    return (
+      <Notice key={one.worker.folder} tone={state === "member_done" ? "good" : "warning"}>
+        <p>{say(state, { name: nameOf(one) })}</p>
+        {one.standing.shut_out?.had_fingers && <p>{say("ends_fingers")}</p>}
+        {unread.length > 0 && <p>{say("history_gap", { names: formatList(unread.map(hospitalName)) })}</p>}
+      </Notice>
+    );
+  };
+  return (
+    <>
+      {others.filter((one) => one.standing.shut_out).map(line)}
+      <StillExposed person={person} left={others.filter((one) => one.standing.has_keys && !one.standing.shut_out)} />
+    </>
+  );
+}
