@@ -2,7 +2,7 @@
 
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/index_medicines.h"
-#include "client/patient/record_content.h"
+#include "client/patient/own_records.h"
 #include "core/clinical/entry.h"
 #include "core/clinical/original.h"
 #include "core/crypto/aead.h"

@@ -28,7 +28,7 @@ EndingsByKey endings_by_origin(const Chart& chart) {
   for (const std::vector<Line>& section : chart.sections) {
     for (const Line& line : section) {
       const Entry& entry = chart.entries[line.entry];
-      if (!is_lasting(entry) || entry.is_nameless || !(is_ending(entry) || entry.status == Status::forbidden)) continue;
+      if (!is_lasting(entry) || entry.is_nameless || (!is_ending(entry) && entry.status != Status::forbidden)) continue;
       for (const std::string& key : origin_keys(chart, entry, entry.is_from_patient)) {
         std::size_t& newest = all.try_emplace(key, line.entry).first->second;
         if (chart.time_of(entry) > chart.time_of(chart.entries[newest])) newest = line.entry;

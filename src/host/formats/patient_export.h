@@ -1,6 +1,7 @@
 // Reads the FHIR and CDA files that a patient has brought in (docs/protocol.md §5, "Documents from the patient").
 #pragma once
 
+#include "core/base/bytes.h"
 #include "core/base/result.h"
 #include "core/clinical/person.h"
 #include "host/formats/record_bundle.h"
