@@ -32,7 +32,7 @@ async function documentsByCommand() {
   const pdf = net.file('letter.txt', '%PDF-1.4\n'.padEnd(900_000, '% a scan\n'));
   const add = (file, { at = 'h2', date = '2019-05-04' } = {}) =>
     patient('document', 'add', file, '--hospital', at, '--title', '出院小结', '--date', date);
-  await assert.rejects(add(net.file('allergy.pdf', '{"resourceType":"Bundle"}')), /document_type/);
+  await assert.rejects(add(net.file('allergy.pdf', 'Allergic to latex')), /document_type/);
   await assert.rejects(add(net.file('huge.pdf', '%PDF-'.padEnd(26 << 20))), /document_size/);
   await assert.rejects(add(pdf, { date: '2019-02-30' }), /give a date/);
   await assert.rejects(add(pdf, { at: 'h3' }), /visit_unknown/);
@@ -185,7 +185,7 @@ async function photosOnThePhone() {
   };
   const stored = async (title) => (await net.of('h1', 'hospital', 'records', '--title', title)).records;
   await tab.to('Health');
-  await tab.follow('Add a photo or PDF');
+  await tab.follow('Add photos or records');
   await choose('From an iPhone', '\0\0\0\x18ftypheic\0\0\0\0mif1heic');
   await tab.press('Add to my records');
   await tab.sees('cannot read HEIC');

@@ -1,25 +1,36 @@
-// Adding a photo or PDF to one's own records.
+// Adding a photo, a PDF or an export to one's own records.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { PatientInputs } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Choice, FileField, Form, Loading, Messages, Notice, Page, TextField } from "../parts/index.ts";
+import { Button, Choice, FileField, Form, Loading, Messages, Notice, Page, TextField, Tick } from "../parts/index.ts";
+import { addressOf } from "../route.ts";
 import { say } from "../words/submissions.ts";
 import { call, recordAddress, useReport } from "./operations.ts";
 import { asJpeg, drawPhoto, isHeic } from "./photo.ts";
 
+const isZip = async (file: File) => (await file.slice(0, 4).text()) === "PK\x03\x04";
+
+async function unpacked(file: File): Promise<File> {
+  if (!(await isZip(file))) return file;
+  const { unpack } = await import("./unpack.ts").catch(() => Promise.reject(new Error(say("export_offline"))));
+  const files = await unpack(file, async (list) => (await call("document-pick", { file: await upload(list) })).report.picked);
+  if (!files) throw new Error(say("export_damaged"));
+  return files;
+}
+
 // The program decides which files it takes. A picture that it refuses is converted, if this browser can read it.
 async function addDocument(chosen: File, about: Omit<PatientInputs["document-add"], "file">) {
-  const send = async (file: File) => ({
+  const send = async (file: File, isConverted = false) => ({
     ...(await call("document-add", { ...about, file: await upload(file) })),
-    isConverted: file !== chosen,
+    isConverted,
   });
   try {
-    return await send(chosen);
+    return await send(await unpacked(chosen));
   } catch (error) {
-    if (!/document_(type|size)/.test((error as Error).message)) throw error;
-    const jpeg = await asJpeg(chosen);
-    if (jpeg) return send(jpeg);
+    if (!/document_(type|size|damaged)/.test((error as Error).message)) throw error;
+    const jpeg = (await isZip(chosen)) ? undefined : await asJpeg(chosen);
+    if (jpeg) return send(jpeg, true);
     throw (await isHeic(chosen)) ? new Error(say("document_heic")) : error;
   }
 }
@@ -42,10 +53,15 @@ function Result({ of: { report, lines, isConverted }, again }: { of: Added; agai
         <Messages of={lines.slice(0, 1)} />
         {isConverted && <p>{say("document_converted")}</p>}
       </Notice>
+      {report.warnings.length > 0 && (
+        <Notice tone="warning">
+          <Messages of={report.warnings} />
+        </Notice>
+      )}
       <div class="actions">
         {report.place && (
-          <a class="button main" href={recordAddress(`${report.hospital}:${report.place}`)}>
-            {say("document_open")}
+          <a class="button main" href={report.records > 1 ? addressOf("health", "records") : recordAddress(`${report.hospital}:${report.place}`)}>
+            {say(report.records > 1 ? "export_open" : "document_open")}
           </a>
         )}
         <Button onPress={again}>{say("document_another")}</Button>
@@ -60,21 +76,32 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
   const [title, setTitle] = useState("");
   const [date, setDate] = useState("");
   const [chosen, setChosen] = useState<string>();
+  const [exclude, setExclude] = useState(false);
+  const [otherName, setOtherName] = useState<boolean>(); // undefined until the hospital has found one
   if (!hospitals) return <Loading />;
   const hospital = chosen ?? hospitals[0];
   if (!hospital) return <Notice>{say("document_no_hospital")}</Notice>;
   const today = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const options = hospitals.map((value) => ({ value, label: hospitalName(value) }));
+  const send = (one: File) =>
+    addDocument(one, { hospital, title, date: date || today, exclude, other_name: otherName }).then(onAdded, (error: Error) => {
+      if (error.message.includes("document_name")) setOtherName(false);
+      throw error;
+    });
+  const choose = ([one]: File[]) => {
+    setFile(one);
+    setOtherName(undefined);
+  };
   return (
-    <Form send={say("document_send")} onSend={() => file && addDocument(file, { hospital, title, date: date || today }).then(onAdded)}>
+    <Form send={say("document_send")} onSend={() => file && send(file)}>
       <FileField
         label={say("document_file")}
         hint={say("document_file_hint")}
-        accept="image/*,application/pdf"
+        accept="image/*,application/pdf,.zip,.xml,.json,.ndjson,.cda,.ccd,.ccda"
         required
-        onFiles={([one]) => setFile(one)}
+        onFiles={choose}
       />
-      {file && <Preview key={file} file={file} />}
+      {file?.type.startsWith("image/") && <Preview key={file} file={file} />}
       <TextField
         label={say("document_title")}
         hint={say("document_title_hint")}
@@ -86,6 +113,8 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
       <TextField label={say("document_date")} type="date" required={false} max={today} value={date} onValue={setDate} />
       <Choice label={say("document_hospital")} value={hospital} options={options} onValue={setChosen} />
       <p class="quiet">{say("document_who_sees")}</p>
+      <Tick label={say("document_hide")} hint={say("document_hide_hint")} isTicked={exclude} onTick={setExclude} />
+      {otherName !== undefined && <Tick label={say("export_other_name")} isTicked={otherName} onTick={setOtherName} />}
     </Form>
   );
 }

@@ -98,7 +98,7 @@ export function Content({ of: record }: { of: HeldRecord }) {
     <RecordContent
       what={name}
       title={record.heading}
-      mediaType={record.media_type}
+      mediaType={record.origin === "patient" && record.media_type === "application/zip" ? "application/fhir+json" : record.media_type}
       offersDownload={!isStructured(record)}
       status={record.status}
       correctionAddress={record.replaced_by ? recordAddress(record.replaced_by) : undefined}

@@ -94,7 +94,7 @@ function ReportForm({ record, close }: FormInput) {
         hint={say("what_is_wrong_hint")}
         rows={4}
         required
-        mostBytes={3000}
+        mostBytes={2997}
         value={words}
         onValue={setWords}
       />

@@ -62,7 +62,7 @@ export const wallet: Program = {
   },
   backupFile: async (password) => (await ask("backup-file", password)).content!,
   async upload(file) {
-    const most = 64 << 20; // what a phone's memory safely holds; each operation has a lower limit of its own
+    const most = 70 << 20; // what a phone's memory safely holds; each operation has a lower limit of its own
     if (file.size > most) throw new Error(say("file_too_large"));
     return (await ask<{ file: string }>("upload", new Uint8Array(await file.arrayBuffer()))).report.file;
   },

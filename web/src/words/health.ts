@@ -16,7 +16,7 @@ export const { say, tell, table } = wordsOf({
   and_more: ["and {n} more", "另有 {n} 项"],
   has_warning: ["See warning", "有警示"],
   summary_hint: ["To print or give to a doctor", "可打印或交给医生"],
-  add_document: ["Add a photo or PDF", "添加照片或 PDF"],
+  add_document: ["Add photos or records", "添加照片或病历"],
 
   all_records: ["All records", "全部病历"],
   latest_records: ["Latest records", "最近的病历"],

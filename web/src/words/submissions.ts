@@ -4,8 +4,8 @@ import { wordsOf } from "./table.ts";
 export const { say, tell, table } = wordsOf({
   report_error: ["Report an error", "申请纠错"],
   report_lead: [
-    "Staff at {hospital} will read this and answer here. The record stays as it is until a doctor corrects it.",
-    "{hospital}的工作人员会查看并在此答复。医生更正之前，病历内容保持不变。",
+    "Staff at {hospital} will read this and answer here. Until then, every doctor who reads this record sees your report. The record stays as it is until a doctor corrects it.",
+    "{hospital}的工作人员会查看并在此答复。答复之前，查看这份病历的医生都能看到您写的内容。医生更正之前，病历内容保持不变。",
   ],
   report_urgent: [
     "If the error could harm you, such as a wrong medicine or allergy, also call the hospital today.",
@@ -20,13 +20,28 @@ export const { say, tell, table } = wordsOf({
   you_wrote: ["About {title}, you wrote:", "关于“{title}”，您写道："],
   answer_read: ["Mark as read", "标为已读"],
 
-  add_document: ["Add a photo or PDF", "添加照片或 PDF"],
+  add_document: ["Add photos or records", "添加照片或病历"],
   add_document_lead: [
-    "Add a letter, result or photo that your hospitals do not have. Doctors see that it came from you.",
-    "可添加医院没有的病历、检查单或照片。医生会看到这是您本人提供的。",
+    "Add a photo, a letter, or records that you exported from a patient portal or Apple Health. Doctors see that it came from you.",
+    "可添加照片、检查单，或从其他医院、Apple“健康”导出的病历。医生会看到这是您本人提供的。",
   ],
-  document_file: ["Photo or PDF", "照片或 PDF"],
-  document_file_hint: ["Up to 25 MB.", "最大 25 MB。"],
+  document_file: ["Photo, PDF or export", "照片、PDF 或导出文件"],
+  document_file_hint: [
+    "Up to 25 MB; a ZIP may be larger. Fitness data and a photo's location are left out. PDFs and records stay as they are.",
+    "最大 25 MB，ZIP 可以更大。健身数据和照片的拍摄位置不会上传；PDF 和病历按原样保存。",
+  ],
+  document_hide: ["Hide it in emergencies", "急救时隐藏"],
+  document_hide_hint: [
+    "An export may repeat what you have hidden. If you hide it, emergency doctors also miss its allergies and medicines.",
+    "导出的病历可能含有您已隐藏的内容。隐藏后，急救医生也看不到其中的过敏和用药信息。",
+  ],
+  export_other_name: ["These records are mine, under another name", "这些是我本人的病历，只是姓名不同"],
+  export_damaged: [
+    "This ZIP is damaged or has a password. Export it again, or unpack it and add its files.",
+    "此 ZIP 已损坏或设有密码。请重新导出，或解压后逐个添加。",
+  ],
+  export_offline: ["Nothing was added. Check your connection, reload the app and try again.", "未能添加。请检查网络，重新打开应用后再试。"],
+  export_open: ["See my records", "查看我的病历"],
   document_preview: ["The photo that you chose", "您选择的照片"],
   document_title: ["What is it?", "资料名称"],
   document_title_hint: ["For example: Discharge letter, knee operation", "例如：膝关节手术出院小结"],

@@ -67,10 +67,16 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
           .join(" · ")}
       </p>
       <OriginNotice origin={record.origin} />
+      {record.error_reports.map((text) => (
+        <Notice key={text} tone="warning">
+          {text}
+        </Notice>
+      ))}
       {record.file ? (
         <RecordContent
           what={record.file.replace(/^\/+/, "")}
           title={titleOf(record)}
+          mediaType={record.content === "fhir" ? "application/fhir+json" : undefined}
           status={record.status}
           statusText={record.status_text}
           correctionAddress={record.corrected_by ? scope.source(record.corrected_by) : undefined}
