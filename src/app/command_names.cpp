@@ -20,7 +20,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"", "Chains and nodes", "sup med miner light chain"},
     {"", "Reference and tools", "verify-wallet manual completion api"},
     {"patient", "Getting started", "start serve visit use-code check-code status sync directory privacy-notice init"},
-    {"patient", "Reading records", "records summary results show read receipt"},
+    {"patient", "Reading records", "records summary results show read receipt export health-link"},
     {"patient", "Corrections and your own documents", "error document"},
     {"patient", "Consent", "requests proposal grant deny grants shared extend take-back offers decline-offer revoke"},
     {"patient", "Access history", "accesses staff-activity object dispute"},

@@ -64,7 +64,7 @@ wallet_unit(core chains
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox outbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica author_request hold_requests grant_messages profession
-    front_desk representation endpoints
+    front_desk representation endpoints health_link
     record_origin
   core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts retired_vaults patient_devices replication shared_tables
@@ -103,7 +103,7 @@ wallet_unit(linked client
     patient_proposal notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references
-  client/patient/ patient_summary_document
+  client/patient/ patient_summary_document card_details chosen_summary export_all patient_links
   browser/ current_reading export_archive fhir_definitions)
 
 if(CADUCEUS_TOGETHER)

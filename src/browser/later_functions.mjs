@@ -5,6 +5,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 
 const entryPoints =
   /^\d+:caduceus::(clinical::(entries_of|search_terms|chart_of|view_of|propose|record_heading|ChartPresenter::shown)|[^:]*::(add_own_document|pick_export_files)|fhir::[^:]*::Document::finish)\\28/;
+const takingOut =
+  /^\d+:caduceus::(\\28anonymous[^:]*::)?(chosen_summary|summary_ips|summary_content|warn_of_sensitive_records|export_all|(create|revoke)_health_link|say_health_links|keep_link_list|follow_open_links|list_card_allergies|set_card_details)\\28/;
 
 const [module, functionMap] = process.argv.slice(2, 4).map((file) => readFileSync(file, "utf8"));
 const [header, ...bodies] = module.split("\n (func ");
@@ -14,7 +16,7 @@ const numbersIn = (text, pattern) => Array.from(text.matchAll(pattern), ([, numb
 const first = new Set();
 const reached = new Set(numbersIn(header.match(/^ \((elem|export) .*/gm).join(), /\$(\d+)/g));
 for (const one of reached) {
-  if (entryPoints.test(names[one])) continue;
+  if (entryPoints.test(names[one]) || takingOut.test(names[one])) continue;
   first.add(one);
   for (const callee of numbersIn(bodies[one], /call \$(\d+)/g)) reached.add(callee);
 }

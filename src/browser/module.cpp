@@ -13,6 +13,7 @@
 #include "client/operation/command.h"
 #include "client/operation/message_codes.h"
 #include "client/patient/desk_code.h"
+#include "client/patient/export_all.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
@@ -107,16 +108,17 @@ Result<Report> restore_from_file(ByteView input, SecretBytes passphrase, Languag
   return open(std::move(passphrase), language);
 }
 
+Result<void> give_to_page(ByteView piece) { return worker::give(Gift::content, piece), Result<void>(); }
+
 // A record that lies at its hospital goes to the page piece by piece, however long it is.
 Result<Report> content(const std::string& what) {
-  const auto hand_over = [](ByteView piece) -> Result<void> { return worker::give(Gift::content, piece), Result<void>(); };
   RecordContent found;
   if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes) {
     found = {record->notice.media_type.value, file_name_of(*record), {}};
-    TRY_VOID(receive_own(*wallet, *record, hand_over));
+    TRY_VOID(receive_own(*wallet, *record, give_to_page));
   } else {
     TRY(found, content_of(*wallet, what));
-    TRY_VOID(hand_over(found.bytes));
+    TRY_VOID(give_to_page(found.bytes));
   }
   return Report{{"media_type", "", found.media_type}, {"file_name", "", found.file_name}};
 }
@@ -141,10 +143,10 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   static std::vector<Operation<Wallet>> table;
   if (table.empty()) {
     for (const auto add :
-         {add_status,        add_visits,        add_sync,       add_notifications,   add_devices,          add_records,  add_marks,
-          add_receipts,      add_summary,       add_requests,   add_granting,        add_grants,           add_accesses, add_disputes,
-          add_error_reports, add_own_documents, add_exclusions, add_emergency_setup, add_emergency_lookup, add_backup,   add_recovery,
-          add_leaving,       add_staff_activity}) {
+         {add_status,        add_visits,         add_sync,       add_notifications,   add_devices,          add_records,  add_marks,
+          add_receipts,      add_summary,        add_requests,   add_granting,        add_grants,           add_accesses, add_disputes,
+          add_error_reports, add_own_documents,  add_exclusions, add_emergency_setup, add_emergency_lookup, add_backup,   add_recovery,
+          add_leaving,       add_staff_activity, add_links,      add_card_details}) {
       add(table);
     }
   }
@@ -184,7 +186,8 @@ Result<Report> call(std::string_view name, ByteView input, SecretBytes passphras
   if (name == "keep-devices") return keep_other_devices(), standing();
   if (name == "shut-out-seen") return dismiss_shut_out(*wallet).map(standing);
   if (name == "backup-file") return backup_file(SecretBytes(input));
-  if (name == "summary-file") return take_fhir_definitions(input), content(std::string(summary_document));
+  if (name == "fhir-definitions") return take_fhir_definitions(input), Report();
+  if (name == "export") return untyped(export_all(*wallet, give_to_page));
   if (name == "catch-up") return catch_up(*wallet).map(standing);
   if (name == "content") return content(std::string(as_text(input)));
   if (name != "upload") return operate(name, std::string(as_text(input)));

@@ -151,7 +151,7 @@ caduceus_library(records
           records/record_letters.h records/record_pages.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_calls.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/protocol_3_answers.h records/record_analyses.h records/record_catalogues.h records/record_consents.h
-          records/record_front_desk.h records/record_orders.h records/record_standings.h
+          records/record_front_desk.h records/record_orders.h records/record_links.h records/record_standings.h
           records/record_lookups.h records/record_new_keys.h records/directory_exchange.h records/record_endpoints.h records/record_notifications.h
           records/held_transport.h records/journal.h records/journal_entry.h records/journal_replay.h records/journal_shipper.h records/journalled_store.h
           records/record_replicas.h
@@ -165,7 +165,7 @@ caduceus_library(records
           records/record_letters.cpp records/record_pages.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_calls.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/protocol_3_answers.cpp records/record_analyses.cpp records/record_catalogues.cpp records/record_consents.cpp
-          records/record_front_desk.cpp records/record_orders.cpp records/record_standings.cpp
+          records/record_front_desk.cpp records/record_orders.cpp records/record_links.cpp records/record_standings.cpp
           records/record_lookups.cpp records/record_new_keys.cpp records/directory_exchange.cpp records/record_endpoints.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/file_mirror.cpp records/mirrored_files.cpp records/progress_reporter.cpp

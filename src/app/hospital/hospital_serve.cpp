@@ -365,7 +365,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const auto record_store, JournalledStore::open(folder.records()));
   const Explorer::Source public_data{genesis,    self.name.value,   *sup_store,
                                      *med_store, options.directory, public_profiles(network, self, secrets.credentials())};
-  TRY(const auto door, PublicDoor::open(options.door, proxies, public_data, network, secrets.credentials(), options));
+  TRY(const auto door, PublicDoor::open(options.door, proxies, public_data, network, self, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY(const roles::Endpoints endpoints, own_endpoints(self, ports, wallet_link));

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <thread>
 
+#include "client/network/node_client.h"
 #include "explorer/rate_limits.h"
 #include "host/runtime/endpoints_file.h"
 #include "host/runtime/epoch_files.h"
@@ -73,6 +74,18 @@ WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Networ
   return {std::move(hospital), network.hospitals.at(source.hospital).records, servers, is_local};
 }
 
+LinkGateway::Ask link_host_at(const std::string& address, TlsCredentials credentials, const Identity& self) {
+  const auto address_of = [address](const Identity& /*hospital*/) -> Result<std::string> { return address; };
+  const auto node = std::make_shared<RecordsClient>(address_of, std::move(credentials));
+  return [node, self](const roles::LinkQuestion& question) -> Checked<Bytes> {
+    const auto response = node->exchange(self, roles::AskLinks{{encode(question)}});
+    if (!response) return reject(Reject::hospital_busy);
+    if (const auto* const answer = std::get_if<roles::EncodedAnswer>(&*response)) return answer->message.value;
+    const auto* const refusal = std::get_if<Refusal>(&*response);
+    return reject(refusal != nullptr && refusal->reason.value == name(Reject::link_unknown) ? Reject::link_unknown : Reject::hospital_busy);
+  };
+}
+
 }  // namespace
 
 void DoorOptions::declare(const Command& command) {
@@ -105,8 +118,8 @@ Result<void> DoorOptions::check_url(const LanguageOption& words) const {
 }
 
 Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const TrustedProxies& proxies,
-                                                     const Explorer::Source& source, const Network& network, TlsCredentials hospital,
-                                                     const LanguageOption& words) {
+                                                     const Explorer::Source& source, const Network& network, const Identity& self,
+                                                     TlsCredentials hospital, const LanguageOption& words) {
   if (options.place.empty()) return nullptr;
   TRY_VOID(options.check_url(words));
   TRY(HttpPlace place, options.listens_at(words));
@@ -117,7 +130,10 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   if (!options.url.empty()) {
     door->wallet_link_ = *wallet_link_at(options.url);
     const bool is_local = options.url.starts_with("http://");
-    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital), is_local), door->explorer_, door->random_);
+    door->links_.emplace(options.url.substr(0, options.url.find_last_not_of('/') + 1),
+                         link_host_at(network.hospitals.at(source.hospital).records, hospital.copy(), self), door->explorer_,
+                         door->random_);
+    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital), is_local), *door->links_, door->random_);
   }
   auto server = HttpServer::listen(place, *service, gateway_limits(options.connections, raise_open_files()));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
@@ -139,6 +155,7 @@ void PublicDoor::start() {
 PublicDoor::~PublicDoor() {
   if (server_) server_->stop();
   if (wallets_) wallets_->stop();
+  if (links_) links_->stop();
   explorer_.stop();
 }
 

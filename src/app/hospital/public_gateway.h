@@ -5,6 +5,7 @@
 #include "app/terminal.h"
 #include "client/network/network_file.h"
 #include "explorer/explorer.h"
+#include "explorer/link_gateway.h"
 #include "explorer/wallet_door.h"
 #include "host/runtime/system.h"
 
@@ -29,7 +30,7 @@ class PublicDoor {
   // Without `proxies`, a proxy on this computer is trusted.
   [[nodiscard]] static Result<std::unique_ptr<PublicDoor>> open(const DoorOptions& options, const TrustedProxies& proxies,
                                                                 const Explorer::Source& source, const Network& network,
-                                                                TlsCredentials hospital, const LanguageOption& words);
+                                                                const Identity& self, TlsCredentials hospital, const LanguageOption& words);
   PublicDoor(const PublicDoor&) = delete;
   PublicDoor& operator=(const PublicDoor&) = delete;
   ~PublicDoor();
@@ -45,6 +46,7 @@ class PublicDoor {
 
   SystemRandom random_;
   Explorer explorer_;
+  std::optional<LinkGateway> links_;
   std::optional<WalletDoor> wallets_;
   std::unique_ptr<HttpServer> server_;
   std::string link_, wallet_link_;

@@ -5,6 +5,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/patient_links.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
@@ -137,7 +138,8 @@ struct PatientAccessesOutput {
   Omittable<std::optional<Time>> as_of;  // only offline
   Omittable<EarlierKeysOutput> earlier_keys{};
   Omittable<std::size_t> opaque_entries{};  // reads of held records; no screen shows it
-  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys, opaque_entries);
+  std::vector<LinkUseRow> link_uses{};
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys, opaque_entries, link_uses);
 };
 
 PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
@@ -198,6 +200,7 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
+  if (!input.is_offline) fetch_all_links(wallet, troubles);
   const bool is_complete = !input.is_offline && troubles.empty() && pat::earlier_keys_of(wallet.step()).are_settled();
 
   std::vector<pat::Access> shown = pat::accesses_of(wallet.step());
@@ -227,6 +230,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
                                       reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
+  report.output.link_uses = say_link_uses(wallet, report);
   if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0) report.output.opaque_entries = opaque;
   report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
@@ -286,6 +290,8 @@ std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Acces
   }
   return titles;
 }
+
+Result<Report> access_history(Wallet& wallet) { return untyped(accesses(wallet, {})); }
 
 void add_accesses(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "accesses",

@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "client/operation/report.h"
 #include "client/words/phrases.h"
 #include "core/roles/patient/patient_access_list.h"
 
@@ -32,5 +33,9 @@ class Askers {
                                           const Asker& asker);
 // Returns the records' titles, in their order. That of a record which the wallet does not know is empty.
 [[nodiscard]] std::vector<std::string> titles_of(const roles::WriteSet& step, const roles::patient::Access& access);
+
+class Wallet;
+// Returns the report of caduceus patient accesses.
+[[nodiscard]] Result<Report> access_history(Wallet& wallet);
 
 }  // namespace caduceus

@@ -15,6 +15,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_reading(table);
   add_receipts(table);
   add_summary(table);
+  add_links(table);
   add_requests(table);
   add_granting(table);
   add_grants(table);
@@ -25,6 +26,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_own_documents(table);
   add_emergency_index(table);
   add_emergency_setup(table);
+  add_card_details(table);
   add_emergency_lookup(table);
   add_exclusions(table);
   add_backup(table);

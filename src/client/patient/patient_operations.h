@@ -20,6 +20,8 @@ void add_marks(std::vector<Operation<Wallet>>& table);
 void add_reading(std::vector<Operation<Wallet>>& table);
 void add_receipts(std::vector<Operation<Wallet>>& table);
 void add_summary(std::vector<Operation<Wallet>>& table);
+void add_links(std::vector<Operation<Wallet>>& table);
+void add_card_details(std::vector<Operation<Wallet>>& table);
 void add_requests(std::vector<Operation<Wallet>>& table);
 void add_granting(std::vector<Operation<Wallet>>& table);
 void add_grants(std::vector<Operation<Wallet>>& table);

@@ -1,5 +1,6 @@
 // caduceus patient read: her records as files.
 
+#include "client/patient/export_all.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "core/base/shown_text.h"
@@ -139,11 +140,30 @@ Result<Reported<PatientReadOutput>> read_records(Wallet& wallet, const ReadInput
   return report;
 }
 
+struct ExportAllInput {
+  std::filesystem::path out;
+
+  void declare(const Command& command) { command.add_option("--out", out, "The ZIP file to create").required().makes_file(); }
+};
+
+Result<Reported<ExportedRecords>> export_to_file(Wallet& wallet, const ExportAllInput& input) {
+  const std::filesystem::path folder = std::filesystem::absolute(input.out).parent_path();
+  if (!std::filesystem::is_directory(folder)) return wallet.fail(Phrase::no_such_folder, {folder.string()});
+  if (std::filesystem::exists(input.out)) return wallet.fail(Phrase::file_is_there, {input.out.string()});
+  PartFile file(input.out);
+  TRY(auto report, export_all(wallet, [&](ByteView bytes) { return file.add(bytes); }));
+  TRY_VOID(file.become(""));
+  report.say(wallet.say(Phrase::file), input.out.string());
+  return report;
+}
+
 }  // namespace
 
 void add_reading(std::vector<Operation<Wallet>>& table) {
   table.push_back(
       operation(Effect::reads, "read", "Save your records as files", "patient read --dir pat-a --all --out my-records", read_records));
+  table.push_back(operation(Effect::reads, "export", "Save all your records, a summary and your access history as one ZIP file",
+                            "patient export --dir pat-a --out my-records.zip", export_to_file));
 }
 
 }  // namespace caduceus

@@ -6,6 +6,8 @@
 #include "client/directory/lost_period_text.h"
 #include "client/directory/standing_text.h"
 #include "client/operation/results_report.h"
+#include "client/patient/chosen_summary.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -33,12 +35,17 @@ namespace pat = roles::patient;
 
 struct SummaryInput : ListInput {
   std::filesystem::path ips;
-  bool is_for_emergency = false;
+  bool is_for_emergency = false, takes_proposal = false, has_inline_ips = false;
+  RecordChoice choice;
 
+  [[nodiscard]] bool is_chosen() const { return takes_proposal || !(choice.records + choice.add + choice.without).empty(); }
   void declare(const Command& command) {
     ListInput::declare(command);
     command.add_option("--ips", ips, "Also export an International Patient Summary (IPS, FHIR R4) to this new file").makes_file();
     command.add_flag("--emergency", is_for_emergency, "Leave out what you have excluded from emergency access");
+    command.add_flag("--inline-ips", has_inline_ips, "With --json, also return the IPS as text");
+    command.add_flag("--proposed", takes_proposal, "Make a summary to hand over: leave out sensitive records unless you name them");
+    choice.declare(command);
   }
 };
 struct ShowInput : ListInput {
@@ -67,8 +74,8 @@ struct OwnResults {
 struct OwnChart {
   Flattened<ChartSummary> chart;
   std::optional<Time> as_of;
-  Omittable<std::string> ips{};
-  CADUCEUS_KEYS(OwnChart, chart, as_of, ips);
+  Omittable<std::string> ips{}, inline_ips{};
+  CADUCEUS_KEYS(OwnChart, chart, as_of, ips, inline_ips);
 };
 
 bool is_fhir(const pat::HeldRecord& record) { return record.notice.media_type.value.starts_with("application/fhir+json"); }
@@ -182,36 +189,40 @@ Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, cons
   for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
   for (const clinical::Coverage& one : coverage_of(step, wallet.language(), &wallet)) add(as_bytes(one.text), {});
   for (const auto& [htxm, text] : long_records) add(htxm, as_bytes(text));
+  for (const roles::PatientName& one : registered_names(step)) add(encode(one), {});
   for (const TransactionHash& htxm : hidden) add({}, htxm);
   return all;
 }
 
-// Every page of the Health tab asks for the chart.
-std::shared_ptr<const PatientSummary> shown_summary(Wallet& wallet, LongRecords long_records,
-                                                    const std::set<TransactionHash>& hidden = {}) {
-  const std::scoped_lock lock(wallet.shown.mutex);
-  const Bytes32 inputs = chart_inputs(wallet, long_records, hidden);
-  if (!wallet.shown.summary || wallet.shown.inputs != inputs) {
-    wallet.shown.summary.reset();
-    wallet.shown.summary = std::make_shared<PatientSummary>(
-        summary_of(wallet.step(), std::move(long_records), wallet.language(), wall_clock(), hidden, &wallet));
-    wallet.shown.inputs = inputs;
-  }
-  return wallet.shown.summary;
+// Records from a doctor's forms have no Patient resource. The register never overrules a record.
+void name_from_register(const roles::WriteSet& step, clinical::Person& patient) {
+  const std::vector<roles::PatientName> registered = registered_names(step);
+  if (registered.empty()) return;
+  const clinical::Person known{{registered.front().known_as.value}, registered.front().born.value, {}, {}, {}};
+  if (refuses(compare(known, patient, {}))) return;
+  if (patient.names.empty()) patient.names = known.names;
+  if (patient.birth_date.empty()) patient.birth_date = known.birth_date;
 }
 
 Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
+  if (input.is_chosen() && input.is_for_emergency) return failure("--emergency cannot be combined with a choice of records.");
   Freshness freshness = look_first(wallet, input.is_offline);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
   const auto hidden = input.is_for_emergency ? pat::excluded_records(step) : std::set<TransactionHash>();
-  const auto found = shown_summary(wallet, std::move(long_records), hidden);
+  TRY(const auto found, input.is_chosen() ? chosen_summary(wallet, input.choice, std::move(long_records), freshness.troubles)
+                                          : shown_summary(wallet, std::move(long_records), hidden));
   const clinical::ChartPresenter presenter(found->chart);
   Reported report(OwnChart{chart_summary(presenter), freshness.as_of});
   say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
-  if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, *found, input.ips, report));
-  if (!input.ips.empty()) report.output.ips = input.ips.string();
+  if (input.has_inline_ips) report.output.inline_ips = summary_ips(wallet, *found, report.troubles);
+  if (!input.ips.empty()) {
+    TRY_VOID(write_durably(input.ips, as_bytes(summary_ips(wallet, *found, report.troubles)), IfExists::fail));
+    report.say(wallet.say(Phrase::file), input.ips.string());
+    report.output.ips = input.ips.string();
+    if (!input.is_chosen()) warn_of_sensitive_records(wallet, *found, report.troubles);
+  }
   say_freshness(wallet, freshness, report);
   return report;
 }
@@ -297,8 +308,21 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     add_register_note(summary.chart, hospital, names != nullptr ? names->display_name(hospital) : short_name(hospital), held.standing.note);
   }
   warn_of_held_updates(step, summary);
+  name_from_register(step, summary.chart.patient);
   for (std::string& notice : damage_notices(step, language, names)) summary.chart.patient_warnings.push_back(std::move(notice));
   return summary;
+}
+
+std::shared_ptr<const PatientSummary> shown_summary(Wallet& wallet, LongRecords long_records, const std::set<TransactionHash>& hidden) {
+  const std::scoped_lock lock(wallet.shown.mutex);
+  const Bytes32 inputs = chart_inputs(wallet, long_records, hidden);
+  if (!wallet.shown.summary || wallet.shown.inputs != inputs) {
+    wallet.shown.summary.reset();
+    wallet.shown.summary = std::make_shared<PatientSummary>(
+        summary_of(wallet.step(), std::move(long_records), wallet.language(), wall_clock(), hidden, &wallet));
+    wallet.shown.inputs = inputs;
+  }
+  return wallet.shown.summary;
 }
 
 PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary) {

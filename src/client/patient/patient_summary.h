@@ -31,13 +31,16 @@ struct PatientSummary {
 [[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
                                         const std::set<TransactionHash>& hidden = {}, const Session* names = nullptr);
 
+// Returns the wallet's summary, which is kept until something that it depends on changes.
+[[nodiscard]] std::shared_ptr<const PatientSummary> shown_summary(Wallet& wallet, LongRecords long_records,
+                                                                  const std::set<TransactionHash>& hidden = {});
+
 // Prepares a summary for choosing what to share or hide: it gets plain names, and the text of its letters.
 [[nodiscard]] PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary);
 
-// Writes HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network, and says what in it no
-// program reads. REQUIRES: the summary was made of the same step.
-[[nodiscard]] Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found,
-                                          const std::filesystem::path& out, Report& report);
+// Returns HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network. Each entry that it has only
+// in words is a trouble.
+[[nodiscard]] std::string summary_ips(Wallet& wallet, const PatientSummary& summary, std::vector<std::string>& troubles);
 
 // Under this name a page gets the document as it is now. It lies in no file.
 inline constexpr std::string_view summary_document = "summary";

@@ -16,25 +16,22 @@ fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const Patient
   const auto record = [&](std::size_t source) -> fhir::IpsRecord {
     const roles::patient::HeldRecord& one = summary.records[source];
     const RecordTerms& terms = one.notice.terms;
-    return {to_string(one.name()), short_name(terms.doctor), short_name(terms.hospital), instant_of(terms.written)};
+    return {to_string(one.name()), wallet.display_name(terms.doctor), wallet.display_name(terms.hospital), instant_of(terms.written)};
   };
   return fhir::ips_of({summary.chart, bundle, record, instant_of(wall_clock())}, wallet.rng());
 }
 
 }  // namespace
 
-Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found, const std::filesystem::path& out,
-                            Report& report) {
-  const fhir::Ips made = document_of(wallet, step, found);
-  TRY_VOID(write_durably(out, as_bytes(made.text), IfExists::fail));
-  report.say(wallet.say(Phrase::file), out.string());
+[[gnu::noinline]] std::string summary_ips(Wallet& wallet, const PatientSummary& summary, std::vector<std::string>& troubles) {
+  fhir::Ips made = document_of(wallet, wallet.step(), summary);
   for (const clinical::Entry* const one : made.in_words) {
-    report.troubles.push_back(wallet.say(Phrase::summary_in_words, {one_line(one->name), to_string(found.records[one->source].name())}));
+    troubles.push_back(wallet.say(Phrase::summary_in_words, {one_line(one->name), to_string(summary.records[one->source].name())}));
   }
-  return {};
+  return std::move(made.text);
 }
 
-Result<RecordContent> summary_content(Wallet& wallet) {
+[[gnu::noinline]] Result<RecordContent> summary_content(Wallet& wallet) {
   std::vector<std::string> troubles;  // the document names the records that it lacks
   LongRecords long_records = fetch_long_records(wallet, troubles);
   const roles::WriteSet step = wallet.step();

@@ -11,6 +11,7 @@
 #include "client/patient/leaving.h"
 #include "client/patient/notification_settings.h"
 #include "client/patient/own_entry.h"
+#include "client/patient/patient_links.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
 #include "client/patient/record_pages.h"
@@ -293,6 +294,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
+  synced.link_changes = look_after_links(wallet, synced.troubles);
   TRY_VOID(mail);
   look_after_disputes(wallet, options.asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
@@ -362,14 +364,15 @@ struct PatientSyncOutput {
   bool enrol_again = false;
   std::string directory{};  // changes when a name does
   std::uint64_t replica = 0;  // changes when any device changes what they share
-  std::size_t checked_grants = 0, derived_again = 0;
+  std::size_t checked_grants = 0, derived_again = 0, link_changes = 0;
   std::size_t records_waiting = 0;
   bool loading = false;  // the next round will bring more
   Omittable<std::uint64_t> rows_read{}, commits{};
   Omittable<EarlierKeysOutput> earlier_keys{};
   std::vector<OwnStanding> standings{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, records_waiting, loading, rows_read, commits, earlier_keys, standings);
+                replica, checked_grants, derived_again, link_changes, records_waiting, loading, rows_read, commits, earlier_keys,
+                standings);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -421,6 +424,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
       .say(wallet.say(Phrase::new_replies), synced.replies)
       .say(wallet.say(Phrase::open_questions), synced.questions);
   report.output.checked_grants = synced.checked_grants;
+  report.output.link_changes = synced.link_changes;
   report.output.derived_again = synced.derived_again;
   report.output.records_waiting = loading.waiting;
   report.output.loading = loading.is_loading || synced.is_first_page || synced.has_more_mail;

@@ -43,6 +43,7 @@ struct Synced {
   std::size_t reports = 0;  // doctors' own words that they have read
   std::size_t replies = 0;  // hospitals' answers to her disputes
   std::size_t checked_grants = 0;  // whose hospitals have said what they now cover
+  std::size_t link_changes = 0;
   std::size_t derived_again = 0;  // older records
   std::size_t questions = 0;  // open ones, in all
   bool has_more_mail = false;  // a round with a bound on pages has left some

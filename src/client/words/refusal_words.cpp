@@ -301,6 +301,10 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"media_type", "the media type contains invalid characters: write it like text/plain"},
 
     // Patients' documents and error reports.
+    {"link_unknown", "there is no such link, or it has ended: check your list of links"},
+    {"link_limit", "you have too many links at this hospital: stop one that you no longer need"},
+    {"link_expiry", "the link's end date is not possible: check this device's date and time"},
+    {"link_part", "the summary did not arrive whole: make the link again"},
     {"report_limit", "this hospital cannot take more of your reports: wait for its answers, or ask its front desk"},
     {"document_type",
      "only photos (JPEG, PNG), PDFs and exported records (ZIP, CDA, FHIR JSON) can be added: save it as one of these first"},

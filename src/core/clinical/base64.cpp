@@ -1,5 +1,6 @@
 #include "core/clinical/base64.h"
 
+#include <algorithm>
 namespace caduceus {
 namespace {
 
@@ -16,6 +17,14 @@ std::string to_base64(ByteView bytes) {
     for (std::size_t k = 0; k < 3; ++k) three = three << 8U | (k < count ? bytes[i + k] : 0U);
     for (std::size_t k = 0; k < 4; ++k) text += k <= count ? digits64[three >> (18 - 6 * k) & 63U] : '=';
   }
+  return text;
+}
+
+std::string to_base64url(ByteView bytes) {
+  std::string text = to_base64(bytes);
+  std::erase(text, '=');
+  std::ranges::replace(text, '+', '-');
+  std::ranges::replace(text, '/', '_');
   return text;
 }
 

@@ -11,6 +11,8 @@ namespace caduceus {
 
 // Returns bytes as FHIR's base64Binary has them.
 [[nodiscard]] std::string to_base64(ByteView bytes);
+// Uses the alphabet for URLs, and no padding.
+[[nodiscard]] std::string to_base64url(ByteView bytes);
 // White space is left out. Returns nothing if any other character is none of base64, or the text ends too early.
 [[nodiscard]] std::optional<Bytes> from_base64(std::string_view text);
 

@@ -2,12 +2,12 @@ caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h own_pages.h letter.h logged_entry.h long_value.h mailbox.h outbox.h newcomer.h
           notification_request.h
           author_request.h hold_requests.h record_hold.h catalogue_request.h emergency_right.h grant_messages.h profession.h
-          replica.h hospital_base_tables.h row_format.h table_declaration.h
+          replica.h health_link.h hospital_base_tables.h row_format.h table_declaration.h
           error_report.h patient_document.h record_origin.h lost_period.h derived_random.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h patient_standing.h privacy_notice.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp outbox.cpp newcomer.cpp record_request.cpp record_status.cpp
-          replica.cpp
+          replica.cpp health_link.cpp
           author_request.cpp hold_requests.cpp catalogue_request.cpp emergency_right.cpp grant_messages.cpp profession.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
@@ -24,7 +24,7 @@ caduceus_library(hospital_roles
           hospital/authorship.h hospital/catalogues.h hospital/coverage.h hospital/file_analysis.h
           hospital/catalogue_chain.h hospital/file_ranking.h hospital/patient_file.h hospital/stamp_cache.h
           hospital/protocol_3_readers.h hospital/rights.h hospital/team_grants.h
-          hospital/register_search.h hospital/search_index.h
+          hospital/register_search.h hospital/search_index.h hospital/hospital_links.h
           hospital/earlier_log.h hospital/retired_names.h hospital/retirement_notices.h hospital/staff_log.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
           hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
@@ -42,7 +42,7 @@ caduceus_library(hospital_roles
           hospital/authorship.cpp hospital/catalogues.cpp hospital/coverage.cpp hospital/file_analysis.cpp
           hospital/catalogue_chain.cpp hospital/file_ranking.cpp hospital/patient_file.cpp hospital/stamp_cache.cpp
           hospital/protocol_3_readers.cpp hospital/rights.cpp hospital/team_grants.cpp
-          hospital/register_search.cpp hospital/search_index.cpp
+          hospital/register_search.cpp hospital/search_index.cpp hospital/hospital_links.cpp
           hospital/earlier_log.cpp hospital/retired_names.cpp hospital/retirement_notices.cpp hospital/staff_log.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
           hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
@@ -66,7 +66,7 @@ caduceus_library(doctor_roles
 
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_succession.h patient/earlier_logs.h patient/patient_news.h
-          patient/emergency_scan.h patient/patient_tables.h
+          patient/emergency_scan.h patient/patient_tables.h patient/card_details.h patient/own_links.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/author_reads.h patient/late_records.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h

@@ -7,8 +7,8 @@
 namespace caduceus::roles {
 
 // All that a notification says. `test` and `code` are the patient's own wish, and no depositor's.
-enum class NotificationKind : Byte { request, record, emergency, answer, test, code, card, order, standing };
-constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::standing; }
+enum class NotificationKind : Byte { request, record, emergency, answer, test, code, card, order, standing, link };
+constexpr bool is_known(NotificationKind kind) { return kind <= NotificationKind::link; }
 
 using P256Point = ByteArray<65>;  // uncompressed
 

@@ -347,6 +347,12 @@ struct AskLostPeriods {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
+// A LinkQuestion (health_link.h), which says who may send it. Answered by Done or EncodedAnswer.
+struct AskLinks {
+  Blob<1, 400U << 10U> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
+
 struct RecordRequestKinds {
   using Variant =
       std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
@@ -357,7 +363,7 @@ struct RecordRequestKinds {
                    AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                    ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
                    AskNumbers, AskIntake, AskCatalogue, AskAuthored, AskConsent, AskOrders, AskNewKeys, StateBackup, AskEndpoints,
-                   AskLostPeriods, AskTransfer>;
+                   AskLostPeriods, AskTransfer, AskLinks>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.

@@ -63,21 +63,6 @@ Json coded(const std::string& system, const std::string& code, const std::string
   return coding;
 }
 
-// Returns a text as it stands between XHTML's tags. What others wrote stays text.
-std::string in_xhtml(const std::string& text) {
-  std::string escaped;
-  for (const char one : one_line(text)) {
-    switch (one) {
-      case '&': escaped += "&amp;"; break;
-      case '<': escaped += "&lt;"; break;
-      case '>': escaped += "&gt;"; break;
-      case '"': escaped += "&quot;"; break;
-      default: escaped += one;
-    }
-  }
-  return escaped;
-}
-
 Json narrative_of(const std::vector<std::string>& lines, const std::string& none) {
   std::string inside;
   for (const std::string& line : lines) inside += "<li>" + in_xhtml(line) + "</li>";
@@ -121,10 +106,20 @@ constexpr auto ips_sections = std::to_array<IpsSection>({
 });
 static_assert(ips_sections.size() == clinical::section_count);
 
+// The chart may have a name or birth date from the register, which its Patient resource lacks.
+const clinical::Entry* subject_entry(const clinical::Chart& chart) {
+  if (const clinical::Entry* const same = patient_entry(chart)) return same;
+  const auto found = std::find_if(chart.entries.rbegin(), chart.entries.rend(), [&](const clinical::Entry& one) {
+    return one.person && !refuses(compare(chart.patient, *one.person, {}));
+  });
+  return found == chart.entries.rend() ? nullptr : &*found;
+}
+
 class Document {
  public:
   Document(const IpsInput& input, Rng& rng) : input_(input), presenter_(input.chart), rng_(rng), copies_(input.bundle, rng) {
-    if (const clinical::Entry* const patient = patient_entry(input.chart)) copies_.take_patient(patient->source, patient->position);
+    copies_.name_patient(input.chart.patient);
+    if (const clinical::Entry* const patient = subject_entry(input.chart)) copies_.take_patient(patient->source, patient->position);
   }
 
   Ips finish() && {
@@ -262,6 +257,20 @@ class Document {
 
 }  // namespace
 
+std::string in_xhtml(const std::string& text) {
+  std::string escaped;
+  for (const char one : one_line(text)) {
+    switch (one) {
+      case '&': escaped += "&amp;"; break;
+      case '<': escaped += "&lt;"; break;
+      case '>': escaped += "&gt;"; break;
+      case '"': escaped += "&quot;"; break;
+      default: escaped += one;
+    }
+  }
+  return escaped;
+}
+
 std::string new_uuid(Rng& rng) {
   ByteArray<16> bytes = rng.bytes<16>();
   bytes[6] = static_cast<Byte>((bytes[6] & 0x0fU) | 0x40U);  // RFC 9562, version 4
@@ -337,7 +346,7 @@ ResourceCopies::Copy ResourceCopies::copy(const Taken& taken) {
 
 ResourceCopies::Copy ResourceCopies::copy_of_patient() {
   const std::string_view id = std::string_view(patient_url_).substr(uuid_scheme.size());
-  if (!patient_) return {patient_url_, plain_patient(id, "", ""), {}};
+  if (!patient_) return {patient_url_, plain_patient(id, person_.name(), person_.birth_date), {}};
   const Resource& her = record(patient_->source).resources.at(patient_->entry).resource;
   if (is_exportable(her)) return copy(*patient_);
   const clinical::Person person = clinical::person_of(clinical::Value::parse(her.text));

@@ -25,6 +25,8 @@ class ResourceCopies {
   // Takes the Patient at this place as her whom all is about. Of one that R4's schema refuses, her name and day of birth
   // are taken; without any, neither is known. REQUIRES: nothing else was taken.
   void take_patient(std::size_t source, std::size_t entry);
+  // Gives a name and a birth date for the case that no Patient is taken.
+  void name_patient(clinical::Person person) { person_ = std::move(person); }
   // Takes the resource at this place, and returns the fullUrl of its copy. Nothing: R4's schema refuses it, or it names
   // her by an identifier that her Patient does not have.
   std::optional<std::string> take(std::size_t source, std::size_t entry);
@@ -62,9 +64,13 @@ class ResourceCopies {
   std::map<std::size_t, Record> records_;
   std::string patient_url_;
   std::optional<Taken> patient_;
+  clinical::Person person_;
   std::vector<Taken> taken_;  // in the order in which they were met
   std::map<std::string, std::optional<std::string>> urls_;  // by fullUrl and text: several records have the same doctor
 };
+
+// Returns a text as it stands between XHTML's tags. What others wrote stays text.
+[[nodiscard]] std::string in_xhtml(const std::string& text);
 
 // Returns a new "urn:uuid:…".
 [[nodiscard]] std::string new_uuid(Rng& rng);

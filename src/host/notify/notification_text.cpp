@@ -28,6 +28,7 @@ constexpr auto notification_texts = std::to_array<NotificationText>({
     {"order", "A change to your records was requested"_t,
      "A hospital's front desk has requested it. If you did not ask for it, open Caduceus now and object."_t},
     {"standing", "Your account has changed"_t, "Open Caduceus now to check that this is right."_t},
+    {"link", "Somebody has used or tried your link"_t, "Open Caduceus to see who, or to stop the link."_t},
 });
 
 const NotificationText& text_of(const roles::QueuedNotification& one) {

@@ -80,14 +80,6 @@ ByteArray<64> sign_es256(const SecretKey& key, ByteView message) {
   return both;
 }
 
-std::string to_base64url(ByteView bytes) {
-  std::string text = to_base64(bytes);
-  std::erase(text, '=');
-  std::ranges::replace(text, '+', '-');
-  std::ranges::replace(text, '/', '_');
-  return text;
-}
-
 SecretKey hmac_of(ByteView key, std::initializer_list<ByteView> parts) {
   SecretBytes message;
   for (const ByteView part : parts) message.append(part);

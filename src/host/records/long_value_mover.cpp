@@ -5,6 +5,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_links.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/mailbox.h"
@@ -43,7 +44,8 @@ constexpr LongTable long_table(roles::Table<K, roles::LongValue<Value, Summary>>
           }};
 }
 
-constexpr std::array long_tables{long_table(roles::mail), long_table(roles::sealed_backups), long_table(roles::matching_slots)};
+constexpr std::array long_tables{long_table(roles::mail), long_table(roles::sealed_backups), long_table(roles::matching_slots),
+                                 long_table(roles::health_link_files)};
 
 const LongTable& long_table_of(const roles::LongRow& row) {
   const auto* const found = std::ranges::find(long_tables, row.first, &LongTable::id);

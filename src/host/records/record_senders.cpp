@@ -32,7 +32,7 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator || sender == doctor;
   } else if constexpr (is_among<T, AskFrontDesk>) {
     return sender != hospital && sender != other;
-  } else if constexpr (is_among<T, Readmit>) {
+  } else if constexpr (is_among<T, Readmit, AskLinks>) {
     return sender == administrator || sender == patient;
   } else {
     static_assert(is_among<T, Deposit, AskNetwork>);

@@ -122,6 +122,7 @@ void RecordServer::start(Transport& transport) {
   deliveries_.start();
   answers_.start();
   catalogues_.start();
+  links_.start();
   vault_.start();
   mover_.start();
   scrub_.start();
@@ -249,7 +250,7 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
   // The operator has to look after a restored node, and other hospitals only bring something.
   const bool depends_on_rights = call.caller.role != Role::hospital || std::holds_alternative<roles::AskToHandOver>(request) ||
                                  std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::EraseRecord>(request) ||
-                                 std::holds_alternative<roles::AskOrders>(request);
+                                 std::holds_alternative<roles::AskOrders>(request) || std::holds_alternative<roles::AskLinks>(request);
   return depends_on_rights ? endings_.when_applied(call, go_on) : go_on();
 }
 
@@ -359,6 +360,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::AskCatalogue& one) { catalogues_.on(call, std::move(one)); },
                  [&](roles::AskAuthored& one) { answers_.on(call, std::move(one)); },
+                 [&](const roles::AskLinks& one) { links_.on(call, one); },
                  [&](roles::AskConsent& one) { consents_.on(call, std::move(one)); },
 
                  [&](const roles::AskEnded& one) { earlier_readers_.on(std::move(call), one); },

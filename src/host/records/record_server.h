@@ -23,6 +23,7 @@
 #include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
 #include "host/records/record_intake.h"
+#include "host/records/record_links.h"
 #include "host/records/record_new_keys.h"
 #include "host/records/record_notifications.h"
 #include "host/records/record_orders.h"
@@ -141,6 +142,7 @@ class RecordServer final : public TransportEvents {
   RecordAnalyses analyses_{*context_};
   RecordCatalogues catalogues_{*context_, analyses_, endings_, letters_};
   RecordConsents consents_{*context_, analyses_, [this] { return has_room(); }};
+  RecordLinks links_{*context_, endings_, [this] { return has_room(); }};
   RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;

@@ -3,6 +3,7 @@
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_links.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
@@ -49,6 +50,9 @@ struct EndingRepeater {
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const InvitationCancelled& ending) const { apply_cancellation(step, ending); }
   void operator()(const CredentialEnded& ending) const { step.put(ended_credentials, ending.file, Byte{1}); }
+  void operator()(const LinkEnded& ending) const {
+    end_link(step, ending.handle, ending.is_locked ? LinkState::locked : LinkState::revoked);
+  }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
 
   // The choice was within the limit when it was made. The records may have moved to a new name since.

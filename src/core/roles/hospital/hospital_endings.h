@@ -75,8 +75,15 @@ struct CredentialEnded {
 
   static auto fields(auto& self, auto visit) { return visit(self.file); }
 };
+// A SMART Health Link was revoked, or locked by wrong passcodes.
+struct LinkEnded {
+  Bytes32 handle{};
+  bool is_locked = false;
+
+  static auto fields(auto& self, auto visit) { return visit(self.handle, self.is_locked); }
+};
 using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged>;
+                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

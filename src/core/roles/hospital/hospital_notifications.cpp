@@ -157,6 +157,7 @@ class PatientChannels {
  private:
   // The stored row has no pace for cards and orders, so they share that of answers.
   NotificationPace& pace(NotificationKind kind) {
+    if (kind == NotificationKind::link) kind = NotificationKind::test;  // Whoever has a link must not delay the news of an order.
     return row_.paces.at(static_cast<std::size_t>(kind >= NotificationKind::card ? NotificationKind::answer : kind));
   }
 

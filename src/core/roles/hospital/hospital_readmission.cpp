@@ -11,6 +11,7 @@
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_links.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -341,6 +342,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     if (!awaits_new_visit(step, patient, now)) return reject(Reject::agreement_pinned);
     end_grants(step, patient);
     end_notifications(step, patient);
+    end_links(step, patient);
     queue_ending(step, AgreementReplaced{patient, agreement_hash(visit_of(step, patient).value())});
     step.erase(ended_agreements, patient);
     erase_readmission(step, patient);
@@ -354,6 +356,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     if (loads_pages(step, one)) set_loads_pages(step, patient, true);
     end_grants(step, one);
     end_notifications(step, one);
+    end_links(step, one);
     const bool is_own = step.get(readmissions, one).value().reason.value == own_order;
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, !is_own, now);
@@ -393,6 +396,7 @@ void bring_waiting_records(WriteSet& step, const Identity& patient, Time now) {
 void end_agreement(WriteSet& step, const Identity& patient) {
   end_grants(step, patient);
   end_notifications(step, patient);
+  end_links(step, patient);
   if (paper_state_of(step, patient)) set_paper_state(step, patient, PaperState::needs_card);
   step.put(ended_agreements, patient, Byte{1});
   erase_readmission(step, patient);

@@ -40,9 +40,13 @@
   X(215, error_report_outcomes, backed_up, shared)                                            \
   X(216, error_answers, backed_up, shared)                                                    \
   X(217, seen_error_answers, backed_up, shared)                                               \
+  /* What leaves the network. */                                                              \
+  X(50, own_links, backed_up, shared)                                                         \
+  X(51, card_details, backed_up, shared)                                                      \
   /* Each device fetches or computes its own rows of these. */                                \
   X(60, outbox, backed_up, per_device)                                                        \
   X(61, outbox_next, backed_up, per_device)                                                   \
+  X(52, link_statuses, backed_up, per_device)                                                 \
   X(63, held_records, backed_up, per_device)                                                  \
   X(64, record_bytes, backed_up, per_device)                                                  \
   X(65, records_by_hash, backed_up, per_device)                                               \

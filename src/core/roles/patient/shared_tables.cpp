@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/card_details.h"
 #include "core/roles/patient/consents.h"
 #include "core/roles/patient/family_members.h"
+#include "core/roles/patient/own_links.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_grants.h"
@@ -40,6 +42,7 @@ Rank rank_of(const HeldDispute& dispute) {
   return milestones({dispute.is_answered, dispute.reply.has_value(), dispute.is_told, dispute.committed.has_value()});
 }
 Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
+Rank rank_of(const OwnLink& link) { return milestones({link.is_over, link.revocation != LinkRevocation::none, !link.url.value.empty()}); }
 Rank rank_of(const NewestCode& newest) { return newest.drawn.value(); }
 Rank rank_of(const OwnChoice& choice) { return 2 * choice.made.value() + (choice.confirmed ? 1U : 0U); }
 Rank rank_of(const HeldExclusion& held) { return held.exclusion.time.value(); }
