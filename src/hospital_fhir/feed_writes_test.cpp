@@ -1,5 +1,6 @@
 #include "client/intake/node_rows.h"
 #include "client/intake/sent_documents.h"
+#include "core/clinical/proposal.h"
 #include "hospital_fhir/feed_call.h"
 #include "test/fed_hospital.h"
 
@@ -76,19 +77,61 @@ TEST_F(FeedWritesTest, ASenderThatRetriesLosesNothing) {
   EXPECT_THAT(counts_of("ehr"), ElementsAre(2, 0, 0, 3, 0));
 }
 
-TEST_F(FeedWritesTest, AnUpdateOfADamagedRecordIsRefusedAndNotLeftToBlockTheQueue) {
-  const std::string severe = "{'criticality':'high'," + latex(to_nora).substr(1);
+struct MissedUpdatesTest : FeedWritesTest {
+  bool is_damaged = true;
+  bool is_busy = false;
+
+  MissedUpdatesTest() {
+    EXPECT_EQ(put_warfarin("active"), "201 written");
+    node.exchange = [this](const roles::RecordRequest& request) -> roles::RecordResponse {
+      const auto* const ask = std::get_if<roles::AskIntake>(&request);
+      if (ask == nullptr) return exchange(request);
+      const auto inner = decode<roles::IntakeRequest>(decode<roles::IntakePart>(ask->part.value)->bytes.value);
+      if (is_damaged && std::holds_alternative<roles::ReadIntakeRecord>(inner.value())) return Refusal::of(Reject::record_damaged);
+      if (is_busy && std::holds_alternative<roles::WriteFeed>(inner.value())) return Refusal::of(Reject::hospital_busy);
+      return exchange(request);
+    };
+  }
+  [[nodiscard]] std::string warfarin(const std::string& status) const {
+    return "{'resourceType':'MedicationRequest','intent':'order','medicationCodeableConcept':{'text':'Warfarin'},'status':'" + status +
+           "','subject':" + to_nora + "}";
+  }
+  std::string put_warfarin(const std::string& status) { return send("PUT", "MedicationRequest/w", warfarin(status)); }
+  [[nodiscard]] bool warns() const { return charted(clinical::Section::alerts).starts_with("Hospital updates missing"); }
+};
+
+TEST_F(MissedUpdatesTest, TheChartWarnsUntilTheLastRefusedVersionHasComeAgain) {
+  EXPECT_EQ(put_warfarin("on-hold"), "422 refused");
+  EXPECT_THAT(journal_of("ehr"), ElementsAre("record_damaged MedicationRequest/w"));
+  EXPECT_EQ(put_warfarin("stopped"), "422 refused");
+  ASSERT_EQ(current().size(), 2U);
+  clinical::Topics topics = 0;
+  for (const auto& one : clinical::record_entries(current().back(), Language::english, 0).entries) topics |= topics_answered_by(one);
+  EXPECT_EQ(topics, clinical::all_topics);
   EXPECT_EQ(send("PUT", "AllergyIntolerance/a", latex(to_nora)), "201 written");
-  node.exchange = [this](const roles::RecordRequest& request) -> roles::RecordResponse {
-    const auto* const ask = std::get_if<roles::AskIntake>(&request);
-    if (ask == nullptr) return exchange(request);
-    const auto inner = decode<roles::IntakeRequest>(decode<roles::IntakePart>(ask->part.value)->bytes.value);
-    if (std::holds_alternative<roles::ReadIntakeRecord>(inner.value())) return Refusal::of(Reject::record_damaged);
-    return exchange(request);
-  };
-  EXPECT_EQ(send("PUT", "AllergyIntolerance/a", severe), "422 refused");
-  EXPECT_THAT(journal_of("ehr"), ElementsAre("record_damaged AllergyIntolerance/a"));
-  EXPECT_EQ(send("PUT", "AllergyIntolerance/b", severe), "201 written");
+  is_damaged = false;
+  EXPECT_EQ(put_warfarin("active"), "200 repeat");
+  EXPECT_EQ(put_warfarin("on-hold"), "200 written");
+  EXPECT_TRUE(warns());
+  EXPECT_EQ(put_warfarin("stopped"), "200 written");
+  EXPECT_EQ(charted(clinical::Section::alerts) + charted(clinical::Section::medicines), "");
+}
+
+TEST_F(MissedUpdatesTest, ANewerVersionSettlesOnlyItsOwnResource) {
+  EXPECT_THAT(send("DELETE", "MedicationRequest/w"), testing::StartsWith("422"));
+  EXPECT_TRUE(warns());
+  EXPECT_THAT(transact({warfarin("on-hold") + ",'request':{'method':'PUT','url':'MedicationRequest/w'}", latex(to_nora)}),
+              testing::StartsWith("422"));
+  is_damaged = false;
+  EXPECT_EQ(put_warfarin("stopped"), "200 written");
+  EXPECT_TRUE(warns());
+  EXPECT_THAT(transact({latex(to_nora)}), testing::StartsWith("200"));
+  EXPECT_FALSE(warns());
+}
+
+TEST_F(MissedUpdatesTest, TheRefusalIsNotFinalWithoutItsAlert) {
+  is_busy = true;
+  EXPECT_THAT(put_warfarin("stopped"), testing::StartsWith("503"));
 }
 
 TEST_F(FeedWritesTest, AMergeIsFollowedFromEitherSide) {

@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "client/intake/entry_writer.h"
+#include "client/intake/missed_updates.h"
 #include "client/intake/versions.h"
 #include "core/base/shown_text.h"
 #include "host/runtime/system.h"
@@ -49,13 +50,30 @@ void count_only(const OwnNode& node, const IntakeSource& source, const Outcomes&
   std::ignore = NodeRows(node, source.name).commit(news_of(source, outcomes, items));
 }
 
+// A sender that retried the update of a damaged record would hold up its whole queue. So the refusal is final, once the charts warn.
+Result<Outcomes> refuse_for_damage(const NodeRows& tried, const IntakeSource& source, const clinical::Texts& items, const Outcomes& planned,
+                                   const MissedUpdates::Digests& digest_of) {
+  std::set<Identity> patients = tried.owners_of_damaged();
+  // History that is not imported yet makes no chart outdated.
+  if (!source.is_back_catalogue) patients.insert(tried.recipients().begin(), tried.recipients().end());
+  NodeRows rows(tried.node(), source.name);
+  MissedUpdates(rows, digest_of).add(planned, patients);
+  const Failure why = Failure::of(Reject::record_damaged);
+  Outcomes refused(items.size(), explained(Status::refused, why.reason, why, source.language));
+  TRY_VOID(std::move(rows).commit(news_of(source, refused, items)));
+  return refused;
+}
+
 // Plans and commits until no other writer comes between. `items` name the inputs. Adds the number of new records to `records`.
 Outcomes transact(const OwnNode& node, const IntakeSource& source, const clinical::Texts& items, std::uint64_t& records,
-                  const std::function<Result<Outcomes>(NodeRows&)>& plan) {
+                  const MissedUpdates::Digests& digest_of, const std::function<Result<Outcomes>(NodeRows&)>& plan) {
   constexpr unsigned most_attempts = 12;
   const auto attempt = [&]() -> Result<Outcomes> {
     NodeRows rows(node, source.name);
+    MissedUpdates missed(rows, digest_of);
     TRY(Outcomes outcomes, plan(rows));
+    if (!rows.owners_of_damaged().empty()) return refuse_for_damage(rows, source, items, outcomes, digest_of);
+    missed.settle(outcomes);
     TRY(const std::size_t written, std::move(rows).commit(news_of(source, outcomes, items)));
     records += written;
     return outcomes;
@@ -69,7 +87,6 @@ Outcomes transact(const OwnNode& node, const IntakeSource& source, const clinica
   const std::string& reason = done.error().reason;
   const bool is_too_large = reason == "too_large";  // no refusal of the node's, so it has words of its own
   const Failure why = is_too_large ? Failure(done.error().pattern) : done.error();
-  // A sender that retried the update of a damaged record would hold up its whole queue.
   const bool is_final =
       is_too_large || reason == name(Reject::record_damaged) || reason == name(Reject::too_long) || reason == name(Reject::hospital_gone);
   Outcomes failed(items.size(), explained(is_final ? Status::refused : Status::try_again, reason, why, source.language));
@@ -118,7 +135,8 @@ std::vector<IntakeOutcome> Intake::take(const IntakeSource& source, std::span<co
   clinical::Texts items;
   items.reserve(entries.size());
   for (const intake::SentEntry& one : sent.all) items.push_back(clinical::joined({one.resource().type, one.resource().id}, "/"));
-  return intake::transact(node_, source, items, records_written_,
+  const auto digest_of = [&](std::size_t i) { return intake::InputDigest::of(sent.all[i]); };
+  return intake::transact(node_, source, items, records_written_, digest_of,
                           [&](intake::NodeRows& rows) { return intake::write_entries(rows, source, sent, atomicity); });
 }
 
@@ -129,7 +147,8 @@ std::vector<IntakeOutcome> Intake::take(const IntakeSource& source, std::span<co
     digests.push_back(one.digest ? *one.digest : intake::document_digest(one.record));
     items.push_back(one.item);
   }
-  return intake::transact(node_, source, items, records_written_,
+  const auto digest_of = [&](std::size_t i) { return intake::InputDigest::of(documents[i], digests[i].value_or(Bytes32{})); };
+  return intake::transact(node_, source, items, records_written_, digest_of,
                           [&](intake::NodeRows& rows) { return intake::write_documents(rows, source, documents, digests); });
 }
 

@@ -74,6 +74,8 @@ Result<void> NodeRows::fetch(std::span<const Bytes32> keys) {
 }
 
 void NodeRows::prefetch(std::vector<Bytes32> keys) {
+  if (keys.empty()) return;
+  std::ranges::move(std::exchange(later_, {}), std::back_inserter(keys));
   std::erase_if(keys, [&](const Bytes32& key) { return rows_.contains(key); });
   std::ranges::sort(keys);
   keys.erase(std::ranges::unique(keys).begin(), keys.end());
@@ -100,6 +102,9 @@ std::string NodeRows::read_record(const Bytes32& key) {
     const auto part = ask_intake(node_, roles::ReadIntakeRecord{key, row(key).revision, text.size()});
     if (part && !part->empty()) {
       text += as_text(*part);
+    } else if (!part && part.error().reason == name(Reject::record_damaged)) {
+      damaged_.insert(record_at(key)->patient);
+      return {};
     } else {
       fail(part ? Failure::of(Reject::truncated) : part.error());
     }
@@ -121,7 +126,8 @@ Result<void> NodeRows::upload(const ByteArray<16>& id, const fhir::Emr& record) 
 
 void NodeRows::put_record(const Bytes32& key, const Identity& patient, const fhir::Emr& record, bool withdraws) {
   constexpr std::size_t most_inline = 16U << 20U;  // bytes
-  if (failure_) return;
+  recipients_.insert(patient);
+  if (failure_ || !damaged_.empty()) return;
   const std::string type = record.media_type.empty() ? "application/octet-stream" : shown_text(record.media_type, 128);
   roles::NewIntakeRecord made{patient, {shown_text(record.title, 256)}, {type}, {}, withdraws};
   made.keywords.items.reserve(record.keywords.size());
@@ -142,10 +148,12 @@ void NodeRows::roll_back() {
   rows_.clear();
   notes_.clear();
   records_.clear();
+  recipients_.clear();
 }
 
 Result<std::size_t> NodeRows::commit(roles::WriteFeed news) && {
   if (failure_) return tl::unexpected(*failure_);
+  if (!damaged_.empty()) return tl::unexpected(Failure::of(Reject::record_damaged));
   const std::size_t records = records_.size();
   roles::WriteIntake& order = news.write;
   order.changes.items = std::move(records_);

@@ -2,6 +2,8 @@
 // once, changed in memory, and written together, unless somebody else has changed one of them meanwhile.
 #pragma once
 
+#include <set>
+
 #include "client/hospital/own_node.h"
 #include "core/roles/intake_request.h"
 #include "host/fhir/bundle.h"
@@ -20,6 +22,8 @@ class NodeRows {
   [[nodiscard]] Bytes32 key_of(std::string_view name) const;
   // Reads many rows with few round trips. Without it, each row takes one.
   void prefetch(std::vector<Bytes32> keys);
+  // Has a row read along with the next ones.
+  void prefetch_later(const Bytes32& key) { later_.push_back(key); }
 
   template <class Note>
   [[nodiscard]] Note get(const Bytes32& key) {
@@ -36,11 +40,16 @@ class NodeRows {
   // Returns a random key, of a row that does not exist.
   [[nodiscard]] Bytes32 new_key();
   [[nodiscard]] const std::optional<roles::FiledRecord>& record_at(const Bytes32& key) { return row(key).record; }
-  // REQUIRES: the row has a record.
+  // Returns nothing of a damaged record, and commit() then fails. REQUIRES: the row has a record.
   [[nodiscard]] std::string read_record(const Bytes32& key);
   // Corrects or withdraws the row's record, if it has one. Large contents are uploaded at once.
   // The row's note is erased with the record.
   void put_record(const Bytes32& key, const Identity& patient, const fhir::Emr& record, bool withdraws);
+
+  // Returns the patients of the damaged records that were read, unless something else has failed.
+  [[nodiscard]] std::set<Identity> owners_of_damaged() const { return failure_ ? std::set<Identity>() : damaged_; }
+  // Returns the patients that put_record() was called for.
+  [[nodiscard]] const std::set<Identity>& recipients() const { return recipients_; }
 
   void fail(const Failure& why);
   // Forgets all changes.
@@ -59,6 +68,8 @@ class NodeRows {
   std::map<Bytes32, roles::FoundIntakeRow> rows_;
   std::map<Bytes32, roles::IntakeNote> notes_;  // that have changed
   std::vector<roles::IntakeChange> records_;    // in the order in which patients get them
+  std::vector<Bytes32> later_;
+  std::set<Identity> damaged_, recipients_;
   std::size_t inline_bytes_ = 0;
   std::optional<Failure> failure_;
 };

@@ -182,6 +182,7 @@ std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, cons
 }
 
 Topics topics_answered_by(const Entry& entry) {
+  if (entry.kind == Kind::alert && std::ranges::count(entry.codes, gap_alert_system, &Code::system) > 0) return all_topics;
   const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
   Topics topics = bit_of(topic_of(entry));
   if (entry.status == Status::forbidden) topics |= bit_of(Topic::alerts);

@@ -16,6 +16,9 @@ using Topics = std::uint16_t;  // a bit for each
 [[nodiscard]] constexpr Topics bit_of(Topic topic) { return static_cast<Topics>(1U << static_cast<unsigned>(topic)); }
 inline constexpr Topics summary_topics = bit_of(Topic::procedures) - 1, all_topics = (1U << topic_keys.size()) - 1;
 
+// An alert with a code of this system says that the chart is incomplete, so it belongs to every topic.
+inline constexpr std::string_view gap_alert_system = "caduceus:gap";
+
 // Returns what a grant follows unless the patient names topics. A summary misleads without a later operation, such as a splenectomy.
 [[nodiscard]] constexpr Topics topics_to_follow(Topics asked) {
   const bool is_summary = asked == 0 || (asked & summary_topics) == summary_topics;
