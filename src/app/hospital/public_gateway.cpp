@@ -143,10 +143,11 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   return door;
 }
 
-// The server's thread inherits the priority of the thread that starts it.
+// The server's thread inherits the priority of the thread that starts it, and passes it on to the relays. Patients wait for
+// those, so only a gateway without wallets gives way. The explorer's reader always does.
 void PublicDoor::start() {
   std::thread([this] {
-    lower_priority();
+    if (!wallets_) lower_priority();
     server_->start();
   }).join();
 }
