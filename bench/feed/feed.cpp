@@ -68,16 +68,17 @@ ordered_json compare_journal(std::array<Site, 2>& sites, std::size_t times, cons
 void run_journal(const FeedOptions& options, std::ostream& out) {
   std::array<Site, 2> sites{Site(options.copies, {.can_fetch = true}), Site(options.copies, {.can_fetch = true, .has_journal = true})};
   const auto post = [](Site& site) { return us_of([&] { site.post(); }) / 1e3; };
-  print_feed_row(out, "journal.fetch", compare_journal(sites, 10 * options.rounds, "p50_ms", &Site::fetch));
-  print_feed_row(out, "journal.write", compare_journal(sites, 10 * options.rounds, "p50_ms", post));
-  for (const auto& row : {std::pair("journal.import_small", &export_invented), std::pair("journal.import", &export_copies)}) {
-    const auto rate = [&](Site& site) {
+  const auto compare_imports = [&](void (*export_to)(const std::filesystem::path&, std::size_t)) {
+    return compare_journal(sites, 1, "records_per_s", [&](Site& site) {
       std::filesystem::remove_all(site.export_folder());
-      row.second(site.export_folder(), options.copies);
+      export_to(site.export_folder(), options.copies);
       return site.import()["records_per_s"].get<double>();
-    };
-    print_feed_row(out, row.first, compare_journal(sites, 1, "records_per_s", rate));
-  }
+    });
+  };
+  print_feed_row(out, "journal.fetch", compare_journal(sites, 10 * options.rounds, "p50_ms", &Site::fetch));
+  print_feed_row(out, "journal.import_small", compare_imports(export_invented));  // This brings the Patients that the writes name.
+  print_feed_row(out, "journal.write", compare_journal(sites, 10 * options.rounds, "p50_ms", post));
+  print_feed_row(out, "journal.import", compare_imports(export_copies));
 }
 
 void run_feed(const FeedOptions& options, std::ostream& out) {
