@@ -384,6 +384,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const auto authority = start_founder_authority(folder.path(), network, secrets, passphrase, *record_store, journalled);
   if (!authority) std::clog << "ALARM: nobody can enrol, since the authority has not started: " + authority.error().message + "\n";
   SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);
+  rotate_only_to_copied_keys(member, *record_store, secrets);
   TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {mirror.sup(), mirror.med()}, identities_of(med_peers_of_ours),
                                           options.of_node(self, config)));
   secrets.consensus.reset();

@@ -5,6 +5,9 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/journal_note.h"
+#include "client/network/consensus_keys.h"
+#include "host/records/mirrored_files.h"
+#include "host/records/record_context.h"
 
 namespace caduceus {
 namespace {
@@ -41,6 +44,18 @@ Result<void> check_journal_place(const HospitalFolder& folder, const HospitalCon
   const auto& place = config.journal;
   if (!place || !shares_storage(*place, folder, config.blobs)) return {};
   return failure("the journal cannot be in {0}, where the records are: choose another disk or bucket", {place->name()});
+}
+
+void rotate_only_to_copied_keys(SupMember& member, store::Store& records, const MemberSecrets& secrets) {
+  member.keys = [held = member.keys, &records, key = std::make_shared<const SecretKey>(secrets.table_key())] {
+    SystemRandom random;
+    const SealedTables on_disk(records, RecordContext::tables_column, key->copy(), random);
+    std::vector<HeldKey> keys = held();
+    for (HeldKey& one : keys) {
+      if (one.rotates && !is_mirrored(on_disk, "consensus/" + ConsensusKeys::file_name(one))) one.rotates.reset();
+    }
+    return keys;
+  };
 }
 
 Result<std::unique_ptr<NodeJournal>> NodeJournal::start(boost::asio::io_context& loop, const HospitalFolder& folder,

@@ -4,11 +4,16 @@
 #include "client/hospital/hospital_folder.h"
 #include "host/records/held_transport.h"
 #include "host/records/journal.h"
+#include "host/sup/sup_server.h"
 
 namespace caduceus {
 
 // Refuses a destination that would be lost together with what it protects.
 [[nodiscard]] Result<void> check_journal_place(const HospitalFolder& folder, const HospitalConfig& config);
+
+// Delays each rotation until the records store has a copy of its key. A sole member's journal then has the key before the block
+// that needs it. REQUIRES: the store outlives the member.
+void rotate_only_to_copied_keys(SupMember& member, store::Store& records, const MemberSecrets& secrets);
 
 class NodeJournal {
  public:

@@ -11,9 +11,7 @@ ConsensusKeys::ConsensusKeys(const std::filesystem::path& folder, const MemberSe
   if (member.consensus) first_ = BlsKey{member.consensus->secret.copy(), member.consensus->public_key};
 }
 
-std::filesystem::path ConsensusKeys::file_of(const HeldKey& key) const {
-  return folder_ / to_hex(sha256(key.public_key().bytes)).substr(0, 32);
-}
+std::string ConsensusKeys::file_name(const HeldKey& key) { return to_hex(sha256(key.public_key().bytes)).substr(0, 32); }
 
 std::vector<HeldKey> ConsensusKeys::all() const {
   constexpr std::size_t most_bytes = 4096;

@@ -19,9 +19,10 @@ class ConsensusKeys {
   // Destroys the keys that were made before that of the hospital's seat, but for the keystore's copy of the first.
   void destroy_older(const Roster& roster, const Identity& self);
   [[nodiscard]] bool has_first() const { return first_.has_value(); }
+  [[nodiscard]] static std::string file_name(const HeldKey& key);
 
  private:
-  [[nodiscard]] std::filesystem::path file_of(const HeldKey& key) const;
+  [[nodiscard]] std::filesystem::path file_of(const HeldKey& key) const { return folder_ / file_name(key); }
 
   std::filesystem::path folder_;
   SecretKey sealing_;

@@ -141,6 +141,8 @@ Result<void> delete_ended_credentials(roles::WriteSet& step, const MirroredFolde
   return {};
 }
 
+bool is_mirrored(const roles::Tables& tables, const std::string& name) { return tables.get(mirror_table, mirror_key(name)).has_value(); }
+
 Result<void> write_mirrored_files(const roles::WriteSet& tables, const MirroredFolders& folders) {
   const auto write_one = [&](const std::string& name, ByteView content) -> Result<void> {
     if (name.starts_with('/') || name.find("//") != std::string::npos || ("/" + name).find("/.") != std::string::npos)

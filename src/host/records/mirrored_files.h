@@ -42,6 +42,7 @@ class FileScanner {
 void mirror_changes(roles::WriteSet& step, const FileChanges& changes);
 // Deletes the files of credentials that the journal of endings has ended since the backup.
 [[nodiscard]] Result<void> delete_ended_credentials(roles::WriteSet& step, const MirroredFolders& folders);
+[[nodiscard]] bool is_mirrored(const roles::Tables& tables, const std::string& name);
 // Writes all files out, unsynced.
 [[nodiscard]] Result<void> write_mirrored_files(const roles::WriteSet& tables, const MirroredFolders& folders);
 
