@@ -25,8 +25,10 @@ function(stories_of slice)
   endforeach()
 endfunction()
 stories_of(commands interop sickest)
-stories_of(faults journal journal_faults)
-caduceus_check(ceph.journal SLICE ceph ALONE
+stories_of(faults journal_faults)
+# Each of 50 restores fetches both chains from the start, so the time grows faster than the machine's load.
+caduceus_check(e2e.journal SLICE faults ALONE TIMEOUT 3600 COMMAND ${NODE} ${here}/journal_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(ceph.journal SLICE ceph ALONE TIMEOUT 5400
   COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- ${NODE} ${here}/journal_test.mjs ${CMAKE_BINARY_DIR})
 stories_of(commands desk_code new_keys orders representative)
 stories_of(web front_desk record_numbers staff_pages)

@@ -26,6 +26,14 @@ const records = [];
 let notes = 0;
 let unanswered = 0; // 1 if a read was logged and not answered: the agent repeats it, which adds no entry
 
+const spent = {};
+async function timed(phase, work) {
+  const began = Date.now();
+  const result = await work;
+  spent[phase] = (spent[phase] ?? 0) + Date.now() - began;
+  return result;
+}
+
 function journalOptions() {
   const ceph = process.env.CADUCEUS_CEPH;
   if (!ceph) return ['--journal', net.path('journal')];
@@ -103,8 +111,8 @@ async function start() {
 
 async function restore() {
   rmSync(net.path('h2'), { recursive: true });
-  await hospital('restore', '--from', net.path('base'), '--old-machine-is-off');
-  await start();
+  await timed('restore', hospital('restore', '--from', net.path('base'), '--old-machine-is-off'));
+  await timed('start', start());
 }
 
 async function checkRecords() {
@@ -170,17 +178,15 @@ await runAndReset(net, async () => {
   const grant = await prepare();
   let log = [];
   for (let loss = 1; loss <= losses; ++loss) {
-    const reads = await killUnderLoad(grant, loss % 4 === 0);
+    const reads = await timed('load', killUnderLoad(grant, loss % 4 === 0));
     await restore();
     // No wallet or agent has run since the loss, so none can have repaired it.
-    await checkRecords();
-    log = await checkLog(log, reads);
-    if (loss % 4 === 2) await backUp();
+    [log] = await timed('checks', Promise.all([checkLog(log, reads), checkRecords(), loss % 4 === 2 && backUp()]));
     const [corrected, excluded] = ['corrected', 'excluded'].map((fate) => records.filter((one) => one.fate === fate).length);
     console.log(`ok      loss ${loss}: ${records.length} records, ${corrected} corrections, ${excluded} exclusions, ${readsIn(log)} reads`);
   }
-  await checkUses(grant, log);
-  await checkEmergency();
+  await timed('end', Promise.all([checkUses(grant, log), checkEmergency()]));
+  console.log('milliseconds:', spent);
   await net.of('dr-chen', 'doctor', 'sync');
   await checkRecords();
 });
