@@ -45,7 +45,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Records and error reports", "records import erase error-reports answer-report"},
     {"hospital", "Logs and reviews", "log staff-log audit emergencies review disputes answer"},
     {"hospital", "Connecting other systems", "token feeds watch-feed follow"},
-    {"hospital", "Backup and recovery", "backup backup-key restore reject-erasures restore-shares resume recover-records"},
+    {"hospital", "Backup and recovery", "backup backup-key restore report-loss reject-erasures restore-shares resume recover-records"},
     {"hospital", "Consortium membership", "members join apply admit hand-over expel rotate rules shares take-over close"},
     {"patient", for_web_apps, "seen"},
     {"patient error", for_web_apps, "seen"},

@@ -148,6 +148,16 @@ async function anOldSnapshotIsNoticedAndSpoilsNoBackup() {
   await backUp('new base');
 }
 
+async function theOperatorReportsASnapshotThatSupCannotShow() {
+  const report = (since) => hospital('report-loss', '--since', since);
+  const since = new Date().toISOString();
+  await assert.rejects(report(since), /stop the node/);
+  await assert.rejects(report('2999-01-01'), /in the future/);
+  await net.daemon('h2').stop();
+  await report(since).finally(start);
+  await expectLosses(4);
+}
+
 async function aRestoredDoctorCanAskAgain() {
   const consent = () => share(net, { who: 'dr-garcia', patient: 'pat-a', hospital: 'h2', records: ['1.1'] });
   await net.of('dr-garcia', 'doctor', 'backup', '--out', net.path('doctor.backup'));
@@ -166,6 +176,7 @@ await runAndReset(net, async () => {
     aBackupAloneNamesWhatItLacks,
     anOldSnapshotIsNoticedAndSpoilsNoBackup,
     aRestoredDoctorCanAskAgain,
+    theOperatorReportsASnapshotThatSupCannotShow,
   ])
     await step().catch((error) => failed.push(`${step.name}: ${error.stack}`));
   assert.ok(failed.length === 0, failed.join('\n'));

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fetch as fetchGrant, share } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { Agent } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
 
@@ -26,19 +27,20 @@ let singleUse;
 
 async function restart(...options) {
   await net.daemon('h2').stop();
-  net.serveOptions.h2 = ['--metrics', String(net.port + 48), ...options];
+  net.serveOptions.h2 = ['--metrics', String(net.port + 48), '--fhir', String(net.port + 47), ...options];
   const LD_PRELOAD = [process.env.LD_PRELOAD, join(net.build, 'test', 'libhanging_volume.so')].filter(Boolean).join(':');
   await net.start('h2', { env: { LD_PRELOAD, CADUCEUS_HANGING: net.path('hanging') } });
   await untilReadiness('ok');
 }
 
+const blobFiles = () => readdirSync(net.path('h2', 'blobs'), { recursive: true }).map((one) => net.path('h2', 'blobs', one));
+const sizeOf = (file) => statSync(file, { throwIfNoEntry: false })?.size;
+
 // A note's blob is recognised by its size.
 async function writeNote(name, size) {
   writeFileSync(net.path(`${name}.txt`), name.padEnd(size, ' note'));
   const { records } = await author('write', net.path(`${name}.txt`));
-  const blob = readdirSync(net.path('h2', 'blobs'), { recursive: true })
-    .map((one) => net.path('h2', 'blobs', one))
-    .find((one) => statSync(one, { throwIfNoEntry: false })?.size === size + 7 + 16 * Math.ceil(size / 65_536));
+  const blob = blobFiles().find((one) => sizeOf(one) === size + 7 + 16 * Math.ceil(size / 65_536));
   notes[name] = { ...records[0], blob, sound: readFileSync(blob) };
 }
 function flipLastBit({ blob, sound }) {
@@ -96,6 +98,8 @@ async function hospitalIsOff() {
     ...english,
   ]);
   assert.match(out, /^Allergies\n.*Penicillin.*unconfirmed.*\nMedicines\n.*Digoxin.*unconfirmed/m);
+  const open = ['emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin, ...english];
+  assert.match((await net.attemptOf('dr-chen', 'doctor', ...open)).err, /Call a doctor at another member hospital/);
 }
 
 async function damageWithoutBackup() {
@@ -124,6 +128,37 @@ async function blobsPutBack() {
   assert.doesNotMatch((await wallet('summary')).gaps.join('\n'), /damaged/);
   const { status, err } = await fetchGrant(net, singleUse, { who: 'dr-garcia', records: [notes.short.place] });
   assert.equal(status, 0, `the damage has cost the only use: ${err}`);
+}
+
+async function aFeedStopsADamagedOrder() {
+  await hospital('identifiers', '--system', 'urn:example:mrn');
+  const { identity } = await wallet('status', '--offline');
+  await hospital('name-patient', '--patient', identity, '--known-as', 'Greta Holm', '--born', '1955-04-03');
+  await hospital('bind-number', '--patient', identity, '--number', '501');
+  const { token } = await hospital('token', 'make', '--name', 'ehr');
+  const feed = Object.assign(new Agent(), { base: `http://127.0.0.1:${net.port + 47}/fhir/R4` });
+  const order = {
+    resourceType: 'MedicationRequest',
+    intent: 'order',
+    subject: { reference: 'Patient?identifier=urn:example:mrn|501' },
+    medicationCodeableConcept: { text: 'Lithium' },
+    note: [{ text: ''.padEnd(50_000, 'Long. ') }],
+  };
+  const put = (status, answer) =>
+    feed.must(answer, 'MedicationRequest/m', { method: 'PUT', token, body: { ...order, id: 'm', status }, connection: 'close' });
+  const before = new Set(blobFiles());
+  await put('active', 201);
+  const blob = blobFiles().find((one) => !before.has(one) && sizeOf(one) > 50_000);
+  const sound = readFileSync(blob);
+  await wallet('sync');
+  flipLastBit({ blob, sound });
+  await put('stopped', 422).finally(() => writeFileSync(blob, sound));
+  await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
+  const own = () => wallet('sync').then(() => wallet('summary'));
+  const shown = (chart) => [...chart.urgent, ...chart.medicines].map((one) => one.name).join('\n');
+  for (const chart of [await own(), (await emergency('dr-lee')).summary]) assert.match(shown(chart), /updates missing.*Lithium/s);
+  await put('stopped', 200);
+  assert.equal(shown(await own()), 'Digoxin');
 }
 
 // Nobody reads the long note, which only the base has, or the new one, which only the journal has.
@@ -172,10 +207,17 @@ async function damageInBackupToo() {
   assert.deepEqual([status, json.left_out.length], [1, 1]);
 }
 
+async function anExclusionWaits() {
+  await net.daemon('h2').stop();
+  const { err } = await net.attemptOf('pat-a', 'patient', 'exclude', '--record', `h2:${notes.long.place}`, '--yes', ...english);
+  assert.match(err, /an emergency may miss your records there/);
+}
+
 await runAndReset(net, async () => {
   await prepare();
   const failures = [];
-  for (const part of [hospitalIsOff, damageWithoutBackup, blobsPutBack, repairFromBackup, blobsHang, databaseHangs, damageInBackupToo])
+  const withoutBackup = [hospitalIsOff, damageWithoutBackup, blobsPutBack, aFeedStopsADamagedOrder];
+  for (const part of [...withoutBackup, repairFromBackup, blobsHang, databaseHangs, damageInBackupToo, anExclusionWaits])
     await part().catch((error) => failures.push(`${part.name}: ${error.stack}`));
   assert.ok(failures.length === 0, failures.join('\n'));
 });

@@ -127,6 +127,7 @@ async function revivesWithoutFork() {
     const block = async () => (await as('h1', `sup block --height ${sup}`)).block;
     const seen = await block();
     assert.ok(seen);
+    if (loss === 1) assert.ok((await as('h1', 'hospital rotate')).done);
     const restored = await loseDisk();
     assert.ok(restored.chains && restored.complete, JSON.stringify(restored));
     assert.doesNotMatch(restored.warnings.join(), /earlier state/);
@@ -156,7 +157,7 @@ async function revivesWithoutJournal() {
   await as('lee', 'doctor sync');
   const [{ grant }] = (await as('lee', 'doctor grants')).grants;
   await as('h1', 'hospital backup --out backups/h1');
-  await as('ann', `patient revoke --grant ${grant}`);
+  assert.match((await attempt('ann', `patient revoke --grant ${grant}`)).err, /sharing can resume/);
   assert.match((await loseDisk('--journal', 'none')).warnings.join(), /chains go back/);
   await as('h1', 'hospital restore-shares --key-file paper');
   rmSync('backups/h1/journal', { recursive: true });

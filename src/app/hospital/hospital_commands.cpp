@@ -107,6 +107,7 @@ void add_hospital(const Command& app) {
   add_hospital_import(hospital);
   add_hospital_backup(hospital);
   add_hospital_restore(hospital);
+  add_hospital_report_loss(hospital);
   add_hospital_reject_erasures(hospital);
   add_hospital_recover(hospital);
   add_hospital_resume(hospital);

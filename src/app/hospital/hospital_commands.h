@@ -15,6 +15,7 @@ void add_hospital_recover(const Command& hospital);
 void add_hospital_import(const Command& hospital);
 void add_hospital_backup(const Command& hospital);
 void add_hospital_restore(const Command& hospital);
+void add_hospital_report_loss(const Command& hospital);
 void add_hospital_reject_erasures(const Command& hospital);
 void add_hospital_resume(const Command& hospital);
 void add_hospital_accept_clock(const Command& hospital);

@@ -2,11 +2,55 @@
 
 #include <iostream>
 
+#include "app/hospital/hospital_commands.h"
+#include "app/hospital/restored_erasures.h"
+#include "client/directory/lost_period_text.h"
+#include "client/hospital/hospital_folder.h"
 #include "client/hospital/lost_periods.h"
 #include "client/operation/report.h"
+#include "core/roles/hospital/hospital_publishing.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
+namespace {
+
+struct ReportLossOptions : MemberOptions {
+  std::string since;
+
+  void declare(const Command& command) {
+    MemberOptions::declare(command, "The hospital's data directory");
+    command.add_option("--since", since, "When the snapshot was taken, such as 2026-11-30T12:00:00Z").required();
+  }
+};
+
+// Does what a node does by itself when SUP shows that its disk is older.
+Result<void> report_loss(const ReportLossOptions& options) {
+  TRY(const Time since, time_of_option(options, options.since));
+  const Time now = wall_clock();
+  if (since > now) return failure("--since is in the future: give the time in UTC, or with its zone");
+  const HospitalFolder folder(options.directory);
+  TRY(const sup::Genesis genesis, folder.genesis(options.spoken()));
+  TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
+  const auto records = JournalledStore::open(folder.records());
+  if (!records) return failure("stop the node before you report a loss: {0}", {records.error()});
+  SystemRandom random;
+  SealedTables tables(**records, RecordContext::tables_column, member.table_key(), random);
+  roles::WriteSet step(tables);
+  roles::add_lost_period(step, {since, now});
+  roles::after_restore(step, {.net = genesis.network(), .epoch_length = genesis.med.epoch_length}, now);
+  TRY_VOID(tables.write(step));
+  TRY_VOID(keep_lost_period(folder.path(), {since, now}));
+  Report report{{"from", "", since}, {"until", "", now}};
+  report.say(lost_period_coverage({since, now}, member.known.identity.name.value, options.spoken()).text);
+  return show_report(options.json, report);
+}
+
+}  // namespace
+
+void add_hospital_report_loss(const Command& hospital) {
+  add_command<ReportLossOptions>(hospital, "report-loss", "Warn on all charts, permanently, that this hospital went back to a snapshot",
+                                 "hospital report-loss --dir h1 --since 2026-11-30T12:00:00Z", report_loss);
+}
 
 Result<void> import_lost_periods(const std::filesystem::path& hospital, store::Store& records, const MemberSecrets& member) {
   SystemRandom random;

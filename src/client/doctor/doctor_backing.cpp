@@ -64,6 +64,15 @@ Result<roles::CompleteBacking> completed(DoctorSession& session, roles::BackingD
   return *complete;
 }
 
+Result<std::vector<roles::RecordResponse>> ask_endorser(RecordsClient& client, const Identity& hospital,
+                                                        std::vector<roles::RecordRequest> requests) {
+  auto answers = client.exchange_all(hospital, std::move(requests));
+  if (answers) return answers;
+  return failure(
+      "Your hospital must confirm emergency access, and cannot be reached. Call a doctor at another member hospital: they can open the records with the code on the patient's card. ({0})",
+      {answers.error()});
+}
+
 // Takes two round trips. Failure: what is wrong with all of the requests.
 Result<std::vector<Result<sup::Committed>>> back_together(DoctorSession& session, RecordsClient& client,
                                                           std::span<const EmergencyTerms> requests, const PinOptions& pin) {
@@ -74,11 +83,11 @@ Result<std::vector<Result<sup::Committed>>> back_together(DoctorSession& session
     TRY(const auto confirmation, confirmation_of(session, hash_of(terms), pin));
     first.emplace_back(drafts.emplace_back(session.self(), terms, session.random(), confirmation).request());
   }
-  TRY(const auto nonces, client.exchange_all(hospital, std::move(first)));
+  TRY(const auto nonces, ask_endorser(client, hospital, std::move(first)));
   for (std::size_t i = 0; i < drafts.size(); ++i) {
     TRY(second.emplace_back(), completed(session, std::move(drafts[i]), nonces[i]));
   }
-  TRY(const auto answers, client.exchange_all(hospital, std::move(second)));
+  TRY(const auto answers, ask_endorser(client, hospital, std::move(second)));
   std::vector<Result<sup::Committed>> outcomes;
   for (const roles::RecordResponse& answer : answers) {
     const auto* const committed = std::get_if<sup::Committed>(&answer);

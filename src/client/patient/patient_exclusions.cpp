@@ -132,6 +132,11 @@ Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget&
   std::vector<std::string> troubles;
   for (const Identity& hospital : pat::visited(wallet.step())) {
     if (const auto told = tell_exclusions(wallet, hospital); !told) troubles.push_back(wallet.say(told.error()));
+    if (!pat::may_list_excluded(wallet.step(), hospital) || pat::is_excluded(wallet.step(), hospital, roles::subject_of(hospital)))
+      continue;
+    troubles.push_back(wallet.say(
+        Failure("Until this app has reached {0}, an emergency may miss your records there. Keep the app open, or open it again soon.",
+                {wallet.display_name(hospital)})));
   }
   if (const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(0)); !done) {
     troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));

@@ -146,6 +146,10 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const GrantNumber& input
   report.say(wallet.say(Phrase::you_revoked, {doctor_in_words(wallet, pat::view_of(wallet.step(), named).reader()),
                                               clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
+  if (wallet.chains().hospitals().size() == 1) {
+    report.troubles.push_back(wallet.say(Failure(
+        "No other hospital keeps a copy of this decision. If your hospital loses data, the sharing can resume until you next open this app.")));
+  }
   const auto doctor = wallet.step().get(pat::correspondents, named.policy.doctor);
   if (doctor && pat::open_grants_by_reader(wallet.step(), wall_clock()).contains(doctor->relay))
     report.troubles.push_back(

@@ -11,8 +11,6 @@ struct LostPeriod {
   Time until{};
   std::optional<Identity> of{};  // the hospital that had the records, if the speaker is its successor
 
-  // Says whether a chart still warns of it. Afterwards it is only mentioned.
-  [[nodiscard]] bool is_recent(Time now) const { return now <= until || distance(now, until) < 365ULL * 86'400'000; }
   static auto fields(auto& self, auto visit) { return visit(self.from, self.until, self.of); }
   friend bool operator==(const LostPeriod&, const LostPeriod&) = default;
 };

@@ -48,7 +48,10 @@ void RecordFrontDesk::on(const RecordCall& call, const roles::AskNumbers& ask) {
   roles::WriteSet step = context_.step();
   roles::ConsoleAnswer answer;
   answer.message.emplace().value = roles::answer_numbers(step, *question, context_.now(), context_.random());
-  context_.write(step, [this, call, answer = std::move(answer)] { context_.answer(call, answer); });
+  // A binding or a merge that a restore undid unnoticed would misdirect the feeds.
+  RecordCall mine = call;
+  if (!step.writes().empty() && !context_.require(mine, Durability::declared)) return;
+  context_.write(step, [this, mine, answer = std::move(answer)] { context_.answer(mine, answer); });
 }
 
 void RecordFrontDesk::on(const RecordCall& call, roles::AskFrontDesk request) {

@@ -22,14 +22,15 @@ Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const Seale
 }
 
 // A new record is acknowledged only from the journal; RecordIntake does the same for its writes. A read outside an emergency
-// must not vanish from the audit log unnoticed.
+// must not vanish from the audit log unnoticed, nor may a link, without which the feeds drop the patient's results.
 Durability durability_for(const roles::RecordRequest& request, const std::optional<Checked<roles::AccessRequest>>& access) {
   if (std::holds_alternative<roles::Upload>(request) || std::holds_alternative<roles::Deliver>(request) ||
       std::holds_alternative<roles::AddDocument>(request) || std::holds_alternative<roles::HandOver>(request)) {
     return Durability::journalled;
   }
   const bool is_consented = access && *access && std::holds_alternative<GrantRequest>(**access);
-  return is_consented || std::holds_alternative<roles::AskAuthored>(request) ? Durability::declared : Durability::local;
+  const bool is_link = std::holds_alternative<roles::Meet>(request) || std::holds_alternative<roles::ConfirmMeeting>(request);
+  return is_consented || is_link || std::holds_alternative<roles::AskAuthored>(request) ? Durability::declared : Durability::local;
 }
 
 }  // namespace

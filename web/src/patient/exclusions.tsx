@@ -62,8 +62,13 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
   );
 }
 
-function Confirmation({ of: { is_confirmed, hospital } }: { of: Exclusion }) {
-  return <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>;
+function Confirmation({ of: { is_confirmed, hospital, record } }: { of: Exclusion }) {
+  return (
+    <>
+      <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>
+      {!is_confirmed && record && <p>{tell("may_miss_hospital", { hospitals: hospitalName(hospital) })}</p>}
+    </>
+  );
 }
 
 // The index leaves out a hospital that has not confirmed an exclusion. One that is `unloaded` may have such an exclusion, too.

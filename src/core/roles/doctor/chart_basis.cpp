@@ -245,7 +245,6 @@ class BasisBuilder {
 
   // A restore may have lost all of a patient's records, and the right with them, so a right counts until its own end.
   void add_lost_periods() {
-    basis_.now = now_;
     std::set<Identity> hospitals;
     for (const auto& [key, right] : rights_) {
       if (now_ < right.until) hospitals.insert(key.first);

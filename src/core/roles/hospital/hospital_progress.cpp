@@ -58,6 +58,7 @@ std::optional<LostPeriod> note_restored_state(WriteSet& step, LostPeriod period,
   if (is_in_outage) period.from = std::min(period.from, own.newest->time);  // An entry is dated when it is sent.
   own.doubted = spanning_period(period, own.doubted.value_or(period));
   step.put(progress_row, Byte{0}, own);
+  add_lost_mail(step, period);  // An outage that SUP never heard of leaves no trace.
   if (has_whole_journal && own.newest && !is_in_outage) return std::nullopt;
   add_lost_period(step, period);
   return period;

@@ -107,6 +107,7 @@ TEST_F(ProgressTest, SupRevealsAnOutageThatNeverReachedTheJournal) {
   copy.add(live);
   const roles::LostPeriod gap{last.time, last.time + 1000};
   ASSERT_FALSE(roles::note_restored_state(copy, gap, true));
+  EXPECT_EQ(roles::lost_mail_of(copy).items, Periods{gap});
   ASSERT_TRUE(say(1, last));
   EXPECT_FALSE(compare(copy).lost);
   speak(live, true);
