@@ -155,7 +155,7 @@ async function aFeedStopsADamagedOrder() {
   await put('stopped', 422).finally(() => writeFileSync(blob, sound));
   await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
   const own = () => wallet('sync').then(() => wallet('summary'));
-  const shown = (chart) => [...chart.urgent, ...chart.medicines].map((one) => one.name).join('\n');
+  const shown = (chart) => [...chart.alerts, ...chart.medicines].map((one) => one.name).join('\n');
   for (const chart of [await own(), (await emergency('dr-lee')).summary]) assert.match(shown(chart), /updates missing.*Lithium/s);
   await put('stopped', 200);
   assert.equal(shown(await own()), 'Digoxin');

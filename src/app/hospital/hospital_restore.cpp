@@ -172,9 +172,9 @@ class HospitalRestore {
       warn(Failure(
           "The journal was not replayed to its end. If that is a mistake, check --journal and restore again. Otherwise start the node with a new, empty --journal."));
     if (!lost) {
-      report_.say(options_.say(
-          Failure("The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap. If the old node ran on without both journal and SUP, the audit log may lack its last emergency reads: restore again with --journal-was-down.",
-                  {to_text(reached)})));
+      report_.say(options_.say(Failure(
+          "The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap. If the old node ran on without both journal and SUP, the audit log may lack its last emergency reads: restore again with --journal-was-down.",
+          {to_text(reached)})));
       return {};
     }
     warn(Failure(

@@ -25,7 +25,8 @@ std::optional<JournalNote> read_journal_note(const std::filesystem::path& hospit
 
 std::vector<Failure> journal_warnings(const std::optional<JournalNote>& note, std::optional<Time> last_backup) {
   if (!note) {
-    return {Failure("There is no journal, so a lost disk would lose recent records, and going back to a snapshot can go unnoticed: run caduceus hospital report-loss after that. Start the node with --journal")};
+    return {Failure(
+        "There is no journal, so a lost disk would lose recent records, and going back to a snapshot can go unnoticed: run caduceus hospital report-loss after that. Start the node with --journal")};
   }
   std::vector<Failure> warnings;
   const auto warn = [&](const Failure& what) { warnings.push_back(what); };

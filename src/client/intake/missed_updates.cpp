@@ -66,6 +66,9 @@ void fit_missed_calls(MissedCalls& calls) {
   }
 }
 
+// An update can also take an entry out of a chart, as somebody else's.
+bool is_taken_input(const IntakeOutcome& outcome) { return outcome.status <= Status::outdated || outcome.is_update; }
+
 // A missed version that comes again settles the earlier ones, and not the later ones. Any other new version settles all.
 void forget_taken_inputs(MissedCalls& calls, std::span<const IntakeOutcome> outcomes, const MissedUpdates::Digests& digest_of) {
   std::set<ByteArray<8>> missed;
@@ -75,7 +78,7 @@ void forget_taken_inputs(MissedCalls& calls, std::span<const IntakeOutcome> outc
   std::set<ByteArray<8>> contents;
   std::set<ByteArray<8>> names;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
-    if (outcomes[i].status > Status::not_member) continue;
+    if (!is_taken_input(outcomes[i])) continue;
     const InputDigest taken = digest_of(i);
     contents.insert(taken.content);
     if (outcomes[i].status == Status::written && !missed.contains(taken.content)) names.insert(taken.name);
@@ -121,9 +124,9 @@ void MissedUpdates::add(std::span<const IntakeOutcome> planned, const std::set<I
     if (is_new) rows_.put_record(alert->second, patient, missed_update_alert(alert->second), false);
     call.alerts.items.push_back(alert->second);
   }
-  const bool has_written = std::ranges::count(planned, Status::written, &IntakeOutcome::status) > 0;
+  const bool has_taken = std::ranges::any_of(planned, is_taken_input);
   for (std::size_t i = 0; i < planned.size(); ++i) {
-    if (planned[i].status == Status::written || !has_written) call.inputs.items.push_back(digest_of_(i));
+    if (is_taken_input(planned[i]) || !has_taken) call.inputs.items.push_back(digest_of_(i));
   }
   std::erase_if(calls.items, [&](const MissedCall& one) { return one.inputs == call.inputs && one.alerts == call.alerts; });
   calls.items.push_back(std::move(call));

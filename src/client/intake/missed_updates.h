@@ -25,7 +25,7 @@ class MissedUpdates {
   // Costs no round trip if it is made before the transaction reads its first row.
   MissedUpdates(NodeRows& rows, Digests digest_of);
 
-  // Remembers the inputs that would have been written, and gives each patient an alert unless they have one.
+  // Remembers the inputs that would have been taken, and gives each patient an alert unless they have one.
   void add(std::span<const IntakeOutcome> planned, const std::set<Identity>& patients);
   // Forgets the inputs that have come again or have a newer version, and withdraws the alerts that no other input needs.
   void settle(std::span<const IntakeOutcome> outcomes);
