@@ -108,7 +108,7 @@ async function buildFace(face, values, plugins = []) {
   files.set("index.html", pageOf(face === "wallet" ? "/wallet/" : "/", nameOf(".js"), nameOf(".css")));
   files.set("icon.svg", await readFile(path.join(here, "icon.svg")));
   files.set("licences.txt", await licencesOf(made.metafile));
-  const later = Object.keys(made.metafile.outputs).filter((name) => /later_pages-.*js$/.test(name));
+  const later = Object.keys(made.metafile.outputs).filter((name) => /later_(pages|problems)-.*js$/.test(name));
   const laterScripts = later.flatMap((script) => scriptsAtOnce(made.metafile.outputs, script)).map((script) => path.basename(script));
   return { files, forOffline: new Set([...scripts, nameOf(".css"), ...laterScripts]) };
 }

@@ -12,10 +12,20 @@ import { doctors, hospitals, patients } from '../../tools/devnet/world.mjs';
 
 const seconds = (n) => n * 1000;
 
+// The commands that the help of their parents hides.
+const hidden = {
+  patient: ['seen'],
+  'patient error': ['seen'],
+  doctor: ['draft', 'finger', 'seen'],
+  hospital: ['logged-doctors'],
+  'hospital finger': ['touch'],
+};
+
 // Every command that does something, as its help tells: { words, options: [{ name, takes, required }] }.
 async function commands(ask, words = []) {
   const help = await ask([...words, '--help']);
   const below = /^Usage: .* COMMAND /m.test(help) ? [...help.matchAll(/^ {2}(\w[\w-]*)/gm)].map(([, name]) => name) : [];
+  below.push(...(hidden[words.join(' ')] ?? []));
   if (below.length) return (await Promise.all(below.map((name) => commands(ask, [...words, name])))).flat();
   const rows = help.matchAll(/^ {2}(--[\w-]+)(?:,--[\w-]+)*(?: (?!REQUIRED)(\S+))?( REQUIRED)?/gm);
   const options = [...rows].map(([, name, takes, required]) => ({ name, takes, required: Boolean(required) }));

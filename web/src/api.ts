@@ -1,11 +1,12 @@
 // What a page asks the program for. Every answer is of the person whose folder the program has open.
+import { keepCodes, type WithCodes } from "./message_codes.ts";
 import type { Subscriber } from "./patient/push_subscription.ts";
 import { say } from "./words/common.ts";
 import { language } from "./words/language.ts";
 
 export type Party = "patient" | "doctor" | "hospital";
 
-export interface Answer<Report> {
+export interface Answer<Report> extends WithCodes {
   report: Report;
   lines: string[]; // the same for people
   troubles: string[]; // what could not be done beside it, and is tried again
@@ -41,7 +42,8 @@ export class CallError extends Error {
 export function problemOf(status: number, body: string): CallError {
   if (status === 401) return new CallError(status, say("locked_why"));
   try {
-    const problem = JSON.parse(body) as { detail?: unknown; title?: unknown };
+    const problem = JSON.parse(body) as { detail?: unknown; title?: unknown } & WithCodes;
+    keepCodes(problem);
     const sentence = problem.detail || problem.title;
     if (typeof sentence === "string") return new CallError(status, sentence);
   } catch {
@@ -100,7 +102,9 @@ export function client<All extends Operations>(party: Party) {
     if (inBrowser) return inBrowser.call(name, body);
     const headers = { "Content-Type": "application/json" };
     const keepalive = outlivesPage && body.length < 16_000; // browsers allow 64 KiB of such requests
-    return json(await request(`/api/v1/${party}/${name}`, { method: "POST", headers, body, keepalive }));
+    const answer: Answer<object> = await json(await request(`/api/v1/${party}/${name}`, { method: "POST", headers, body, keepalive }));
+    keepCodes(answer);
+    return answer;
   };
 }
 

@@ -3,12 +3,13 @@
 // and a stream keeps one for itself.
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, CallError, client, me, onUnanswered, type Operations, type Party } from "./api.ts";
+import { keepCodes, type WithCodes } from "./message_codes.ts";
 import { onPersonChange } from "./person_change.ts";
 import { language } from "./words/language.ts";
 
 export type Connection = "open" | "gone" | "locked";
 
-interface Heard {
+interface Heard extends WithCodes {
   news?: number; // something came or changed: ask again
   progress?: string; // how far long work is
   connection?: Connection;
@@ -23,6 +24,7 @@ let trying: Promise<void> | undefined;
 let progress = { text: "", at: 0 };
 
 export function hear(heard: Heard): void {
+  keepCodes(heard);
   if (heard.progress !== undefined) progress = { text: heard.progress, at: Date.now() };
   if (heard.connection) connection = heard.connection;
   for (const listener of listeners) listener(heard);
@@ -70,10 +72,10 @@ async function tryAgain(): Promise<void> {
 function listenOnce(): Promise<void> {
   return new Promise((ended) => {
     const source = new EventSource("/api/v1/events");
-    const on = (name: string, take: (data: { number: number; text: string }) => Heard) =>
+    const on = (name: string, take: (data: { number: number; text: string } & WithCodes) => Heard) =>
       source.addEventListener(name, (event) => hearInAllTabs(take(JSON.parse((event as MessageEvent<string>).data))));
     on("news", (data) => ({ news: data.number }));
-    on("progress", (data) => ({ progress: data.text }));
+    on("progress", (data) => ({ progress: data.text, messages: data.messages }));
     source.onerror = () => {
       source.close();
       ended();

@@ -1,13 +1,11 @@
 // What the patient's pages work out by themselves, and what her wallet keeps in a browser.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { load } from "./load.mjs";
 
 const { wholeOf } = await load("patient/emergency_access.tsx");
 const { currentPath } = await load("patient/pages.tsx");
 const { matching } = await load("patient/topic_choice.tsx");
-const { plainWords, speakToPatient } = await load("plain_words.ts");
 const { datedHeading } = await load("patient/operations.ts");
 const { tooLong } = await load("parts/form.tsx");
 const { Log } = await load("wallet/log.ts");
@@ -34,18 +32,6 @@ test("an emergency counts each record that was read once, and none that was only
 test("the addresses of earlier releases lead to today's pages", () => {
   const moved = { accesses: "home", safety: "account/recovery", "records/summary": "health/summary", "records/h1:1.2": "health/records/h1:1.2" };
   for (const [before, now] of Object.entries(moved)) assert.equal(currentPath(before.split("/")).join("/"), now);
-});
-
-test("no message of the patient's program needs jargon, and medical words stay", () => {
-  speakToPatient();
-  const folder = new URL("../../src/client/patient/", import.meta.url);
-  const sources = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8")).join();
-  const used = new Set(sources.match(/(?<=Phrase::)\w+/g));
-  const entries = [...readFileSync(new URL("../../po/zh_CN.po", import.meta.url), "utf8").matchAll(/^msgctxt "(?:refusal|phrase (\w+))"\nmsgid "(.+)"\nmsgstr "(.+)"/gm)];
-  const texts = entries.filter(([, phrase]) => !phrase || used.has(phrase)).flatMap((entry) => entry.slice(2));
-  assert.ok(texts.length > 500);
-  assert.deepEqual(texts.map(plainWords).filter((text) => /wallet|chain|keyslot|sealed|passphrase|钱包|口令|链(?!接)/i.test(text)), []);
-  assert.equal(plainWords("light chain disease, 链霉素"), "light chain disease, 链霉素");
 });
 
 test("a title's date is written for people", () => {

@@ -108,8 +108,8 @@ export async function lying(net, { tab: she, code }) {
   await she.page.reload();
   await she.recover(code, 'I forgot my password');
   await she.sees('Riverside General Hospital showed you another log before.');
-  await she.sees(/Riverside General Hospital sent an invalid chain.*\(merkle_root\)/);
+  await she.sees(/Riverside General Hospital sent a false proof.*\(code: merkle_root\)/);
   await openRecord(she, 'A short scan');
   await she.press('Download');
-  await she.sees('(record_hash)');
+  await she.sees('(code: record_hash)');
 }

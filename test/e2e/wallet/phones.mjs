@@ -6,8 +6,8 @@ import { openPhone } from './town.mjs';
 // `story(newPhone, wrong)`: `wrong` collects what no page may do.
 export function runWithPhones(net, story) {
   const [phones, wrong] = [[], []];
-  const newPhone = async () => {
-    phones.push(await openPhone(net, { profile: net.path(`phone-${phones.length}`) }));
+  const newPhone = async (more = {}) => {
+    phones.push(await openPhone(net, { profile: net.path(`phone-${phones.length}`), ...more }));
     return phones.at(-1);
   };
   return runAndReset(net, async () => {

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { DoctorInputs } from "../api_types.ts";
 import { formatList } from "../format.ts";
-import { Choice, Form, Notice, Page, TextField } from "../parts/index.ts";
+import { Choice, Form, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { type Lookup, LookupFields } from "../parts/lookup_fields.tsx";
 import { TouchesField } from "../parts/touches.tsx";
 import { go } from "../route.ts";
@@ -140,7 +140,7 @@ function EnrolledFingers({ patient, finger, onFinger }: { patient: string; finge
     );
     return () => onFinger(undefined);
   }, [patient, onFinger]);
-  if (!locks) return error ? <Notice tone="warning">{error}</Notice> : null;
+  if (!locks) return <Troubles of={{ error }} />;
   const fingers = locks.filter(isFinger);
   if (fingers.length > 1)
     return <Choice<Lock | ""> label={sayTouches("which_finger")} value={finger ?? ""} options={lockOptions(fingers)} onValue={(one) => onFinger(one || undefined)} />;

@@ -1,9 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useProgress } from "../live.ts";
-import { plainWords } from "../plain_words.ts";
 import { say } from "../words/common.ts";
-import { Messages, Notice } from "./content.tsx";
+import { Explained, Messages, Notice } from "./content.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
 export interface Work {
@@ -66,7 +65,7 @@ export function WorkNews({ of }: { of: Work }) {
   if (of.isBusy && of.progress)
     return (
       <p class="progress" role="status">
-        {plainWords(of.progress)}
+        <Explained of={of.progress} />
       </p>
     );
   return of.error ? (

@@ -1,8 +1,9 @@
 // What pages are made of: cards, lists, notices, what can be opened, and what is shown while there is nothing else.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { plainWords } from "../plain_words.ts";
-import { useKept } from "../route.ts";
+import { isForPatient } from "../audience.ts";
+import { useExplain } from "../problems.ts";
+import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/common.ts";
 import { Icon } from "./icon.tsx";
 
@@ -140,13 +141,21 @@ export function Notice({ tone = "info", title, children }: NoticeInput) {
   );
 }
 
-// Shows errors and warnings of the program in plain words. Where those differ, a fold has the originals.
+// One message of the program in the app's words.
+export function Explained({ of: message }: { of: string }) {
+  return <>{useExplain()(message).text}</>;
+}
+
+// Shows errors and warnings of the program, and what to do next. Where the program's own words differ, a fold has them.
 export function Messages({ of: messages }: { of: readonly string[] }) {
-  const paragraphs = (texts: readonly string[]) => texts.map((text) => <p dir="auto">{text}</p>);
-  const reworded = messages.filter((one) => plainWords(one) !== one);
+  const problems = messages.map(useExplain());
+  const paragraphs = (texts: readonly string[]) => [...new Set(texts)].map((text) => <p dir="auto">{text}</p>);
+  const steps = problems.flatMap((one) => one.step ?? []);
+  const reworded = messages.filter((one, i) => problems[i]?.text !== one);
   return (
     <>
-      {paragraphs(messages.map((one) => plainWords(one) || say("see_details")))}
+      {paragraphs([...problems.map((one) => one.sentence), ...steps])}
+      {steps.length > 0 && isForPatient() && <p><a href={addressOf("help")}>{say("get_help")}</a></p>}
       {reworded.length > 0 && <Details summary={say("technical_details")}>{paragraphs(reworded)}</Details>}
     </>
   );

@@ -1,8 +1,8 @@
 // The patient's app, as `caduceus patient serve` serves it.
 import "./style.css";
 import { useEffect, useState } from "preact/hooks";
+import { speakToPatient } from "../audience.ts";
 import { Loading, Notice, start } from "../parts/index.ts";
-import { speakToPatient } from "../plain_words.ts";
 import { say } from "../words/patient.ts";
 import { HelpDialog } from "./help_dialog.tsx";
 import { type LaterPages, PatientPages } from "./pages.tsx";

@@ -4,6 +4,7 @@ import { client } from "../api.ts";
 import type * as Api from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
+import { localDay } from "../local_time.ts";
 import { doctorName, hospitalName } from "../names.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
@@ -27,7 +28,7 @@ export function nameOfRecord(record: HeldRecord): string {
 
 // Returns a record's name for people: "Check-up, 30 Nov 2026".
 export function datedHeading(record: HeldRecord): string {
-  return `${record.heading}, ${formatDay(record.date)}`;
+  return `${record.heading}, ${formatDay(localDay(record))}`;
 }
 
 // The title is order_notice_title in src/core/roles/hospital/order_texts.h.

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { content, inBrowser } from "../api.ts";
 import { formatDay } from "../format.ts";
+import { localDay } from "../local_time.ts";
 import { doctorName, hospitalName } from "../names.ts";
 import { Download } from "../parts/content_link.tsx";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
@@ -44,7 +45,7 @@ function Known({ of: record }: { of: HeldRecord }) {
       up={["health", "records"]}
       lead={
         <>
-          {formatDay(record.date)} · {author} <OriginMark origin={record.origin} />
+          {formatDay(localDay(record))} · {author} <OriginMark origin={record.origin} />
         </>
       }
     >

@@ -1,6 +1,7 @@
 // Records as links that say what each contains.
 import { useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
+import { localDay } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Loading, Troubles } from "../parts/index.ts";
 import { OriginMark } from "../records/origin.tsx";
@@ -22,7 +23,7 @@ function RecordLink({ of: record }: { of: HeldRecord }) {
       href={recordAddress(nameOfRecord(record))}
       title={isOrderNotice(record) ? say("order_notice") : record.heading}
       tone={isCurrent(record) ? "" : "ended"}
-      hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}
+      hint={`${formatDay(localDay(record))} · ${hospitalName(record.hospital)}`}
     >
       {!isCurrent(record) && <span class="tag warning">{say(ending)}</span>}
       {isCurrent(record) && record.status === "unknown" && <span class="tag warning">{say("lost_by_hospital")}</span>}

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { formatDay } from "../format.ts";
+import { localDay } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Loading, TextField, Tick, Troubles } from "../parts/index.ts";
 import { OriginMark } from "../records/origin.tsx";
@@ -30,7 +31,7 @@ export function RecordWords({ of: record }: { of: ProposedRecord }) {
   return (
     <>
       <bdi class="headline">{record.title}</bdi>
-      {[`${formatDay(record.date)} · ${hospitalName(record.hospital)}`, record.contents, record.note].filter(Boolean).map((line) => (
+      {[`${formatDay(localDay(record))} · ${hospitalName(record.hospital)}`, record.contents, record.note].filter(Boolean).map((line) => (
         <span key={line} class="hint" dir="auto">
           {line}
         </span>
@@ -72,7 +73,7 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
   const proposed = usual.filter((one) => one.proposed);
   const first = proposed.length <= few ? proposed : [];
   const others = usual.filter((one) => !first.includes(one));
-  const years = [...new Set(others.map((one) => one.date.slice(0, 4)))];
+  const years = [...new Set(others.map((one) => localDay(one).slice(0, 4)))];
   const hasProposal = records.some((one) => one.proposed);
 
   const count = (some: readonly ProposedRecord[]) => some.filter((one) => chosen.has(one.record)).length;
@@ -104,7 +105,7 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
   );
   const each = (some: readonly ProposedRecord[]) => <Rows of={some} row={row} />;
   const ofYear = (number: string, i: number) => {
-    const some = others.filter((one) => one.date.startsWith(number));
+    const some = others.filter((one) => localDay(one).startsWith(number));
     const year = formatDay(number);
     return (
       <Details

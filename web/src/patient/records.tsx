@@ -1,7 +1,8 @@
 // All records by year, and the search in their contents.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
-import { Button, Empty, Loading, Page, TextField, Troubles } from "../parts/index.ts";
+import { localDay, utcOffset } from "../local_time.ts";
+import { Button, Empty, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/health.ts";
@@ -42,13 +43,13 @@ export function NoRecords() {
 
 // Keeps the order of the records.
 function byYear(records: readonly HeldRecord[]): [year: string, records: HeldRecord[]][] {
-  const years = new Set(records.map((record) => record.date.slice(0, 4)));
-  return [...years].map((year) => [year, records.filter((record) => record.date.startsWith(year))]);
+  const years = new Set(records.map((record) => localDay(record).slice(0, 4)));
+  return [...years].map((year) => [year, records.filter((record) => localDay(record).startsWith(year))]);
 }
 
 export function RecordsByYear({ search }: { search: string }) {
   const [newest, setNewest] = useKept("most", pageSize);
-  const { report, error } = useReport("records", { ...described, newest, ...(search && { search }) });
+  const { report, error } = useReport("records", { ...described, newest, ...(search && { search, "utc-offset": utcOffset() }) });
   const shown = useRef(report); // stays while older records load
   shown.current = report ?? shown.current;
   if (!shown.current) return error ? <Troubles of={{ error }} /> : <Loading />;
@@ -56,6 +57,7 @@ export function RecordsByYear({ search }: { search: string }) {
   return (
     <>
       {records.length === 0 && (search ? <Empty title={tell("nothing_found", { text: search })}><p>{say("try_other_words")}</p></Empty> : <NoRecords />)}
+      {shown.current.is_approximate && <Notice>{tell("similar_spelling", { text: search })}</Notice>}
       {unsearched > 0 && <p class="hint">{say("not_searched", { n: unsearched })}</p>}
       {byYear(records).map(([year, some]) => (
         <Section key={year} title={formatDay(year)}>

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { ProposedRecord, SharedRecordList, SharedRecordRow } from "../api_types.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
+import { localDay } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { tell as tellConsent } from "../words/consent.ts";
@@ -68,7 +69,9 @@ function SharedCard({ of: row, current, onDecide }: { of: SharedRecordRow; curre
       actions={(current || isCovered(row)) && <Button onPress={onDecide}>{say(isCovered(row) ? "take_back" : "share")}</Button>}
     >
       <p class="hint" dir="auto">
-        {[current && formatDay(current.date), hospitalName(row.record.split(":")[0] ?? ""), current?.contents].filter(Boolean).join(" · ")}
+        {[current && formatDay(localDay(current)), hospitalName(row.record.split(":")[0] ?? ""), current?.contents]
+          .filter(Boolean)
+          .join(" · ")}
       </p>
       <p>{row.why}</p>
       {isCovered(row) && current?.sensitive && <p class="hint">{current.note}</p>}

@@ -2,12 +2,13 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
+import { localDay, withPlainDates } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { Details, Guard, Icon, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
 import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Glance } from "./glance.tsx";
-import { FoldedTitle, Labels, LineDetails, Warnings, whenOf, withPlainDates } from "./line.tsx";
+import { FoldedTitle, Labels, LineDetails, Warnings, whenOf } from "./line.tsx";
 import { OriginMark } from "./origin.tsx";
 import { Unread } from "./unread.tsx";
 
@@ -201,7 +202,7 @@ function Earlier({ of: entries, sourceAddress }: { of: readonly EarlierEntry[]; 
           <a class="line" href={sourceAddress(entry.record)}>
             <span>
               {tell("also_recorded", { text: entry.text })}
-              <span class="hint">{entry.when}</span>
+              <span class="hint">{withPlainDates(entry.when)}</span>
             </span>
             <Icon name="forward" />
           </a>
@@ -236,7 +237,7 @@ function LeftOut({ of: chart, sourceAddress }: { of: Chart; sourceAddress: Sourc
         const content = (
           <span>
             <bdi class="headline">{text.startsWith(`${date} `) ? text.slice(date.length + 1) : text}</bdi> <OriginMark origin={origin} />
-            <span class="hint">{[date && formatDay(date.slice(0, 10)), say(`left_out_${reason}`)].filter(Boolean).join(" · ")}</span>
+            <span class="hint">{[date && formatDay(localDay({ date })), say(`left_out_${reason}`)].filter(Boolean).join(" · ")}</span>
           </span>
         );
         return (

@@ -1,4 +1,5 @@
 // The strip at the top of a chart: allergies, urgent sections and every other dangerous line, each in a few words.
+import { localDay } from "../local_time.ts";
 import { Guard } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
@@ -112,7 +113,7 @@ function Headline({ of: line, isDated }: { of: Line; isDated: boolean }) {
       {isDated && line.date && (
         <>
           {" "}
-          <small>{line.date.slice(0, 10)}</small>
+          <small>{localDay(line)}</small>
         </>
       )}
       <WarningMark of={line} />

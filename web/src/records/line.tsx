@@ -1,7 +1,8 @@
 // The parts of a line that a chart and a record's view have in common.
+import { isForPatient } from "../audience.ts";
 import { formatDay } from "../format.ts";
+import { localDay, withLocalTimes, withPlainDates } from "../local_time.ts";
 import { Facts, Icon } from "../parts/index.ts";
-import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import type { Line } from "./chart.ts";
 
@@ -9,17 +10,12 @@ const marks = { "": "", low: "↓", high: "↑", abnormal: "!", critical: "!!", 
 
 const week = 7 * 86_400_000;
 
-// Writes a text's dates for a patient: "2014-08-09 12:18 -04:00" is 9 Aug 2014 12:18, still in the zone where it was recorded.
-export function withPlainDates(text: string): string {
-  const written = /\b((?:19|20)\d\d-(?:0[1-9]|1[0-2])-[0-3]\d)\b(?:( \d\d:\d\d) [+-]\d\d:\d\d)?/g;
-  return isForPatient() ? text.replace(written, (_, day: string, clock = "") => formatDay(day) + clock) : text;
-}
-
 // Returns a line's day, or its time while the hour can matter.
 export function whenOf({ when, date }: Pick<Line, "when" | "date">): string {
-  const day = date.slice(0, 10);
-  if (!day || !when.startsWith(day)) return withPlainDates(when || date);
-  return formatDay(day) + (Date.now() - Date.parse(day) < week ? when.slice(day.length) : "");
+  const [day, time] = [localDay({ date }), withLocalTimes(when)];
+  if (!day || !time.startsWith(day)) return withPlainDates(when || date);
+  if (Date.now() - Date.parse(day) >= week) return formatDay(day);
+  return isForPatient() && time !== day ? withPlainDates(when) : formatDay(day) + time.slice(day.length);
 }
 
 // Draws a line's flag and labels. The flag is only a sign, because a label says the same in words.

@@ -1,8 +1,9 @@
 // Results by date: each report with its remarks, and its lines in the sender's order.
 import type { ChartResults, ResultSeries } from "../api_types.ts";
+import { isForPatient } from "../audience.ts";
+import { withPlainDates } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { List } from "../parts/index.ts";
-import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import { whenOf } from "./line.tsx";
 import { toneOf, Value } from "./result_value.tsx";
@@ -50,7 +51,7 @@ export function Panels({ of: results, matches = () => true, sourceAddress, serie
                 </a>
                 <span>
                   <Value of={{ ...value, remarks: value.remarks.filter((one) => !panel.remarks.includes(one)) }} />
-                  {value.when !== panel.when && <span class="hint">{value.when}</span>}
+                  {value.when !== panel.when && <span class="hint">{withPlainDates(value.when)}</span>}
                 </span>
                 <span class="quiet">{value.range && tell("range_is", { range: value.range })}</span>
               </li>

@@ -1,11 +1,12 @@
 // Draws what the program shows of one FHIR record. Results with a value appear in tables.
 import { useState } from "preact/hooks";
+import { isForPatient } from "../audience.ts";
+import { withPlainDates } from "../local_time.ts";
 import { Details, Facts, Guard, Tick } from "../parts/index.ts";
-import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import { AttachmentView } from "./attachment_view.tsx";
 import type { Shown, ViewEntry } from "./chart.ts";
-import { FoldedTitle, hasDetails, Labels, LineDetails, withPlainDates } from "./line.tsx";
+import { FoldedTitle, hasDetails, Labels, LineDetails } from "./line.tsx";
 import { StatusNotice } from "./status.tsx";
 
 // Other entries can have a value too, such as what a directive refuses, but they are not tests.

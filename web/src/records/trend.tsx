@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ResultSeries } from "../api_types.ts";
 import { formatNumber } from "../format.ts";
+import { withLocalTimes, withPlainDates } from "../local_time.ts";
 import { say } from "../words/records.ts";
 import { extentOf, type Plot, type Point, plotsOf, scaleOf, ticksOf } from "./trend_scale.ts";
 
@@ -34,7 +35,10 @@ function timeMarks(points: readonly Point[], most: number): TimeMark[] {
       anchor: "middle",
     }));
   // As in the table, a time stays in the zone in which it was recorded.
-  const format = (time: number) => points.find((one) => one.time === time)?.of.when.slice(0, last - first < 3 * 86_400_000 ? 16 : 10) ?? "";
+  const format = (time: number) => {
+    const when = withLocalTimes(points.find((one) => one.time === time)?.of.when ?? "");
+    return withPlainDates(when.slice(0, last - first < 3 * 86_400_000 ? 16 : 10));
+  };
   if (first === last) return [{ time: first, text: format(first), anchor: "middle" }];
   return [
     { time: first, text: format(first), anchor: "start" },
@@ -103,7 +107,7 @@ function Graph({ of: plot, name, lacksRange }: { of: Plot; name: string; lacksRa
             <polyline points={points.map((one) => `${x(one.time)},${y(one.amount)}`).join(" ")} />
             {points.map((one) => (
               <circle class={one.of.flag && "flagged"} cx={x(one.time)} cy={y(one.amount)} r={one.of.flag ? 5 : 3.5}>
-                <title>{[one.of.when, one.of.value, ...one.of.labels].join(" · ")}</title>
+                <title>{[withPlainDates(one.of.when), one.of.value, ...one.of.labels].join(" · ")}</title>
               </circle>
             ))}
             {points.map(

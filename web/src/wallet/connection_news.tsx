@@ -1,18 +1,19 @@
 // Says which hospital is unavailable, and what else went wrong in the last round.
 import { hospitalName } from "../names.ts";
 import { Details, Notice, Troubles } from "../parts/index.ts";
-import { plainWords } from "../plain_words.ts";
+import { useExplain } from "../problems.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/wallet.ts";
 import type { Person } from "./family.ts";
 
 export function ConnectionNews({ person }: { person: Person }) {
+  const explain = useExplain();
   const { outage } = person.worker;
   if (!outage) return <Troubles of={person} />;
   if (!outage.through && !navigator.onLine) return <Troubles of={{ error: say("offline") }} />;
   const hospital = hospitalName(outage.hospital) || location.host;
-  // The notice says what these come to. One that names a failed check or a refusal stays in view.
-  const folded = person.troubles.filter((one) => plainWords(one).includes(hospital) && !/[a-z]_[a-z]/.test(one));
+  // The notice says what these come to. One that has another cause, or concerns a choice of the patient, stays in view.
+  const folded = person.troubles.filter((one) => explain(one).isOnlyOutage && explain(one).text.includes(hospital));
   return (
     <>
       <Notice tone="warning" title={say("hospital_unavailable", { hospital })}>

@@ -1,6 +1,7 @@
 // Loads what the first screens do not need: later_pages.tsx and its texts.
 import type { ComponentChildren } from "preact";
 import { Button, Loading, Page } from "../parts/index.ts";
+import { loadProblems } from "../problems.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/wallet.ts";
 import { lock, redraw } from "./family.ts";
@@ -11,7 +12,7 @@ type Pages = typeof import("./later_pages.tsx");
 let loaded: Pages | "failed" | undefined;
 
 export async function loadLater(): Promise<void> {
-  const [pages, hasTexts] = await Promise.all([import("./later_pages.tsx").catch(() => undefined), loadLaterTexts()]);
+  const [pages, hasTexts] = await Promise.all([import("./later_pages.tsx").catch(() => undefined), loadLaterTexts(), loadProblems()]);
   loaded = pages && hasTexts ? pages : "failed";
   void pages?.watchFamily();
   redraw();

@@ -4,7 +4,7 @@ import { formatList } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { hospitalName, memberName } from "../names.ts";
 import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Tick, Troubles } from "../parts/index.ts";
-import { plainWords } from "../plain_words.ts";
+import { useExplain } from "../problems.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/keys.ts";
 import { say as sayWallet } from "../words/wallet.ts";
@@ -148,7 +148,7 @@ function ProgressPage({ person }: Input) {
   const attempt = attemptOf(person);
   const stage = person.standing.shut_out?.stage;
   const isWorking = stage !== "done" && attempt.troubles.length === 0;
-  const progress = useProgress(isWorking);
+  const progress = useExplain()(useProgress(isWorking)).text;
   const leave = () => {
     attempt.isPageLeft = true;
     redraw();
@@ -156,7 +156,7 @@ function ProgressPage({ person }: Input) {
   return (
     <Page key={stage === "done"} title={say(stage === "done" ? "all_out" : "signing_out")}>
       {isWorking ? (
-        <Progress text={plainWords(progress) || say("takes_a_moment")} />
+        <Progress text={progress || say("takes_a_moment")} />
       ) : (
         <>
           {stage !== "done" && <HeldUp person={person} />}

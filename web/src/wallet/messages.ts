@@ -1,5 +1,6 @@
 // What the page and the wallet's worker say to each other.
 import type { Answer } from "../api.ts";
+import type { WithCodes } from "../message_codes.ts";
 
 // A small file beside a wallet's log, which is not encrypted. A call of this name writes it.
 export const notes = ["passkey", "steps", "password", "shut-outs"] as const;
@@ -36,4 +37,4 @@ export interface Outage {
 // The module says of each call, also of one that failed, whether its operation writes.
 type Done = ((Answer<object> & { content?: Blob }) | { error: string }) & { writes: boolean; outage?: Outage };
 export type Outcome = Done | { fault: FaultKind; detail: string };
-export type Told = Outcome | { progress: string };
+export type Told = (Outcome | { progress: string }) & WithCodes;

@@ -2,7 +2,7 @@
 import { caseless } from "../folding.ts";
 import { Gateways } from "./gateways.ts";
 import type { Log } from "./log.ts";
-import { Fault, type Outcome } from "./messages.ts";
+import { Fault, type Outcome, type Told } from "./messages.ts";
 
 interface Exports {
   memory: WebAssembly.Memory;
@@ -15,7 +15,7 @@ const decoder = new TextDecoder();
 const gateways = new Gateways();
 
 // Returns the module's one function. After that has thrown, the instance is of no use.
-export function instantiate(module: WebAssembly.Module, later: () => WebAssembly.Module, log: Log, tell: (progress: string) => void) {
+export function instantiate(module: WebAssembly.Module, later: () => WebAssembly.Module, log: Log, tell: (progress: Told) => void) {
   const ready: Uint8Array[] = []; // for the module to take
   let pieces: Blob[] = []; // the browser keeps them, on its disk if need be
   let answer = "";
@@ -24,7 +24,10 @@ export function instantiate(module: WebAssembly.Module, later: () => WebAssembly
   const gifts: ((bytes: Uint8Array<ArrayBuffer>) => unknown)[] = [
     (bytes) => log.append(bytes),
     (bytes) => log.rewrite(bytes),
-    (bytes) => tell(decoder.decode(bytes)),
+    (bytes) => {
+      const { text, messages } = JSON.parse(decoder.decode(bytes));
+      tell({ progress: text, messages });
+    },
     (bytes) => pieces.push(new Blob([bytes])),
     (bytes) => (answer = decoder.decode(bytes)),
     (bytes) => {

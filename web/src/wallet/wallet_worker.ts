@@ -1,5 +1,6 @@
 // The page's end of the worker that has one person's folder and keys.
 import { type Answer, CallError } from "../api.ts";
+import { keepCodes } from "../message_codes.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import type { Call, FaultKind, Outage, Outcome, Told } from "./messages.ts";
@@ -31,6 +32,7 @@ export class WalletWorker {
       listener.onFault("no_module");
     };
     this.#worker.onmessage = ({ data }: MessageEvent<Told>) => {
+      keepCodes(data);
       if ("progress" in data) return listener.onProgress(data.progress);
       if ("fault" in data && data.fault !== "full" && data.fault !== "stopped") listener.onFault(data.fault);
       if ("outage" in data) this.outage = data.outage;

@@ -99,7 +99,7 @@ async function run({ folder, name, input, passphrase, isChinese }: Call): Promis
   // Offline, not every browser gives a blocking request to the service worker.
   if (name === "open") await Promise.race([preloaded, new Promise((done) => setTimeout(done, 5000))]);
   const isNew = !instance;
-  instance ??= instantiate(module, laterModule, new Log(...log), (progress) => tell({ progress }));
+  instance ??= instantiate(module, laterModule, new Log(...log), tell);
   if (isNew || spoken !== words) instance("words", (spoken = words), bytesOf(), isChinese);
   if (isNew && opens) instance("open", bytesOf(), opens, isChinese);
   const secret = bytesOf(passphrase);

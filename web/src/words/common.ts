@@ -27,12 +27,8 @@ export const { say, tell, table } = wordsOf({
   unnamed_doctor: ["Dr {name}", "{name} 医生"],
   named_nurse: ["{name} (nurse)", "{name}（护士）"],
   named_pharmacist: ["{name} (pharmacist)", "{name}（药师）"],
-  the_patient: ["the patient", "该患者"],
-  numbered_at: ["{place} at {hospital}", "{place}（存于{hospital}）"],
-  shared_log: ["the hospitals' shared log", "医院共用日志"],
-  record_register: ["the register of records", "病历登记簿"],
   technical_details: ["Technical details", "技术详情"],
-  see_details: ["There is a problem. The technical details say what to do.", "出现了问题，处理方法请见技术详情。"],
+  get_help: ["Get help", "获取帮助"],
 
   // The camera.
   scan_code: ["Scan the code", "扫描二维码"],

@@ -22,6 +22,10 @@ export const { say, tell, table } = wordsOf({
   latest_records: ["Latest records", "最近的病历"],
   search: ["Search your records", "搜索病历"],
   nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
+  similar_spelling: [
+    "No record has “{text}”. These have a similar spelling, which may mean something else.",
+    "没有病历包含“{text}”。以下病历含有拼写相近的词，含义可能不同。",
+  ],
   try_other_words: [
     "Your records may use another name, such as a medicine's ingredient instead of its brand. You can also look under the topics in Health.",
     "病历中可能用的是别的名称，例如药品的通用名而非商品名。也可以在“健康”中按类别查找。",

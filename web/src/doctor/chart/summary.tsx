@@ -1,6 +1,7 @@
 // The chart's first tab: the lines that the program has chosen for the Summary.
 
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
+import { localDay } from "../../local_time.ts";
 import { mayPrescribe } from "../../names.ts";
 import { Details, Guard, List } from "../../parts/index.ts";
 import { emptyTextOf } from "../../records/chart.ts";
@@ -116,7 +117,7 @@ function History({ of: lines, scope }: { of: Line[]; scope: Scope }) {
             {line.headline}
           </a>{" "}
           <bdi class="quiet">
-            {[line.date.slice(0, Date.now() - Date.parse(line.date) < year ? 10 : 4), ...line.labels, ...line.warnings]
+            {[localDay(line).slice(0, Date.now() - Date.parse(line.date) < year ? 10 : 4), ...line.labels, ...line.warnings]
               .filter(Boolean)
               .join(", ")}
           </bdi>

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { ChartStay, TimelineRecord } from "../../api_types.ts";
 import { formatClock, formatDate, formatDay } from "../../format.ts";
+import { localDay, utcOffset } from "../../local_time.ts";
 import { doctorName, hospitalName } from "../../names.ts";
 import { List, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
 import { OriginMark } from "../../records/origin.tsx";
@@ -24,15 +25,18 @@ export function Timeline({ scope }: { scope: Scope }) {
   }, [text]);
   const [most, setMost] = useKept("most", 500);
   const hospitals = useReport("timeline", { ...scope.input, most: 500 }).report?.hospitals ?? [];
-  const only = { search: search || undefined, ...(from === own ? { own: true } : { hospital: from || undefined }) };
+  const only = {
+    ...(search && { search, "utc-offset": utcOffset() }),
+    ...(from === own ? { own: true } : { hospital: from || undefined }),
+  };
   const { report, error } = useReport("timeline", { ...scope.input, most, ...only });
   const records = report?.records;
   const older = report?.older ?? 0;
   const stays = report?.stays.filter((one) => !from || one.hospital === from) ?? [];
   // A stay is above the records that were written during it.
   const rows = [
-    ...stays.map((one, i) => ({ key: `stay ${i}`, day: (one.end || one.start).slice(0, 10), row: <Stay of={one} scope={scope} /> })),
-    ...(records ?? []).map((one) => ({ key: one.record, day: one.date, row: <Row of={one} scope={scope} /> })),
+    ...stays.map((one, i) => ({ key: `stay ${i}`, day: localDay({ date: one.end || one.start }), row: <Stay of={one} scope={scope} /> })),
+    ...(records ?? []).map((one) => ({ key: one.record, day: localDay(one), row: <Row of={one} scope={scope} /> })),
   ].sort((a, b) => b.day.localeCompare(a.day));
   const options = [
     { value: "", label: say("all_hospitals") },
@@ -68,12 +72,12 @@ export function Timeline({ scope }: { scope: Scope }) {
 }
 
 export const titleOf = (record: TimelineRecord) => (record.content === "notice" ? say("withdrawal") : record.title || say("untitled"));
-export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(record.date) : say("undated"));
+export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(localDay(record)) : say("undated"));
 export const originOf = (record: TimelineRecord) =>
   [hospitalName(record.hospital), record.origin === "doctor" && record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
 
 function Stay({ of: stay, scope }: { of: ChartStay; scope: Scope }) {
-  const days = new Set([stay.start, stay.end].filter(Boolean).map((time) => formatDay(time.slice(0, 10))));
+  const days = new Set([stay.start, stay.end].filter(Boolean).map((date) => formatDay(localDay({ date }))));
   return (
     <a class="stay" href={scope.source(stay.record)}>
       <span class="quiet">{[...days].join(" – ") || say("undated")}</span>

@@ -1,0 +1,390 @@
+// The apps' wording of those errors and warnings whose own text is for a terminal, by code. A failure's code is its English
+// pattern. {0}, {1}, … are the message's values.
+import type { Text } from "./table.ts";
+
+export const table: Record<string, Text> = {
+  // Signing in, and keys.
+  keystore_passphrase: [
+    "the password is wrong, or the file was changed: type it again, or use your backup",
+    "密码错误，或文件已被改动：请重新输入，或使用备份",
+  ],
+  "cannot open the keystore {0}: {1}": ["your keys could not be unlocked: {1}", "无法解锁您的密钥：{1}"],
+  "a passphrase must have at least {0} characters: use several words": [
+    "a password must have at least {0} characters: use several words",
+    "密码至少需要 {0} 个字符：建议使用多个词语",
+  ],
+  house_passphrase_short: [
+    "the password is too short: use at least {0} characters, ideally several words that are hard to guess",
+    "密码太短：请至少使用 {0} 个字符，最好是几个难以猜到的词语",
+  ],
+  "the browser wallet cannot do this: use the program on a computer": [
+    "this app cannot do this: use Caduceus on a computer",
+    "本应用不支持此操作：请在电脑上使用 Caduceus",
+  ],
+  invitation_for_doctor: [
+    "this invitation is for a doctor: ask the front desk for a patient's invitation",
+    "这是给医生的邀请：请向服务台索取患者邀请",
+  ],
+  invitation_for_patient: [
+    "this invitation is for a patient: ask your hospital for a doctor's invitation",
+    "这是给患者的邀请：请向医院索取医生邀请",
+  ],
+  alarm_account_keys: [
+    "ALARM: somebody has registered in your name with other keys: tell your hospital at once",
+    "警报：有人用其他密钥冒用您的名义注册：请立即告知医院",
+  ],
+  sup_refused_account: ["the hospitals refused the account", "各医院拒绝开立此账户"],
+  sup_refused_it: ["the hospitals refused it", "各医院拒绝了此操作"],
+  no_account_on_sup: ["{0} is not registered yet: try again in a minute", "{0}尚未注册：请过一分钟再试"],
+  account_unknown: [
+    "one of the people or hospitals involved is not registered yet: try again when they have finished setting up",
+    "有关人员或医院尚未注册：请待其完成设置后重试",
+  ],
+  desk_code_unconfirmed: ["{0} Go on only if both are the same person.", "{0}请确认两者是同一个人后再继续。"],
+  name_replaced: [
+    "these keys were replaced: use the app on your new device. If you did not replace them, go to the hospital's front desk",
+    "此密钥已被更换：请使用新设备上的应用。如非本人更换，请前往医院服务台",
+  ],
+  other_keys_there: [
+    "{0} knows you by keys that this app has lost: restore a newer backup, or go to its front desk with your identity card",
+    "本应用已丢失您在{0}登记的密钥：请恢复较新的备份，或携带身份证件前往其服务台",
+  ],
+  agreement_pinned: [
+    "the other side knows you by earlier keys: restore your latest backup, or ask the hospital's front desk for a new code",
+    "对方登记的是您以前的密钥：请恢复最新的备份，或向医院服务台索取新的邀请码",
+  ],
+  agreement_state: ["the two apps are still connecting: keep both open, then try again", "双方的应用仍在建立联系：请都保持打开，然后重试"],
+  agreement_unknown: [
+    "the two apps have not connected yet: keep both open, then try again",
+    "双方的应用尚未建立联系：请都保持打开，然后重试",
+  ],
+  mailbox_full: [
+    "the recipient's mailbox is full until they open their app: try again later",
+    "对方的信箱已满，需等其打开应用：请稍后重试",
+  ],
+
+  // Backups.
+  wallet_backup: [
+    "this is not a backup of your account, or it is incomplete: choose another file",
+    "这不是您账户的备份，或文件不完整：请选择其他文件",
+  ],
+  backup_older: [
+    "the hospital has a newer backup from another of your devices: try again to merge the two",
+    "医院存有您另一台设备的较新备份：请重试以合并两者",
+  ],
+  make_a_backup: [
+    "if this computer is lost, you will lose access to your records at that hospital: make a backup now, under Account",
+    "如果这台电脑丢失，您将无法查看在该医院的病历：请立即到“账户”中备份",
+  ],
+  backup_failed: ["the backup was not brought up to date: {0}. Make a new one under Account", "备份未能更新：{0}。请到“账户”中重新备份"],
+  recovery_no_room: [
+    "{0} entries did not fit in your recovery backup: also save a backup file, under Account",
+    "有 {0} 项内容未能存入恢复备份：请到“账户”中另存一份备份文件",
+  ],
+  recovery_not_sealed: ["you have no recovery backup: save a backup file, under Account", "您还没有恢复备份：请到“账户”中保存备份文件"],
+  recovery_nowhere: ["no hospital has accepted your newest backup; the app will try again:", "尚无医院收下您的最新备份，应用会自动重试："],
+  recovery_one_place: [
+    "only one hospital has your newest backup; the app will keep trying to store a second copy:",
+    "只有一家医院存有您的最新备份，应用会继续尝试保存第二份：",
+  ],
+  recovery_records_wait: [
+    "{0} has not started resending your records; the app will ask again",
+    "{0}尚未开始重新发送您的病历，应用会再次请求",
+  ],
+  recovery_code_ended: [
+    "this recovery code was replaced: use the newer one, or ask the hospital's front desk",
+    "此恢复码已被更换：请使用新的恢复码，或咨询医院服务台",
+  ],
+  recovery_code_length: [
+    "the recovery code has {0} characters, and should have {1}: compare it with your recovery sheet",
+    "恢复码应有 {1} 个字符，您输入了 {0} 个：请与保存的恢复码核对",
+  ],
+  recovery_where: ["a hospital's address is needed: it is on your recovery sheet", "需要填写医院地址：请查看保存恢复码的那张纸"],
+  recovery_restores: ["Your account was found, and is being restored …", "已找到您的账户，正在恢复……"],
+
+  // Records.
+  history_incomplete: ["the hospital could not read some of them; the app will try again", "医院未能读取其中一部分，应用会自动重试"],
+  never_fetched: ["nothing has been loaded yet: keep the app open and online", "尚未加载任何内容：请保持应用打开并联网"],
+  chain_not_asked: ["your newest records could not be confirmed yet: {0}", "暂时无法确认您的最新病历：{0}"],
+  chain_confirms: ["Waiting for the hospitals to confirm it", "正在等待各医院确认"],
+  publish_slow: ["not all records are confirmed yet: keep the app open", "部分病历尚未确认：请保持应用打开"],
+  too_long_to_show: [
+    "this record is larger than {1} MB, and cannot be shown here: the technical details say how to save it",
+    "此病历超过 {1} MB，无法在此显示：保存方法请见技术详情",
+  ],
+  record_unknown: [
+    "the hospital has no such record: go back to the list of records, and choose again",
+    "医院没有这份病历：请返回病历列表重新选择",
+  ],
+  other_words: [
+    "the answer that {0} sent you differs from the one that it registered with the other hospitals: ask it why",
+    "{0}发给您的答复与其向各医院登记的不一致：请向该医院询问原因",
+  ],
+  "{0} sent an invalid chain of records, and will not be asked again: {1}": [
+    "{0} sent a false proof of your records, and will not be asked again: {1}",
+    "{0}发来的病历证明有误，今后不再向其查询：{1}",
+  ],
+
+  // Sharing.
+  nothing_chosen: ["choose at least one record", "请至少选择一份病历"],
+  "{0} Name the records with --records.": ["{0} Choose the records yourself.", "{0}请自行选择病历。"],
+  updates_left_out: [
+    "Without {0} the doctor would see outdated information, such as a medicine that was stopped. Include them, or confirm your choice.",
+    "缺少{0}，医生会看到过时的信息，例如已停用的药物。请一并选上，或确认您的选择。",
+  ],
+  take_back_updates: [
+    "Without {0} the doctor would see outdated information, such as a medicine that was stopped. Keep sharing them, or confirm your choice.",
+    "缺少{0}，医生会看到过时的信息，例如已停用的药物。请继续共享，或确认您的选择。",
+  ],
+  follow_period_ends: [
+    "this request is for a period with an end: share without later records",
+    "此请求的时间段已有截止日期：请不要包含今后的病历",
+  ],
+  follow_nowhere: [
+    "you have hidden or left out every hospital: choose one, or share without later records",
+    "所有医院都已被隐藏或排除：请选择一家，或不包含今后的病历",
+  ],
+  does_not_follow: [
+    "this consent does not include later records: share again, and include them",
+    "此授权不包含今后的病历：请重新共享并选上",
+  ],
+  which_offer: ["this suggestion is no longer open: go back to Home", "此建议已失效：请返回首页"],
+  which_request: ["this request is no longer open: go back to Home", "此请求已失效：请返回首页"],
+  which_grant: ["this consent was not found: go back to the list, and choose again", "未找到此授权：请返回列表重新选择"],
+  grant_unknown: ["this consent was not found: go back to the list, and choose again", "未找到此授权：请返回列表重新选择"],
+  revocation_waits: [
+    "the hospital has not confirmed that sharing has stopped, so the doctor may still read these records: keep the app open until it has",
+    "医院尚未确认停止共享，医生可能仍可查看这些病历：请保持应用打开，直到确认为止",
+  ],
+  no_keys_with_doctor: ["{0} has to send you one request first: show them your card", "需要{0}先向您发送一次请求：请向其出示您的患者卡"],
+  asked_time_is_over: ["the time that the doctor asked for is over: choose how long to share", "医生请求的期限已过：请选择共享多久"],
+  doctor_is_dismissed: [
+    "{0} no longer works at {1}: check with that hospital before you share",
+    "{0}已不在{1}工作：共享前请先向该医院核实",
+  ],
+
+  // The patient's emergency access.
+  exclusion_confirm: ["{0} Confirm if you still want to hide it.", "{0}如仍要隐藏，请确认。"],
+  newer_slot: [
+    "emergency access was changed on another device, so the card shown here may be cancelled: use that device, or make a new card",
+    "紧急授权已在另一台设备上更改，此处的急救卡可能已作废：请使用那台设备，或重新制卡",
+  ],
+  index_is_written: ["Adding records for emergencies: {0} left", "正在添加急救时可用的病历：还剩 {0} 份"],
+  warns_not_in_index: [
+    "{0} of your records would not be found in an emergency yet. Keep the app open.",
+    "您有 {0} 份病历在急救时还查不到。请保持应用打开。",
+  ],
+  no_index_yet: ["emergency access is not set up: make an emergency card first", "尚未设置紧急授权：请先制作急救卡"],
+  too_few_keepers: [
+    "emergency access needs {1} hospitals, and only {0} have confirmed it; the app will try again: {2}",
+    "紧急授权需要 {1} 家医院确认，目前只有 {0} 家，应用会自动重试：{2}",
+  ],
+  slot_is_lost: [
+    "no hospital that answers has your emergency key: try again later, or set up emergency access again",
+    "能连接的医院都没有您的急救密钥：请稍后重试，或重新设置紧急授权",
+  ],
+  locks_not_kept: [
+    "your emergency access cannot be carried over, because it is of an older kind or no hospital that answers has it: try later, or replace it",
+    "现有的紧急授权版本较旧，或能连接的医院都没有保存，因此无法沿用：请稍后重试，或将其替换",
+  ],
+  holder_wanted: ["add a hospital first", "请先添加一家医院"],
+  slot_is_pending: ["Not active yet: keep the app open for a few minutes.", "尚未生效：请让应用保持打开几分钟。"],
+  choices_wait: [
+    "Not confirmed yet by {0}: there a cancelled card may still work, and your choice about being found does not apply yet. Open the app again later.",
+    "{0}尚未确认：已作废的急救卡在那里可能仍然有效，您对查找方式的选择也尚未生效。请稍后再打开应用。",
+  ],
+  card_is_elsewhere: [
+    "your emergency card was made on another device: show it there, or replace the card",
+    "您的急救卡是在另一台设备上制作的：请在那台设备上查看，或更换急救卡",
+  ],
+
+  // Doctors.
+  records_override: ["{0}. Check the patient before you go on", "{0}。请核对患者后再继续"],
+  bad_request_period: [
+    "the period ends before it begins, or a date is wrong: check both dates",
+    "结束日期早于开始日期，或日期有误：请检查",
+  ],
+  signed_again: ["records that were not registered in time were signed again: {0}", "未能及时登记的病历已重新签名：{0}"],
+  warns_pin: [
+    "you have no PIN registered with {0}, which requires one for emergency access: choose one now",
+    "您尚未在{0}登记 PIN，紧急调阅时必须使用：请立即设置",
+  ],
+  warns_pin_not_restored: [
+    "your backup had no PIN for emergency access. If you had set one, {0} must reset it. Then choose a PIN",
+    "您的备份中没有紧急调阅的 PIN。如曾设置过，须先由{0}重置，再设置新的 PIN",
+  ],
+  no_pin: ["a PIN is required for emergency access: enter yours", "紧急调阅需要 PIN：请输入"],
+  choose_pin: ["{0}. Choose a PIN first", "{0}。请先设置 PIN"],
+  reset_pin: ["{0}. That is done in the admin console", "{0}。此操作在管理控制台中完成"],
+  nothing_verified: ["these records are not verified: {0}", "这些病历未经核验：{0}"],
+  ask_for_it_alone: [
+    "{0} has older software, which refuses the whole request if one record was erased: open this record by itself",
+    "{0}的软件较旧，只要有一份病历已删除就会拒绝整个请求：请单独打开这份病历",
+  ],
+  no_index: ["the patient has not set up emergency access: phone their hospital", "患者尚未设置紧急授权：请致电其就诊医院"],
+  which_records: ["choose at least one record", "请至少选择一份病历"],
+  too_many_records: ["at most 4,096 records can be added at once: choose fewer", "一次最多添加 4,096 份病历：请减少数量"],
+  import_has_words: [
+    "{0} has titles, dates and keywords of its own: leave those fields empty",
+    "{0}自带标题、日期和关键词：请将这些栏留空",
+  ],
+  not_met: ["this is not one of your patients yet: scan their card", "此人还不在您的患者列表中：请扫描其患者卡"],
+  long_delivery_waits: [
+    "{0} MB of signed records are still waiting to be sent: keep Caduceus running",
+    "还有 {0} MB 已签名的病历等待发送：请保持 Caduceus 运行",
+  ],
+  one_record_only: [
+    "a correction must be a single record, but there are {0}: choose one",
+    "更正只能是一份病历，现有 {0} 份：请选择其中一份",
+  ],
+  not_written_here: ["you did not write this record for this patient: ask its author", "这份病历不是您为该患者书写的：请联系其作者"],
+  given_no_date: ["{0} is not a date: write it like 2023-05-17", "{0} 不是有效日期：请写成 2023-05-17"],
+  card_or_scan: ["scan the emergency card, or find the patient and scan their finger", "请扫描急救卡，或查找患者后采集指纹"],
+  which_finger: ["choose which finger was scanned. The patient has set up: {0}", "请选择采集的是哪根手指。患者已设置：{0}"],
+
+  // The admin console.
+  "--{0} cannot be {1}: write a date like 1950-03-02 or 2 Mar 1950": [
+    "“{1}” is not a clear date: write it like 1950-03-02",
+    "无法确定“{1}”是哪一天：请写成 1950-03-02",
+  ],
+  order_objected: [
+    "the patient's app has objected: check with the patient before you approve",
+    "患者已在应用中提出异议：批准前请先向患者核实",
+  ],
+  identity_enrolled: [
+    "there are keys for this name already: choose another name, or ask the operator to replace them",
+    "此名称已有密钥：请换一个名称，或请运维人员更换密钥",
+  ],
+  seat_signer: ["this is not the hospital's current signing key: check the list of members", "这不是本院当前的签名密钥：请查看成员列表"],
+  seat_unknown: ["that hospital is not a member: check the list of members", "该医院不是成员：请查看成员列表"],
+  seat_holds_shares: [
+    "too few hospitals would be left that hold shares of the master secrets: start those that are down, then try again",
+    "持有主密钥份额的医院将会不足：请启动停机的医院后重试",
+  ],
+  seat_none: [
+    "this hospital is not a voting member yet: its operator has to apply first",
+    "本院还不是有表决权的成员：须先由运维人员提出申请",
+  ],
+  seat_wants_fingerprint: [
+    "phone the newcomer's operator for the fingerprint of the application, and enter it",
+    "请致电新成员的运维人员，询问申请的指纹并输入",
+  ],
+  seat_no_application: [
+    "there is no application from {0}: the first member that approves has to choose its file",
+    "没有{0}的申请：第一个批准的成员须选择其申请文件",
+  ],
+  seat_node_silent: [
+    "nothing has changed within a minute: check the hospital's status, and look at the list of members later",
+    "一分钟内没有变化：请检查本院的运行状态，稍后再查看成员列表",
+  ],
+  handover_unwanted: [
+    "the other hospital has not agreed to take over these records: ask its operator",
+    "对方医院尚未同意接管这些病历：请联系其运维人员",
+  ],
+  display_name_waits: [
+    "The licence is valid, but the doctor's name was not published. Enter it again later: {0}",
+    "执业许可有效，但医生姓名未能发布。请稍后重新填写：{0}",
+  ],
+  which_device: [
+    "{0} has licences for these computers: {1}. Choose one of them to renew it, or a new number to add a computer",
+    "{0}在这些电脑上有许可：{1}。选择已有编号可续期，选择新编号可添加电脑",
+  ],
+  no_such_doctor: ["this hospital has issued no licence to {0}: check the list of doctors", "本院未向{0}签发许可：请查看医生列表"],
+  licence_is_longer: [
+    "the licence of {0} is already valid until {1}: choose more days to extend it",
+    "{0}的许可已有效至 {1}：如需延长，请增加天数",
+  ],
+  desk_no_record: ["this record was not found: search for it again", "未找到这份病历：请重新搜索"],
+  desk_no_dispute: ["this dispute was not found: go back to the list", "未找到此申诉：请返回列表"],
+  no_open_report: ["this report is no longer open: go back to the list", "此报告已处理：请返回列表"],
+  desk_doctors_name: ["enter the doctor's account name", "请填写医生的账户名"],
+  signer_name_reserved: ["this name is reserved for the hospital: choose another", "此名称为医院保留：请换一个"],
+  acting_incomplete: [
+    "enter the representative's name and relationship, and shorten a very long name",
+    "请填写代理人的姓名和关系，姓名不宜过长",
+  ],
+  desk_code_needs_reason: ["say briefly how you identified the patient", "请简要说明如何核实了患者身份"],
+  "the name differs from the registered patient's: check the number, which may be a twin's, or record a new name with caduceus hospital name-patient":
+    [
+      "the name differs from the registered patient's: check the number, which may be a twin's, or record the new name first",
+      "姓名与登记的患者不符：请核对病历号（可能是其双胞胎的），或先登记新姓名",
+    ],
+  "this number's system is not declared: an operator declares it with caduceus hospital identifiers": [
+    "this kind of number is not set up: ask the operator",
+    "尚未设置此类编号：请联系运维人员",
+  ],
+  "the records are registered under {0}, but the new id under {1}: check both ids, and add --yes if they are one person's": [
+    "the records are registered under {0}, but the new id under {1}: check that they are the same person",
+    "病历登记在{0}名下，新身份却登记为{1}：请核实是否为同一个人",
+  ],
+  "--number needs --known-as or --patient": ["enter the patient's name with the number", "填写病历号时请同时填写患者姓名"],
+
+  // The console's warnings. Their commands are in the technical details.
+  warn_keys_optional: [
+    "A passphrase alone is enough to sign in to the staff portal. Once all staff have security keys, the operator should require them.",
+    "目前仅凭口令即可登录员工门户。全体员工都有安全密钥后，运维人员应将其设为必需。",
+  ],
+  warn_no_role: [
+    "These accounts have no role, and can still act without approval: {0}. The operator should give each a role.",
+    "这些账户没有角色，仍可不经批准执行操作：{0}。运维人员应为其分配角色。",
+  ],
+  warn_needs_resume: [
+    "The hospitals' shared log has stopped, so this restored hospital's wait cannot end. Start any hospital that is down. If several were restored at the same time, follow the technical details.",
+    "医院共用日志已停止，恢复后的本院无法结束等待。请启动停机的医院。如有多家医院同时恢复，请按技术详情操作。",
+  ],
+  warn_clock_jump: [
+    "This machine's clock jumped {0} s ahead, and the other hospitals do not follow it. Correct the clock.",
+    "本机时钟向前跳了 {0} 秒，其他医院不会跟随。请校正时钟。",
+  ],
+  warn_clock: [
+    "This machine's clock is {0} s behind that of the other hospitals: set it. If it is right, follow the technical details.",
+    "本机时钟比其他医院慢 {0} 秒：请校正。如本机时间无误，请按技术详情操作。",
+  ],
+  warn_med_stalled: [
+    "The register of records has stood still since {0}. New emergency cards do not work, and new records are not confirmed. The operator has to start a miner.",
+    "病历登记簿自 {0} 起停止更新。新急救卡无法使用，新病历得不到确认。运维人员须启动矿工节点。",
+  ],
+  warn_no_backup: [
+    "No backup was made yet: records that only this hospital has would be lost with its disk. The operator should make one, onto another disk.",
+    "尚未备份：磁盘一旦损坏，仅存于本院的病历将会丢失。运维人员应备份到另一块磁盘。",
+  ],
+  warn_old_backup: [
+    "The last backup is from {0}. The operator should make a new one, and check why it does not run automatically.",
+    "上次备份是在 {0}。运维人员应重新备份，并检查为何没有自动执行。",
+  ],
+  warn_licences: ["Licences end soon: {0}. Renew them under Doctors.", "以下许可即将到期：{0}。请在“医生”页面续期。"],
+  warn_hand_over: [
+    "This hospital still has the master secrets, which the members can now share. The operator should hand them over.",
+    "主密钥仍由本院独自持有，现已可由各成员分持。运维人员应进行移交。",
+  ],
+  warn_authority_locked: [
+    "No patient or doctor can enrol until the operator has restored the master secrets with the offline key.",
+    "运维人员用离线密钥恢复主密钥之前，患者和医生都无法注册。",
+  ],
+  seat_key_lacks: [
+    "this hospital lacks its consensus key and cannot vote: the operator has to apply for a new one",
+    "本院缺少共识密钥，无法表决：运维人员须申请新密钥",
+  ],
+  has_contradicted: [
+    "{0} signed two conflicting proposals. Two machines have its keys, or it is dishonest: its operator has to turn the second machine off.",
+    "{0}签署了两份相互矛盾的提案。可能有两台机器持有其密钥，也可能存在作弊：其运维人员须关闭第二台机器。",
+  ],
+  "These records are damaged, and doctors cannot read them: {0}. caduceus hospital records --damaged gives their patients and titles. Later records of these patients may be held back, and their feeds' updates refused. Put the blobs back from an older backup: see Damage in storage.md.":
+    [
+      "These records are damaged, and doctors cannot read them: {0}. Later records of these patients may be held back, and their feeds' updates refused. The operator has to restore them from an older backup.",
+      "这些病历已损坏，医生无法查看：{0}。这些患者之后的病历可能被暂缓共享，系统发来的更新可能被拒收。运维人员须从较早的备份中恢复。",
+    ],
+  "There is no journal, so a lost disk would lose recent records. Start the node with --journal": [
+    "There is no journal, so a lost disk would lose recent records. The operator should set one up.",
+    "未启用写入日志，磁盘损坏会丢失最近的病历。运维人员应予启用。",
+  ],
+  "The journal began after the last backup, so a restore cannot use it yet. Run caduceus hospital backup": [
+    "The journal began after the last backup, so a restore cannot use it yet. The operator should make a backup.",
+    "写入日志在上次备份之后才启用，恢复时还用不上。运维人员应重新备份。",
+  ],
+  "{0} has sent nothing since {1}, so charts may lack its records. Check that system, or change the limit with caduceus hospital watch-feed":
+    [
+      "{0} has sent nothing since {1}, so charts may lack its records. Check that system.",
+      "{0}自 {1} 起未发来任何内容，病历可能不全。请检查该系统。",
+    ],
+};
