@@ -2,7 +2,7 @@
 // told what to do when a hospital is down.
 //   node everyday_input_test.mjs BUILD; with SCREENSHOTS=FOLDER it saves the screens
 import assert from 'node:assert/strict';
-import { forTest } from '../../tools/devnet/world.mjs';
+import { forTest, profiles } from '../../tools/devnet/world.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
 import { Tab, TownWithWallets } from './wallet/town.mjs';
 
@@ -65,9 +65,9 @@ async function search(tab) {
   await look(tab, 'search');
 }
 
-async function addSilentHospital(tab, button, ...texts) {
+async function addSilentHospital(tab, name, ...texts) {
   await shows(tab, 'account/hospitals');
-  await tab.press(button);
+  await tab.press(new RegExp(name));
   await shows(tab, 'account/hospitals', ...texts);
 }
 
@@ -93,8 +93,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await shows(east, 'health/records', '2024年12月15日', '2023年12月20日');
 
   await net.daemon('h2').stop();
-  await addSilentHospital(west, 'en', 'cannot be reached', 'phone the hospital', 'Get help');
+  await addSilentHospital(west, profiles.h2.name, 'cannot be reached', 'phone the hospital', 'Get help');
   await look(west, 'outage-en');
-  await addSilentHospital(east, 'zh', '暂时无法连接', '请致电医院');
+  await addSilentHospital(east, profiles.h2['name-zh'], '暂时无法连接', '请致电医院');
   await look(east, 'outage-zh');
 });

@@ -18,7 +18,6 @@ const { usable } = await load("doctor/write.tsx");
 const { searchFor } = await load("desk/patient_search.ts");
 const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
-const { headlineOf } = await load("desk/health.tsx");
 const { doctorsName } = await load("desk/admission.tsx");
 
 test("a card begins with its owner, as the protocol writes him", async () => {
@@ -161,11 +160,6 @@ test("a patient without a name is not shown by number", () => {
   assert.equal(nameIn(people, ann.patient), "Ann Lee");
   assert.equal(nameIn(people, nameless.patient), "Name not on file");
   assert.equal(nameIn(people, "patient:ffffffffffffffffffff#1"), "…", "the node has not answered yet");
-});
-
-test("a warning's headline has no command or path", () => {
-  assert.equal(headlineOf("Only 9.9 GiB are free. Run caduceus hospital backup."), "Only 9.9 GiB are free.");
-  assert.match(headlineOf("The last backup is in /srv/backup. Look why."), /IT department/);
 });
 
 test("a period has whole local days, also when the clocks change", (context) => {

@@ -10,8 +10,8 @@ namespace caduceus {
 namespace {
 
 // The keys under which answers and reports have errors and warnings.
-constexpr auto message_keys =
-    std::to_array<std::string_view>({"detail", "error", "gaps", "missing", "shortfalls", "state_text", "troubles", "warnings", "why"});
+constexpr auto message_keys = std::to_array<std::string_view>(
+    {"detail", "error", "gaps", "missing", "shortfalls", "state_text", "troubles", "warning", "warnings", "why"});
 
 void collect_messages(const nlohmann::json& value, bool is_message, MessageTrace::Messages& found) {
   if (const auto* const text = value.get_ptr<const std::string*>(); text != nullptr && is_message) MessageTrace::collect(*text, found);

@@ -2,23 +2,9 @@
 import type { HospitalStatus } from "../api_types.ts";
 import { formatAge, formatSize } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Card, Details, Facts, Notice } from "../parts/index.ts";
+import { Card, Details, Facts, Notice, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
-
-// Returns a warning's first sentence, unless that is technical too.
-export function headlineOf(warning: string): string {
-  const [first = ""] = warning.split(/(?<=\.) |(?<=。)/);
-  return /caduceus|SUP|MED|\//.test(first) ? say("tell_operator") : first;
-}
-
-export function OperatorWarning({ of }: { of: string }) {
-  return (
-    <Notice tone="warning">
-      <Details summary={headlineOf(of)}>{of}</Details>
-    </Notice>
-  );
-}
 
 export function Warnings({ of }: { of: HospitalStatus }) {
   return (
@@ -28,7 +14,7 @@ export function Warnings({ of }: { of: HospitalStatus }) {
           {say("contradicted", { hospital: hospitalName(one.hospital) })}
         </Notice>
       ))}
-      {of.warnings.map((one) => one !== of.licence_warning && <OperatorWarning key={one} of={one} />)}
+      {of.warnings.map((one) => one !== of.licence_warning && <Troubles key={one} of={{ error: one }} />)}
     </>
   );
 }

@@ -24,7 +24,6 @@ import {
 } from "../parts/index.ts";
 import { say } from "../words/members.ts";
 import { useMay } from "./account.ts";
-import { OperatorWarning } from "./health.tsx";
 import { call, useReport } from "./operations.ts";
 
 interface Part {
@@ -69,7 +68,7 @@ export function Members() {
       )}
       {report && (
         <>
-          {report.warning && <OperatorWarning of={report.warning} />}
+          {report.warning && <Troubles of={{ error: report.warning }} />}
           {report.motions.map((one) => (
             <MotionCard key={`${one.action} ${one.hospital} ${one.approvers}`} motion={one} of={report} ask={ask} />
           ))}

@@ -50,7 +50,6 @@ export const { say, tell, table } = wordsOf({
   invited: ["Invited", "受邀人"],
   valid_until: ["Valid until", "有效期至"],
   has_expired: ["Expired", "已过期"],
-  tell_operator: ["The server needs attention. Show these details to your IT department.", "服务器需要处理，请将详情转告信息科。"],
   contradicted: [
     "{hospital} runs twice, or lies: it signed two things that exclude each other. Its operator has to switch one machine off.",
     "{hospital} 有两台机器同时运行，或提供了虚假信息：它签署了互相矛盾的内容。请其管理员关闭其中一台。",

@@ -26,8 +26,8 @@ export const table = {
   offline_step: ["This device is offline. Connect it to the internet, then try again.", "此设备未联网。请连接网络后重试。"],
   technical: ["there is a technical problem", "出现了技术问题"],
   technical_step: [
-    "The technical details say what to do. Show them to the hospital if you need help.",
-    "处理方法请见技术详情。如需帮助，请向医院出示。",
+    "The technical details say what to do. Show them to the hospital's IT staff if you need help.",
+    "处理方法请见技术详情。如需帮助，请向医院信息科出示。",
   ],
 
   the_hospital: ["the hospital", "医院"],
