@@ -30,10 +30,11 @@ Explorer::Profiles public_profiles(const Network& network, const Identity& self,
   using Clock = std::chrono::steady_clock;
   const auto keys = std::make_shared<const TlsCredentials>(std::move(credentials));
   return [network, self, keys, due = Clock::time_point(), last = Result<std::string>()]() mutable {
-    if (Clock::now() >= due) {
+    if (const auto began = Clock::now(); began >= due) {
       RecordsClient node(network, keys->copy());
       last = ask_public_profiles(node, self);
-      due = Clock::now() + std::chrono::seconds(1);
+      // A node that hangs takes at most a tenth of the explorer's time.
+      due = began + std::chrono::seconds(1) + 10 * (Clock::now() - began);
     }
     return last;
   };

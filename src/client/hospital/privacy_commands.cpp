@@ -53,7 +53,8 @@ void add_privacy_commands(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "privacy-notice", "Show a hospital's privacy notice", "hospital privacy-notice --dir h1",
                             show_own_privacy_notice)
                       .open_to(LeastRole::any_staff));
-  table.push_back(operation(Effect::writes, "publish-privacy-notice", "Publish or replace the privacy notice that patients read under Help",
+  table.push_back(operation(Effect::writes, "publish-privacy-notice",
+                            "Publish the privacy notice; it replaces the last one in both languages",
                             "hospital publish-privacy-notice --dir h1 --file privacy.txt", publish_privacy_notice));
 }
 

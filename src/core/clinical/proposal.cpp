@@ -61,6 +61,11 @@ class Proposer {
     return at(*std::find_if(of_record.rbegin(), of_record.rend(), is_version));
   }
 
+  // Bills contain orders that do not say what was ordered.
+  [[nodiscard]] static bool is_blank_order(const Entry& entry) {
+    return entry.kind == Kind::other && entry.type == "ServiceRequest" && entry.type_name.empty() && entry.notes.empty();
+  }
+
   // Names every diagnosis and medicine, since the patient may not want to share one, and the first few of the rest.
   [[nodiscard]] std::string contents_of(const std::vector<std::size_t>& entries) const {
     constexpr std::size_t few = 3;
@@ -70,8 +75,7 @@ class Proposer {
       std::set<std::string> seen;
       Texts names;
       for (const std::size_t i : entries) {
-        // Bills contain orders that do not say what was ordered.
-        if (at(i).kind == Kind::other && at(i).type == "ServiceRequest" && at(i).type_name.empty() && entries.size() > 1) continue;
+        if (entries.size() > 1 && is_blank_order(at(i))) continue;
         if (topic_of(at(i)) != topic || !seen.insert(at(i).name).second || (!is_lasting(at(i)) && names.size() >= few)) continue;
         const std::string name = without_tag(at(i).name);
         const Texts& labels = last_version(i, entries).labels;

@@ -126,6 +126,7 @@
   X(189, notified_patients, backed_up)         \
   X(190, queued_notifications, backed_up)      \
   X(191, notification_turns, backed_up)        \
+  X(192, privacy_notice, backed_up)            \
   X(200, console_progress, backed_up)          \
   X(201, audit_entries, backed_up)             \
   X(202, audited_names, backed_up)             \
@@ -144,7 +145,6 @@
   X(221, health_link_files, backed_up)         \
   X(222, links_of_patients, backed_up)         \
   X(223, links_by_expiry, backed_up)           \
-  X(223, privacy_notice, backed_up)            \
   X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
   X(228, disputes_indexed, backed_up)          \
