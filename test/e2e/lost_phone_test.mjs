@@ -53,7 +53,7 @@ async function signOutWithInterruptions(first, code) {
   await tab.press('Yes, it is lost or stolen');
   await tab.sees(/Sharing with .*Okafor ends/);
   await tab.sees('Your emergency card stops working');
-  await tab.sees('can still open and share them');
+  await tab.sees('and sign it out for them too');
   await tab.look();
   await tab.press('Sign them out now');
   await tab.sees('Creating new keys');

@@ -4,6 +4,7 @@
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/handed_patients.h"
 #include "core/roles/new_keys_request.h"
+#include "core/roles/order_request.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sharing_world.h"
 
@@ -28,6 +29,8 @@ void add_catalogues(const Corpus& corpus) {
   roles::EndpointsQuestion moved;
   moved.offered.all.items.push_back({{hospital, {{"h:1"}, {"h:2"}, {"h:3"}}}, {Bytes(112)}});
   corpus.add_value("endpoints_question", moved, "valid");
+  const roles::OrderRequest on_paper = roles::PlaceOrder{{}, roles::EnrolOnPaper{patient, {"passport"}}};
+  corpus.add("order_request", "valid_on_paper", encode_secret(on_paper).expose());
   corpus.add_value("transfer_question", roles::TransferQuestion(roles::HandedPatient{patient}), "valid");
   corpus.add_value("new_keys_question", roles::NewKeysQuestion(roles::AskEarlierLog{{{roles::EarlierName{patient}}}}), "valid");
   corpus.add_value("retirement_notices", roles::RetirementNotices{{{roles::RetirementNotice{{patient, patient}, patient}}}, 1}, "valid");

@@ -4,6 +4,7 @@
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/handed_patients.h"
 #include "core/roles/new_keys_request.h"
+#include "core/roles/order_request.h"
 #include "test/fuzz/mutator.h"
 #include "test/fuzz/sharing_world.h"
 
@@ -41,6 +42,7 @@ FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
 
 FUZZ_DECODER(endpoints_question, roles::EndpointsQuestion) {}
 FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
+FUZZ_DECODER(order_request, roles::OrderRequest) {}
 FUZZ_DECODER(transfer_question, roles::TransferQuestion) {}
 FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 

@@ -18,7 +18,7 @@ async function switchLanguage({ page }) {
 
 // Checks the page in both languages against the rules for a patient's screens. A test's second argument names a folder for pictures.
 export async function look(tab, name) {
-  const folder = process.argv[3];
+  const folder = process.argv[3] ?? process.env.PICTURES;
   const photograph = (file) => folder && tab.page.screenshot({ path: join(folder, file), fullPage: true });
   await tab.look();
   assert.doesNotMatch(await tab.page.innerText('body'), /[\w-]{60}/);
