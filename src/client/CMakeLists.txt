@@ -147,7 +147,7 @@ caduceus_test(client
           hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp operation/message_codes_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp network/silent_hosts_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
-          patient/sharing_offers_test.cpp directory/privacy_text_test.cpp
+          patient/sharing_offers_test.cpp patient/own_documents_test.cpp directory/privacy_text_test.cpp
           patient/index_order_test.cpp patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
           words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp doctor/chart_coverage_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json)

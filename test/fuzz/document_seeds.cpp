@@ -1,4 +1,5 @@
 // Writes the seeds of document_targets.cpp.
+#include "core/roles/patient/export_parts.h"
 #include "test/documents/wrappings.h"
 #include "test/fuzz/corpus.h"
 
@@ -15,6 +16,14 @@ void add_documents(const Corpus& corpus) {
                    cda_section("11450-4", cda_concern("completed", "<value code='1'/>", "negationInd='true'")) +
                    cda_section("30954-2", cda_result("<effectiveTime value='202601020304+0800'/><value value='0.040e-1' unit='g'/>")));
   corpus.add("cda", "valid_ccda", as_bytes(ccda));
+  roles::patient::ExportFiles files;
+  for (const std::string& one : {ccda, std::string(R"({"resourceType":"AllergyIntolerance","patient":{"reference":"Patient/1"}})")})
+    files.items.push_back({{"a/b.json"}, one.size(), {Bytes(one.begin(), one.end())}});
+  corpus.add("export_files", "valid_two", encode(files));
+  using namespace std::string_literals;
+  const std::string exif = "MM\0*\0\0\0\x08\0\1\1\x12\0\3\0\0\0\1\0\6\0\0"s;
+  corpus.add("photo_metadata", "valid_jpeg", as_bytes("\xff\xd8\xff\xe1\0\036Exif\0\0"s + exif + "\xff\xda\0\3sz\xff\xd9"s));
+  corpus.add("photo_metadata", "valid_png", as_bytes("\x89PNG\r\n\x1a\n\0\0\0\026eXIf"s + exif + "sum!\0\0\0\0IENDsum!"s));
   corpus.add("cda", "cut", as_bytes(ccda).first(ccda.size() / 2));
   for (std::size_t i = 0; i < wrappings.size(); ++i)
     corpus.add("unwrapping", "valid_" + std::to_string(i), as_bytes(wrappings.at(i)(ccda)));

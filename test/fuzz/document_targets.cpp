@@ -4,10 +4,13 @@
 #include "core/base/check.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/original.h"
+#include "core/roles/patient/export_parts.h"
+#include "core/roles/patient/photo_metadata.h"
 #include "host/formats/any_file.h"
 #include "host/formats/cda.h"
 #include "host/formats/current_reading.h"
 #include "host/formats/dicom.h"
+#include "host/formats/patient_export.h"
 #include "host/formats/unwrapping.h"
 #include "test/documents/wrappings.h"
 #include "test/fuzz/target.h"
@@ -49,6 +52,23 @@ FUZZ_TARGET(unwrapping) {
   // Mutations seldom survive base64 and checksums, so the input is also a payload.
   reads_and_unwraps(as_bytes(samples::wrappings.at(text.size() % samples::wrappings.size())(text)));
   CHECK(formats::current_reading(text).empty() == text.empty());
+}
+
+FUZZ_TARGET(photo_metadata) {
+  const auto bare = roles::patient::without_metadata(input);
+  accepted = bare.has_value();
+  if (accepted) CHECK(roles::patient::without_metadata(*bare) == bare);
+}
+
+FUZZ_TARGET(export_files) {
+  const auto files = decode<roles::patient::ExportFiles>(input);
+  accepted = files && roles::patient::pick_files(files->items);
+  if (!accepted) return;
+  for (const auto& part : roles::patient::parts_of_export(files->items).value_or(std::vector<roles::patient::ExportPart>())) {
+    const auto packed = packed_part(files->items, part);
+    if (packed && formats::examine_export(*packed))
+      CHECK(formats::current_reading(std::string(as_text(*packed))).starts_with(clinical::patient_reading_beginning));
+  }
 }
 
 FUZZ_TARGET(dicom) {

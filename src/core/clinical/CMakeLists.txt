@@ -15,5 +15,5 @@ caduceus_library(clinical
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
           context_test.cpp ranking_test.cpp summary_test.cpp unconfirmed_test.cpp updates_test.cpp search_terms_test.cpp typed_date_test.cpp
-          plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
+          patient_statements_test.cpp plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
   USES clinical)

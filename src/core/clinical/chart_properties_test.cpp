@@ -96,6 +96,36 @@ void expect_all_accounted_for(const Chart& chart) {
   }
 }
 
+// Describes the clinicians' lines, without the warnings that the patient's entries add to them.
+Texts clinicians_lines(const Chart& chart) {
+  Texts all;
+  for (std::size_t section = 0; section < section_count; ++section) {
+    for (const Line& line : chart.sections.at(section)) {
+      const Entry& entry = chart.entries[line.entry];
+      if (entry.is_from_patient) continue;
+      const auto conflicts = std::ranges::count_if(line.conflicts, [&](std::size_t i) { return !chart.entries[i].is_from_patient; });
+      all.push_back(testing::PrintToString(std::tuple(section, entry.source, entry.position, entry.name, entry.labels, line.merged.size(),
+                                                      conflicts, line.is_on_summary || entry.kind == Kind::medicine)));
+    }
+  }
+  return all;
+}
+
+TEST(chart_property, nothing_from_the_patient_changes_a_clinicians_line) {
+  for (unsigned seed = 0; seed < seeds && !HasFailure(); ++seed) {
+    RandomRecords random(seed);
+    ChartInput with = chart_input(random.records()), without = with;
+    for (std::size_t i = 0; i < with.sources.size(); ++i) {
+      if (random.below(2) == 0) continue;
+      with.sources[i].origin = RecordOrigin::patient;
+      without.sources[i].content = Content::notice;
+    }
+    const Chart chart = chart_of(std::move(with));
+    EXPECT_EQ(clinicians_lines(chart), clinicians_lines(chart_of(std::move(without)))) << seed;
+    expect_all_accounted_for(chart);
+  }
+}
+
 TEST(chart_property, each_clinical_resource_is_shown_or_counted_with_a_reason) {
   for (unsigned seed = 0; seed < seeds && !HasFailure(); ++seed) {
     SCOPED_TRACE(seed);

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/audit_index.h"
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/protocol_3_readers.h"
@@ -46,6 +47,27 @@ TEST_F(CataloguesTest, PagesFitTheirRoomAndAnUnknownCursorStartsAgain) {
   EXPECT_EQ(ask()->items.items.size(), 30U);
   cursor.change = UINT64_MAX;
   EXPECT_TRUE(ask()->is_from_beginning);
+}
+
+TEST_F(CataloguesTest, ReadersGetAnOpenReportAndOnlyTheWordsThatAreMeantForThem) {
+  const auto first = write(taking("Warfarin"));
+  grant({{1, 1}});
+  const auto reports_on = [&](const RecordPlace& place) {
+    static_cast<void>(states());
+    clinical::Texts all;
+    for (const auto& one : listed.at(place).reports.items) all.push_back(one.value);
+    return all;
+  };
+  EXPECT_TRUE(reports_on({1, 1}).empty());
+  const ReportError for_staff{first, {"private"}}, for_all{first, {"2.5 mg" + std::string(for_readers_mark)}};
+  EXPECT_TRUE(take_error_report(step, patient, for_staff, now) && take_error_report(step, patient, for_all, now + 1));
+  EXPECT_THAT(reports_on({1, 1}), testing::ElementsAre("2.5 mg", ""));
+  EXPECT_TRUE(answer_error_report(step, {for_staff.id(), {"Noted"}, {}}, now));
+  EXPECT_THAT(reports_on({1, 1}), testing::ElementsAre("2.5 mg"));
+  const auto second = correct(first, taking("Warfarin sodium"));
+  EXPECT_THAT(reports_on({2, 1}), testing::ElementsAre(""));
+  erase(second);
+  EXPECT_TRUE(reports_on({1, 1}).empty() && reports_on({2, 1}).empty());
 }
 
 TEST_F(CataloguesTest, ARefreshWithoutNewsCostsTheSameAtAnySize) {

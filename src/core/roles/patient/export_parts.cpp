@@ -27,6 +27,7 @@ bool is_from_apple(const ExportFile& file) {
 bool is_wanted_file(const ExportFile& file, bool is_apple) {
   const std::string name = clinical::lower_case(base_name(file)), ending = name.substr(name.rfind('.') + 1);
   if (file.size == 0 || name.starts_with("._")) return false;
+  if (ending == name) return has_text(file.path.value, "IHE_XDM");
   return clinical::is_among(ending, {"json", "pdf"}) || (!is_apple && clinical::is_among(ending, {"ndjson", "xml", "cda", "ccd", "ccda"}));
 }
 
