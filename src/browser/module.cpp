@@ -21,6 +21,7 @@
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "client/words/message_trace.h"
+#include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/record_queue.h"
 
@@ -113,7 +114,8 @@ Result<void> give_to_page(ByteView piece) { return worker::give(Gift::content, p
 // A record that lies at its hospital goes to the page piece by piece, however long it is.
 Result<Report> content(const std::string& what) {
   RecordContent found;
-  if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes) {
+  if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes &&
+                                                      !roles::patient::bytes_on_device(wallet->step(), record->htxm())) {
     found = {record->notice.media_type.value, file_name_of(*record), {}};
     TRY_VOID(receive_own(*wallet, *record, give_to_page));
   } else {

@@ -20,7 +20,7 @@ const python = (...args) => promisify(execFile)('python3', args);
 const invite = (name) => net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', name, '--born', '1941-05-14');
 const nora = (...args) => net.of('nora', 'patient', ...args);
 const adding = (file) => ['document', 'add', file, '--hospital', 'h1', '--title', 'Seaview Clinic'];
-const lines = (chart, key) => chart.sections.find((one) => one.key === key).entries.map((one) => one.text).join('\n');
+const lines = (chart, key) => chart[key].map((one) => one.text).join('\n');
 const contrast = /Iodinated contrast.*provided by the patient/;
 const wrong = []; // what no page may do
 let browser, phone, tab;
@@ -48,10 +48,24 @@ async function exportsByCommand() {
 }
 
 async function aGigabyteByCommand() {
-  const peak = 'import resource, subprocess, sys; subprocess.run(sys.argv[1:]); print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)';
-  for (const [name, outcome] of Object.entries({ large: /has stored.*export\.xml/s, expanding: /document_archive/, 'false-size': /document_damaged/ })) {
+  const peak =
+    'import resource, subprocess, sys; subprocess.run(sys.argv[1:]); print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)';
+  for (const [name, outcome] of Object.entries({
+    large: /has stored.*export\.xml/s,
+    expanding: /document_archive/,
+    'false-size': /document_damaged/,
+  })) {
     const begun = Date.now();
-    const { stdout, stderr } = await python('-c', peak, net.program, 'patient', ...adding(net.path(`${name}.zip`)), '--dir', net.path('nora'), ...net.words);
+    const { stdout, stderr } = await python(
+      '-c',
+      peak,
+      net.program,
+      'patient',
+      ...adding(net.path(`${name}.zip`)),
+      '--dir',
+      net.path('nora'),
+      ...net.words,
+    );
     const megabytes = (Number(stdout.trim().split('\n').at(-1)) * 1024) / 1e6;
     console.log(`        ${name}.zip: ${megabytes.toFixed(0)} MB, ${Date.now() - begun} ms`);
     assert.match(stdout + stderr, outcome);
@@ -101,7 +115,10 @@ async function aGigabyteOnThePhone() {
   await tab.field('Hide it in emergencies').check();
   const [samples, requests] = [[megabytes()], net.seen.length];
   const sampling = setInterval(() => samples.push(megabytes()), 20);
-  await tab.press('Add to my records').then(stored).finally(() => clearInterval(sampling));
+  await tab
+    .press('Add to my records')
+    .then(stored)
+    .finally(() => clearInterval(sampling));
   const sent = net.seen.slice(requests).reduce((sum, one) => sum + one.body.length, 0);
   console.log(`        the browser grew from ${samples[0].toFixed(0)} to ${Math.max(...samples).toFixed(0)} MB, and sent ${sent} bytes`);
   assert.ok(Math.max(...samples) - samples[0] < 200 && sent < 2e6);
@@ -150,17 +167,22 @@ async function inAnEmergency() {
   const card = net.file('card', await tab.page.locator('.paper-card code').innerText());
   const emergency = (...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
   const opened = await emergency('open', '--card', card, '--reason', 'unconscious');
-  assert.match(lines(opened.summary, 'allergies'), contrast);
-  assert.match(lines(opened.summary, 'medicines'), /Warfarin 5 mg.*I take 2\.5 mg”/);
-  assert.deepEqual([opened.summary.unread_allergies, opened.summary.unread_keywords], [[], []]);
-  assert.doesNotMatch(JSON.stringify(opened), /Wasp|Apple/);
+  const { summary } = await emergency('read', '--case', opened.case, '--out', net.path('summary'));
+  assert.equal(opened.entries.length, 4);
+  assert.match(lines(summary, 'allergies'), contrast);
+  assert.match(lines(summary, 'medicines'), /Warfarin 5 mg.*I take 2\.5 mg”/);
+  assert.deepEqual([summary.unread_allergies, summary.unread_keywords], [[], []]);
+  assert.doesNotMatch(JSON.stringify([opened, summary]), /Wasp|Apple/);
 
   const { records } = await emergency('read', '--case', opened.case, '--keyword', 'Rash', '--out', net.path('read'));
   const [taken, received] = [sample('rash-with-gps.jpg'), records[0].file].map((file) => readFileSync(file));
   assert.ok(taken.includes('Exif') && !received.includes('Exif') && received.includes(taken.subarray(-500)));
 
   const reader = await Person.open(browser, net.linkOf(doctor), wrong, { width: 1280 });
-  for (const [page, text] of [['Seaview', 'Iodinated contrast'], ['Warfarin', 'I take 2.5 mg']]) {
+  for (const [page, text] of [
+    ['Seaview', 'Iodinated contrast'],
+    ['Warfarin', 'I take 2.5 mg'],
+  ]) {
     await reader.go('emergency', opened.case, 'record', `h1:${opened.entries.find((one) => one.title.includes(page)).place}`);
     await reader.page.locator('.pane').getByText(text).first().waitFor();
     await look(reader, `doctor-${page}`);
@@ -179,7 +201,14 @@ await runAndReset(net, async () => {
   await python(beside('make_exports.py'), net.path());
   [browser, phone] = [await openBrowser(), await openPhone(net, { locale: process.env.LOCALE ?? 'en-GB' })];
   try {
-    for (const step of [exportsByCommand, aGigabyteByCommand, exportsOnThePhone, aGigabyteOnThePhone, aPhotoOpensUprightAndOffline, inAnEmergency]) {
+    for (const step of [
+      exportsByCommand,
+      aGigabyteByCommand,
+      exportsOnThePhone,
+      aGigabyteOnThePhone,
+      aPhotoOpensUprightAndOffline,
+      inAnEmergency,
+    ]) {
       await step().then(
         () => console.log(`ok      ${step.name}`),
         async (error) => {

@@ -84,7 +84,7 @@ void add_patient(const Command& app) {
   add_command<PatientInitOptions>(patient, "init", "Set up the wallet manually, and create the patient card for hospitals and doctors",
                                   "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init_patient);
   static_cast<void>(patient.add_group("biometrics", "Set up emergency access by fingerprint or another biometric scan"));
-  static_cast<void>(patient.add_group("document", "Add your own photos and PDFs to your records"));
+  static_cast<void>(patient.add_group("document", "Add your own photos, PDFs and records from elsewhere"));
   static_cast<void>(patient.add_group("health-link", "Share a summary with doctors outside the network"));
   static_cast<void>(patient.add_group("error", "Report errors in your records, and read the answers"));
   static_cast<void>(patient.add_group("emergency", "Manage your emergency card, your fingerprints, and how doctors find you"));

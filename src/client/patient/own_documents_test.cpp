@@ -47,7 +47,8 @@ TEST(own_documents, each_kind_of_export_gives_its_allergy_marked) {
 
 TEST(own_documents, a_document_gives_as_many_lines_as_from_a_doctor) {
   for (const char* const name : {"lab-report.xml", "prescription.xml", "cda-in-fhir.json", "restricted-bundle.json"})
-    EXPECT_EQ(charted({file_with(samples::sample_file(name))}).size(), samples::lines_of_files({samples::sample_file(name)}).size()) << name;
+    EXPECT_EQ(charted({file_with(samples::sample_file(name))}).size(), samples::lines_of_files({samples::sample_file(name)}).size())
+        << name;
 }
 
 TEST(own_documents, resources_go_by_source_and_topic_with_what_they_refer_to) {
@@ -56,7 +57,8 @@ TEST(own_documents, resources_go_by_source_and_topic_with_what_they_refer_to) {
   };
   const Files files{allergy("Latex", "a"), allergy("Iodine", "b"), file_with("{}"),
                     file_with(clinical::resource("Medication", "'id':'m','code':{'text':'Digoxin'}")),
-                    file_with(clinical::resource("MedicationStatement",
+                    file_with(clinical::resource(
+                        "MedicationStatement",
                         "'status':'active','subject':{'reference':'Patient/a'},'medicationReference':{'reference':'Medication/m'}"))};
   EXPECT_EQ(stored_parts(files).size(), 3U);
   EXPECT_THAT(charted(files), testing::UnorderedElementsAre(line_like("allergies: Latex"), line_like("allergies: Iodine"),
@@ -88,7 +90,9 @@ TEST(own_documents, only_the_picked_files_count_towards_the_limit) {
 }
 
 TEST(own_documents, the_hospital_refuses_what_is_broken_mixed_or_expands) {
-  const auto refusal = [](const std::string& text) { return formats::examine_export(as_bytes(stored_parts({file_with(text)}).at(0))).error(); };
+  const auto refusal = [](const std::string& text) {
+    return formats::examine_export(as_bytes(stored_parts({file_with(text)}).at(0))).error();
+  };
   const std::string summary = samples::sample_file("portal-summary.xml");
   EXPECT_EQ(refusal(summary.substr(0, 300)), Reject::document_damaged);
   EXPECT_EQ(refusal(samples::in_reference(summary)), Reject::document_person);
@@ -97,7 +101,9 @@ TEST(own_documents, the_hospital_refuses_what_is_broken_mixed_or_expands) {
 }
 
 TEST(own_documents, a_jpeg_keeps_its_scans_and_orientation_and_nothing_else) {
-  const auto segment = [](char marker, const std::string& content) { return std::string{'\xff', marker, 0, static_cast<char>(content.size() + 2)} + content; };
+  const auto segment = [](char marker, const std::string& content) {
+    return std::string{'\xff', marker, 0, static_cast<char>(content.size() + 2)} + content;
+  };
   const std::string colours = segment('\xe2', "ICC_PROFILE\0ab"s), scan = segment('\xda', "s") + "1\xff\0z\xff\xd0z"s;
   const auto jpeg = [](const Texts& parts) { return "\xff\xd8" + clinical::joined(parts, "") + "\xff\xd9"; };
   for (char turn = 1; turn <= 8; ++turn) {

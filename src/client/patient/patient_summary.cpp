@@ -25,6 +25,7 @@
 #include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient_document.h"
 #include "core/roles/record_origin.h"
 #include "host/formats/current_reading.h"
 
@@ -293,7 +294,9 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     clinical::Source& source = input.sources.emplace_back(source_of(step, record, revisions));
     if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);
     const bool is_away = source.content == clinical::Content::fhir && is_long_fhir(record) && !summary.long_records.contains(record.htxm());
-    if (is_away) source.content = clinical::Content::not_fetched;
+    const bool awaits_reading =
+        source.content == clinical::Content::document && roles::is_export(record.notice.terms, record.notice.media_type.value);
+    if (is_away || awaits_reading) source.content = clinical::Content::not_fetched;
   }
   if (erased > 0) {
     const Failure gap(

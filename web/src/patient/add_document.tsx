@@ -60,7 +60,10 @@ function Result({ of: { report, lines, isConverted }, again }: { of: Added; agai
       )}
       <div class="actions">
         {report.place && (
-          <a class="button main" href={report.records > 1 ? addressOf("health", "records") : recordAddress(`${report.hospital}:${report.place}`)}>
+          <a
+            class="button main"
+            href={report.records > 1 ? addressOf("health", "records") : recordAddress(`${report.hospital}:${report.place}`)}
+          >
             {say(report.records > 1 ? "export_open" : "document_open")}
           </a>
         )}
