@@ -176,6 +176,19 @@ TEST_F(FeedWritesTest, EveryKindOfRecordInheritsItsLabel) {
   EXPECT_THAT(current(), ElementsAre(labelled, labelled, labelled, testing::Not(labelled)));
 }
 
+TEST_F(FeedWritesTest, AHeldReportTakesItsResultsAlongAndNothingElse) {
+  const auto final_one = [&](const std::string& type, const std::string& id, const std::string& more = {}) {
+    return "{'resourceType':'" + type + "','id':'" + id + "','status':'final','code':{'text':'" + id + "'},'subject':" + to_nora + more +
+           "}";
+  };
+  const std::string held = ",'meta':{'security':[{'code':'NOPAT'}]},'result':[{'reference':'Observation/grade'}]";
+  EXPECT_EQ(
+      transact({final_one("DiagnosticReport", "biopsy", held), final_one("Observation", "grade"), final_one("Observation", "sodium")}),
+      "200");
+  using testing::AllOf, testing::HasSubstr, testing::Not;
+  EXPECT_THAT(current(), testing::UnorderedElementsAre(AllOf(HasSubstr("NOPAT"), Not(HasSubstr("sodium"))), Not(HasSubstr("grade"))));
+}
+
 TEST_F(FeedWritesTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
   for (const std::string& cda : others_cdas()) {
     EXPECT_EQ(put_inline(cda), "422 refused");

@@ -40,6 +40,14 @@ void add_catalogues(const Corpus& corpus) {
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskReading{{1, 2}, {3}}), "valid_reading");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskOwnOrder{RecordPlace{1, 2}}), "valid_own_order");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskOwnPage{{{{1, 2}}}, {3}}), "valid_own_page");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHolds{patient}), "valid_holds");
+  corpus.add_value("consent_question", roles::ConsentQuestion(roles::ReleaseHold{{3}, true}), "valid_release");
+  roles::OpaqueLog opaque;
+  opaque.entries.items.emplace_back(roles::OpaqueEntry{patient, {}, {3}}, std::nullopt);
+  corpus.add_value("opaque_log", roles::sign_opaque_log(ppub, w.hospital.signing, opaque, rng), "valid_one");
+  roles::HoldNews news;
+  news.released.items.emplace_back(RecordPlace{1, 2}, World::now);
+  corpus.add_value("hold_news", news, "valid_released");
 
   std::vector<roles::CatalogueQuery> queries;
   const auto show = [&](const roles::ShownRight& right) { queries.push_back({roles::right_id(right, doctor.identity), {}, right}); };

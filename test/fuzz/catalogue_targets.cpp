@@ -43,6 +43,8 @@ FUZZ_DECODER(consent_question, roles::ConsentQuestion) {
 FUZZ_DECODER(endpoints_question, roles::EndpointsQuestion) {}
 FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
 FUZZ_DECODER(order_request, roles::OrderRequest) {}
+FUZZ_DECODER(opaque_log, roles::OpaqueLog) {}
+FUZZ_DECODER(hold_news, roles::HoldNews) {}
 FUZZ_DECODER(transfer_question, roles::TransferQuestion) {}
 FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 

@@ -76,6 +76,7 @@ Reported<HoldRows> holds_report(const DoctorSession& session, std::span<const ro
 }
 
 Result<Reported<HoldRows>> list_held(DoctorSession& session, const HoldsInput& input) {
+  const RecordsClient::Sparing sparing(session.hospitals());  // Pages ask by themselves, and a chart may be waiting.
   roles::AskHolds ask;
   if (!input.patient.card.empty() || !input.patient.known.empty()) {
     TRY(ask.patient, input.patient.read_identity(session));

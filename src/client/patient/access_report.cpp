@@ -5,6 +5,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_links.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -14,8 +15,10 @@
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_succession.h"
+#include "core/roles/patient/record_queue.h"
 
 namespace caduceus {
 namespace {
@@ -197,6 +200,16 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
   return row.htxu ? line + " [" + row.htxu->substr(0, shown_digits) + "]" : line;
 }
 
+// An emergency reads held records together with others. Their numbers show once the records are here.
+void omit_unreleased(const WriteSet& step, pat::Access& access) {
+  if (access.emergency != EmergencyKind::read || access.concern != pat::AccessConcern::none) return;
+  const Time compared = pat::cursor_at(step, access.hospital).complete;
+  if (compared == Time(0) || pat::is_partly_loaded(step, access.hospital)) return;
+  if (compared < access.time && !own_representation(step).appointment()) return;
+  const auto is_unknown = [&](const pat::RecordName& name) { return !pat::record_at(step, name); };
+  if (!std::ranges::all_of(access.records, is_unknown)) std::erase_if(access.records, is_unknown);
+}
+
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
@@ -212,6 +225,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   const WriteSet step = wallet.step();
   const Askers askers(step);
   Reported<PatientAccessesOutput> report;
+  for (pat::Access& access : shown) omit_unreleased(step, access);
   report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
   if (input.newest) {
     std::ranges::reverse(shown);

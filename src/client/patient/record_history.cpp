@@ -147,8 +147,9 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);
-    lacks_accesses = lacks_accesses || (accesses && (was_away || *accesses > pat::log_head_of(step, hospital).number));
-    lacks_accesses = lacks_accesses || (accesses && pat::opaque_cursor_at(step, hospital).is_due);
+    lacks_accesses =
+        lacks_accesses ||
+        (accesses && (was_away || pat::opaque_cursor_at(step, hospital).is_due || *accesses > pat::log_head_of(step, hospital).number));
     pat::stall_queue(step, hospital);
     cursor.asked = now;
     if (accesses) cursor.complete = now;

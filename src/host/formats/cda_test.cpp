@@ -88,6 +88,7 @@ TEST(cda, gives_heading_keywords_narrative_and_original) {
   EXPECT_EQ(shown[0].attachments.at(0).title, "original.xml");
   EXPECT_FALSE(clinical::has_security_label(record_of(document)));
   EXPECT_TRUE(clinical::has_security_label(record_of(cda_document("", "<confidentialityCode code='V'/>"))));
+  EXPECT_EQ(clinical::security_labels(record_of(cda_document("", "<confidentialityCode code='NOPAT'/>"))), clinical::SecurityLabels{true});
 }
 
 TEST(cda, ends_an_allergy_only_if_the_document_says_so) {

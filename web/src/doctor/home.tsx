@@ -13,6 +13,7 @@ import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
 import { countChosen, isUnread, readGrants } from "./grant.tsx";
 import { useDrafts } from "./chart/drafts.ts";
+import { Later } from "./later.tsx";
 import { patientName, usePatient } from "./names.tsx";
 import { useReport } from "./operations.ts";
 
@@ -72,6 +73,7 @@ export function Home({ answers, putAway }: HomeInput) {
   return (
     <Page title={say("patients")} actions={<CardButtons />}>
       <OpenCases />
+      <Later quietly draw={({ HeldRecords }) => <HeldRecords />} />
       {answers.map((answer) =>
         answer.kind === "yes" ? <Yes key={answer.id} of={answer} /> : <No key={answer.id} of={answer} putAway={putAway} />,
       )}

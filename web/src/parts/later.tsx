@@ -6,9 +6,10 @@ import { Button } from "./button.tsx";
 import { Loading } from "./content.tsx";
 
 export function laterFrom<Pages extends object>(load: () => Promise<Pages>) {
-  return function Later({ draw }: { draw: (pages: Pages) => ComponentChildren }) {
+  return function Later({ draw, quietly }: { draw: (pages: Pages) => ComponentChildren; quietly?: boolean }) {
     const [pages, set] = useState<Pages | "failed">();
     useEffect(() => void load().then(set, () => set("failed")), []);
+    if (quietly && (!pages || pages === "failed")) return null;
     if (!pages) return <Loading />;
     // A browser does not ask again for a script that it could not get, until the page is loaded anew.
     return pages === "failed" ? <Button onPress={() => location.reload()}>{say("try_again")}</Button> : draw(pages);

@@ -5,6 +5,7 @@ import { doctorSpeciality, hospitalName, loggedName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Details, Messages, Notice } from "../parts/index.ts";
 import { onPersonChange } from "../person_change.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { type Access, call } from "./operations.ts";
@@ -40,7 +41,7 @@ export function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
   if (asked.isComplete)
     return (
       <p class="hint" role="status">
-        {say("all_asked", { time: formatClock(asked.at) })}
+        {say("all_asked", { time: formatClock(asked.at) })} {sayLater("reads")}
       </p>
     );
   if (asked.troubles.length === 0) return <p class="hint">{say("earlier_missing")}</p>;

@@ -5,6 +5,7 @@ import type { Chart } from "../records/chart.ts";
 import { ChartView, Completeness } from "../records/chart_view.tsx";
 import { Labels, Warnings } from "../records/line.tsx";
 import { addressOf, useKept } from "../route.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { say } from "../words/health.ts";
 import { say as sayPatient } from "../words/patient.ts";
 import { EarlierGaps } from "./earlier_keys.tsx";
@@ -63,6 +64,7 @@ export function HealthPage() {
       <EarlierGaps />
       {search && <MatchingResults search={search} />}
       {search ? <RecordsByYear key={search} search={search} /> : <Overview />}
+      <p class="hint">{sayLater("later")}</p>
     </Page>
   );
 }

@@ -4,6 +4,7 @@ import { formatDay } from "../format.ts";
 import { localDay, utcOffset } from "../local_time.ts";
 import { Button, Empty, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/health.ts";
 import { Section } from "./menu.tsx";
@@ -29,6 +30,9 @@ export function RecordsPage() {
     <Page title={say("all_records")} up={["health"]}>
       <TextField label={say("search")} type="search" value={text} onValue={setText} />
       <RecordsByYear key={search} search={search} />
+      <p class="hint">
+        {sayLater("later")} {sayLater("confidential")}
+      </p>
     </Page>
   );
 }

@@ -2,6 +2,7 @@
 import { hospitalName } from "../names.ts";
 import { ManagedBy } from "../parts/given_by.tsx";
 import { Notice } from "../parts/index.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { say, tell } from "../words/hospitals.ts";
 import { useReport } from "./operations.ts";
 
@@ -22,6 +23,7 @@ export function RepresentativeNotice() {
   return (
     <Notice tone={ended || isSoon ? "warning" : "info"} title={tell(ended ? "you_acted_for" : "you_act_for", names)}>
       <ManagedBy of={status.representative} />
+      {isMajority && <p>{sayLater("confidential")}</p>}
       {isSoon && <p>{isMajority ? say("majority_soon") : tell("term_soon", names)}</p>}
       {ended && <p>{say("after_end")}</p>}
       {ended && <p>{isMajority ? say("after_majority") : tell("after_term", names)}</p>}

@@ -41,8 +41,8 @@ export const { say, tell, table } = wordsOf({
   retrieve_shared: ["Retrieve {n} more {n|record|records}", "再调取 {n} 份病历"],
   sensitive: ["Sensitive", "敏感内容"],
   sensitive_hint: [
-    "Other clinicians, even on your team, get it only if the patient chooses it, or in an emergency.",
-    "只有患者主动选择或急救时，其他医护人员（包括本团队）才能看到。",
+    "Other clinicians, even on your team, get it only if the patient chooses it, or in an emergency. A child's parent or guardian does not get it.",
+    "只有患者主动选择或急救时，其他医护人员（包括本团队）才能看到。未成年患者的家长或监护人不会收到。",
   ],
   printed: ["printed {time}", "打印于 {time}"],
   retrieve_letters: ["Retrieve {n} {n|letter or picture|letters and pictures}", "调取 {n} 份文书或图片"],

@@ -45,6 +45,7 @@ export const { say, table } = wordsOf({
   "action answer-report": ["Answer to an error report", "答复差错报告"],
   "action review": ["Review of an emergency access", "审核急救访问"],
   "action case-number": ["Case number for an emergency", "登记急救病例号"],
+  "action release-record": ["Released a held record", "发布暂缓的病历"],
   "action hire": ["New licence for a doctor", "签发医生工作证"],
   "action renew": ["Renewal of a licence", "工作证续期"],
   "action revoke": ["Dismissal of a doctor", "医生停职"],

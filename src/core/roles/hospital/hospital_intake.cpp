@@ -14,6 +14,12 @@ namespace {
 
 constexpr Table<TransactionHash, Bytes32> noted_intake_records{hospital_table::noted_intake_records};
 
+UploadedRecord intake_upload(const IntakeTerms& terms, const Bytes32& key, std::string_view title) {
+  UploadedRecord body = terms.bodies.at(key);
+  if (terms.is_import) body.hold = backdated(body.hold, title, terms.now);
+  return body;
+}
+
 std::optional<HeldRecord> record_of_row(const WriteSet& step, const IntakeRow& row) {
   auto held = row.record ? step.get(held_records, *row.record) : std::nullopt;
   if (held && held->is_erased) held.reset();
@@ -83,8 +89,7 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
   for (const IntakeChange& change : order.changes.items) {
     IntakeRow row{change.revision + 1, change.note};
     if (const auto& record = change.record) {
-      UploadedRecord body = terms.bodies.at(change.key);
-      if (terms.is_import) body.hold = backdated(body.hold, record->title.value, terms.now);
+      const UploadedRecord body = intake_upload(terms, change.key, record->title.value);
       const RecordNote note{record->keywords, step.get(intake_rows, change.key).value_or(IntakeRow{}).record, record->withdraws};
       if (note.replaces) step.erase(noted_intake_records, *note.replaces);
       batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});

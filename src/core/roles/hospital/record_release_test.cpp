@@ -1,0 +1,157 @@
+#include "core/roles/hospital/record_release.h"
+
+#include "core/roles/hospital/handed_patients.h"
+#include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/opaque_log.h"
+#include "test/catalogue_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct RecordReleaseTest : testing::Test, CatalogueTables {
+  static std::string nopat() { return "'meta':{'security':[{'code':'NOPAT'}]},"; }
+  void represent() { appoint(step, hospital, patient, {{{"Ann Lee"}}, now + (400 * day), true}, now); }
+  [[nodiscard]] std::size_t in_history() const { return history_of(step, patient, {}).records.items.size(); }
+  // Returns all that the wallet can ask about its records, and how many messages were written to anybody.
+  [[nodiscard]] std::vector<Bytes> told() {
+    EXPECT_TRUE(analyse());
+    return {encode(history_of(step, patient, {})), encode(hold_news_of(step, patient)), encode(titles_of_damaged(step, patient)),
+            encode(held_back(step, policy, now).value()), encode(counts_of(step).next_notice)};
+  }
+};
+
+TEST_F(RecordReleaseTest, AWalletIsToldTheSameWithAndWithoutHeldRecords) {
+  represent();
+  write(allergy_to("Latex"));
+  grant({{1, 1}});
+  const auto before = told();
+  for (const std::string& labels : {nopat(), label()}) {
+    const auto first = write(problem("Carcinoma", labels)), second = correct(first, problem("Carcinoma, grade 3"));
+    EXPECT_EQ(told(), before);
+    mark_damaged(step, second);
+    erase(first);
+    EXPECT_EQ(told(), before);
+    for (const auto& htxm : {first, second}) {
+      EXPECT_TRUE(notices_about(step, patient, htxm).empty());
+      EXPECT_EQ(record_for_wallet(step, patient, step.get(held_records, htxm)->place).error(), Reject::record_unknown);
+    }
+  }
+}
+
+TEST_F(RecordReleaseTest, NothingExtendsTheDeadline) {
+  const auto first = write(result("Biopsy", nopat()));
+  const Time deadline = now + (14 * day);
+  now = now + (13 * day);
+  correct(first, result("Biopsy, final", nopat()));
+  release_due_holds(step, Time(deadline.value() - 1));
+  EXPECT_EQ(in_history(), 0U);
+  release_due_holds(step, deadline);
+  EXPECT_EQ(in_history(), 2U);
+  EXPECT_EQ(hold_news_of(step, patient).released.items.size(), 2U);
+  EXPECT_TRUE(list_holds(step, author, {}).items.empty());
+  EXPECT_EQ(hold_for({true}, now, 365).mark.until, now + (30 * day));
+  EXPECT_FALSE(hold_for({true}, now, 0).mark.is_held());
+  EXPECT_FALSE(backdated(hold_for({true}, now, 14), "2019-03-01 Biopsy", now).mark.is_held());
+  EXPECT_EQ(backdated(hold_for({true}, now, 14), "2999-03-01 Biopsy", now).mark.until, now + (14 * day));
+}
+
+TEST_F(RecordReleaseTest, AColleagueReleasesOnlyTheNewestVersionAndLearnsNoTitle) {
+  const auto first = write(result("Biopsy", nopat())), second = correct(first, result("Biopsy, final"));
+  EXPECT_EQ(list_holds(step, author, {}).items.at(0).title.value, "Visit");
+  EXPECT_EQ(list_holds(step, licence.doctor, {patient}).items.at(0).title.value, "");
+  EXPECT_TRUE(list_holds(step, licence.doctor, {author}).items.empty());
+  EXPECT_EQ(release_hold(step, licence.doctor, {first}, now), reject(Reject::record_not_held));
+  EXPECT_EQ(release_hold(step, licence.doctor, {second}, now), HoldMark{});
+  EXPECT_EQ(in_history(), 2U);
+}
+
+TEST_F(RecordReleaseTest, AFollowingGrantCoversWhatThePatientCouldNotSee) {
+  const auto held = write(allergy_to("Contrast", nopat()));
+  write(allergy_to("Latex"));
+  now = now + day;
+  grant({{2, 1}}, 0);
+  EXPECT_EQ(states(), "-x");
+  EXPECT_TRUE(ask()->hold_gaps.has_unseen);
+  grant({{2, 1}});
+  EXPECT_EQ(states(), "xx");
+  EXPECT_TRUE(listed.at({1, 1}).hold.until);
+  ASSERT_TRUE(release_hold(step, author, {held}, now + 1));
+  EXPECT_EQ(states(), "xx");
+  EXPECT_FALSE(listed.at({1, 1}).hold.until);
+  now = now + day;
+  grant({{2, 1}});
+  EXPECT_EQ(states(), "-x");
+}
+
+TEST_F(RecordReleaseTest, ARepresentativeCannotGrantAGuessedNumberButAnEmergencyReadsIt) {
+  represent();
+  grant({});
+  EXPECT_TRUE(ask()->hold_gaps.omits_confidential);
+  const auto secret = write(result("Pregnancy test", label()));
+  grant({{1, 1}});
+  EXPECT_EQ(states(), "-");
+  EXPECT_EQ(check_covered(step, policy, open.terms.chosen.items), reject(Reject::grant_records));
+  EXPECT_TRUE(list_holds(step, licence.doctor, {patient}).items.empty());
+  EXPECT_EQ(release_hold(step, licence.doctor, {secret, true}, now), reject(Reject::record_not_held));
+  EXPECT_TRUE(release_hold(step, author, {secret}, now)->is_confidential);
+  unlock();
+  EXPECT_EQ(states(), "x");
+  EXPECT_TRUE(listed.at({1, 1}).hold.is_confidential);
+}
+
+TEST_F(RecordReleaseTest, OnlyTheFrontDeskLiftsConfidentialityAtMajority) {
+  represent();
+  const auto secret = write(result("Pregnancy test", label()));
+  now = now + (500 * day);
+  release_due_holds(step, now);
+  const Identity adult{Role::patient, {"q"}, 1};
+  move_hold(step, secret, adult, false, now);
+  EXPECT_TRUE(is_held(step, secret));
+  move_hold(step, secret, adult, true, now);
+  EXPECT_FALSE(is_held(step, secret));
+}
+
+TEST_F(RecordReleaseTest, WithoutARepresentationTheBirthDateDecides) {
+  EXPECT_FALSE(is_held(step, write(problem("Depression", label()))));
+  set_registered_name(step, patient, PatientName{{"Kim Lee"}, {"2010-06-01"}});
+  EXPECT_TRUE(is_held(step, write(problem("Chlamydia", label()))));
+  pass_holds_on(step, {Role::patient, {"o"}, 1}, patient, true);
+  EXPECT_FALSE(is_held(step, write(problem("Anxiety", label()))));
+}
+
+TEST_F(RecordReleaseTest, TheWalletLearnsWhichOfItsEntriesAHeldRecordEnds) {
+  represent();
+  write(taking("Isotretinoin", "stopped", tag("ends", write(taking("Isotretinoin")), true)));
+  correct(write(result("Biopsy")), result("Biopsy, amended", nopat()));
+  EXPECT_TRUE(holds_await_analysis(step, patient));
+  ASSERT_TRUE(analyse());
+  const auto outdated = hold_news_of(step, patient).outdated.items;
+  EXPECT_EQ(std::ranges::count(outdated, std::pair(RecordPlace{1, 1}, 0U)), 1);
+  EXPECT_EQ(std::ranges::count(outdated, std::pair(RecordPlace{3, 1}, HoldNews::whole_record)), 1);
+}
+
+TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
+  write(result("Biopsy", nopat()));
+  write(result("Sodium"));
+  const std::array<RecordPlace, 2> both{{{1, 1}, {2, 1}}};
+  EXPECT_FALSE(log_if_held(step, patient, EmergencyRequest{}, both, now));
+  for (int i = 0; i < 100; ++i) ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::span(both).first(1), now));
+  EXPECT_EQ(history_of(step, patient, {}).accesses, 0U);
+  const auto page = opaque_log_of(step, patient, {}).entries.items;
+  EXPECT_FALSE(page.at(0).second);
+  EXPECT_EQ(opaque_log_of(step, patient, {page.back().first.head()}).entries.items.size(), 100 - OpaqueLog::most);
+  EXPECT_EQ(opaque_log_of(step, patient, {{70, {1}}}).entries.items.at(0).first.previous, LogHead{});
+}
+
+TEST_F(RecordReleaseTest, ASuccessorKeepsTheDeadline) {
+  const auto held = write(result("Biopsy", nopat()));
+  const HandedPatient handed = handed_patient(step, patient, false, now);
+  WriteSet successor(tables);
+  for (const auto& [htxm, hold] : handed.holds.items) adopt_hold(successor, htxm, hold, now + day);
+  EXPECT_TRUE(is_held(successor, held));
+  release_due_holds(successor, now + (14 * day));
+  EXPECT_FALSE(is_held(successor, held));
+}
+
+}  // namespace
+}  // namespace caduceus::roles

@@ -1,0 +1,143 @@
+// A biopsy waits for a clinician or its deadline, and a parent never gets a 16-year-old's confidential test.
+//   node held_test.mjs BUILD [SCREENSHOTS]
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { doctor, forTest } from '../../tools/devnet/world.mjs';
+import { consent, fetchAll } from './consents.mjs';
+import { until } from './newcomers.mjs';
+import { goToDay, untilPublished, writeNote } from './notes.mjs';
+import { Person } from './pages/person.mjs';
+import { look } from './wallet/first_run.mjs';
+import { runWithPhones, seesRecords } from './wallet/phones.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
+
+const net = new TownWithWallets(forTest('held'));
+const [biopsy, pregnancy] = ['biopsy-not-for-patient', 'teen-confidential'].map((name) =>
+  readFileSync(new URL(`held/${name}.json`, import.meta.url), 'utf8'),
+);
+const secret = /biopsy|carcinoma|pregnancy test|parents are not told/i;
+const asChild = ['--born', `${new Date().getFullYear() - 16}-01-01`, '--representative', 'Ann Lee', '--relationship', 'parent'];
+const app = (folder, ...args) => net.of(folder, 'patient', ...args);
+const as = (name, command, card, ...args) => net.of(name, 'doctor', command, '--patient', card, ...args);
+const invite = (...args) => net.of('h1', 'hospital', 'invite', '--role', 'patient', ...args);
+const chartOf = async (name, card) => JSON.stringify(await as(name, 'chart', card));
+const summaryOf = (folder) => app(folder, 'sync').then(async () => JSON.stringify(await app(folder, 'summary')));
+
+async function calmHistory(folder) {
+  await app(folder, 'sync');
+  const history = await app(folder, 'accesses');
+  assert.ok(history.complete);
+  assert.deepEqual(
+    history.accesses.filter((one) => one.concern || !one.signed || one.titles.includes('')),
+    [],
+  );
+  return history;
+}
+
+async function learnsNothing(folder) {
+  for (const command of ['sync', 'records', 'summary', 'accesses', 'grants', 'offers', 'status']) {
+    const { status, json, err } = await net.attemptOf(folder, 'patient', command);
+    assert.equal(status, 0, err);
+    assert.doesNotMatch(JSON.stringify(json) + err, secret);
+  }
+}
+
+async function onScreens(newPhone, wrong) {
+  const phone = await newPhone();
+  const tab = await Tab.enrol(net, phone, wrong, (await invite('--known-as', 'Kim Lee', ...asChild)).link);
+  await tab.page.evaluate(() => globalThis.askWorker('visit', JSON.stringify({ hospital: 'h4' })));
+  await tab.reopen();
+  const write = (name, text) => as(doctor, 'write', tab.card, '--patient-name', 'Kim Lee', net.file(name, text));
+  assert.match((await write('a.json', biopsy)).warnings.join(), /when a clinician releases it/);
+  await write('b.json', pregnancy);
+  await write('Vaccination.txt', 'Tetanus.');
+  await tab.sees('Vaccination');
+  await tab.sees('Confidential records of patients under 18');
+  await look(tab, 'parent');
+  await seesRecords(tab, 'Vaccination', 'may release some results later');
+  await look(tab, 'records');
+  assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), secret);
+
+  const author = new Person(await phone.newPage(), wrong, new URL(net.linkOf(doctor)).origin);
+  const photograph = async (name) => {
+    await author.look();
+    if (process.argv[3]) await author.page.screenshot({ path: join(process.argv[3], `${name}.png`), fullPage: true });
+  };
+  await author.page.goto(net.linkOf(doctor));
+  await author.sees('The patient gets it on');
+  await photograph('home');
+  await author.follow('Kim Lee');
+  for (const text of ['Not yet discussed with the patient', 'Confidential: kept from a parent']) await author.sees(text);
+  await photograph('chart');
+  await author.press(/^Release$/);
+  await photograph('release');
+  await author.confirm('Release now');
+  await author.page.getByRole('dialog').waitFor({ state: 'detached' });
+  await author.page.close();
+  await tab.sees(/biopsy/i);
+  assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), /pregnancy test/i);
+  await tab.page.close();
+}
+
+async function aConsentedDoctorReadsMeanwhile() {
+  const card = net.path('pat-a', 'card');
+  await app('pat-a', 'visit', '--hospital', 'h1');
+  await net.write(card, 'c.json', biopsy);
+  await as('dr-lee', 'allergy', card, '--substance', 'Latex');
+  await learnsNothing('pat-a');
+  await fetchAll(net, 'dr-chen', await consent(net, 'dr-chen', 'pat-a', { topics: 'allergies,results', options: ['--follow'] }));
+  assert.match(await chartOf('dr-chen', card), /Not yet discussed with the patient \(1\)[^"]*biopsy/i);
+  assert.deepEqual((await as('dr-chen', 'held', card)).records, []);
+  assert.equal((await calmHistory('pat-a')).opaque_entries, 1);
+  await learnsNothing('pat-a');
+}
+
+async function aChildTakesOver() {
+  const { identity } = await app('parent', 'start', (await invite('--known-as', 'Jo Lee', ...asChild)).invitation);
+  const card = net.path('parent', 'card');
+  await app('parent', 'emergency', 'card', '--out', net.path('sos'));
+  await as('dr-lee', 'allergy', card, '--substance', 'Latex');
+  // It is long enough to be uploaded in parts.
+  const long = JSON.stringify({ ...JSON.parse(pregnancy), extension: [{ url: 'urn:example:padding', valueString: '0'.repeat(900_000) }] });
+  assert.match((await net.write(card, 'd.json', long)).warnings.join(), /kept from a child's representative/);
+  await writeNote(net, 'dr-lee', 'parent', 'check-up');
+  await fetchAll(net, 'dr-chen', await consent(net, 'dr-chen', 'parent', { topics: 'allergies,results', options: ['--follow'] }));
+  const consented = await chartOf('dr-chen', card);
+  assert.match(consented, /never included in a representative's consent/);
+  assert.doesNotMatch(consented, secret);
+
+  await untilPublished(net, 'h1');
+  await until('the card works', () => app('parent', 'sync').then((now) => !now.locks_pending && now.not_in_index === 0));
+  const emergency = (...args) => net.of('dr-garcia', 'doctor', 'emergency', ...args, ...net.withPin);
+  const opened = await emergency('open', '--card', net.path('sos'), '--reason', 'unconscious');
+  const read = await emergency('read', '--case', opened.case, '--all', '--out', net.path('seen'));
+  assert.match(JSON.stringify(read.summary), /not for a parent or guardian \(1\)[^"]*Pregnancy test/);
+  await learnsNothing('parent');
+  assert.ok((await calmHistory('parent')).accesses.some((one) => one.kind === 'read'));
+
+  await net.of('h1', 'hospital', 'represent', '--patient', identity, '--end');
+  await app('jo', 'start', (await invite('--patient', identity, '--reason', 'passport shown')).invitation);
+  await until('the patient has the test', async () => secret.test(await summaryOf('jo')), 30_000);
+  assert.match(JSON.stringify((await app('jo', 'accesses')).accesses), secret);
+}
+
+async function theDeadlineReleases() {
+  await net.waitForSup(await goToDay(net, 15));
+  await until('the biopsy arrives', async () => secret.test(await summaryOf('pat-a')), 30_000);
+  const history = await calmHistory('pat-a');
+  assert.equal(history.opaque_entries, undefined);
+  assert.ok(history.accesses.some((one) => one.doctor === 'dr-chen' && secret.test(one.titles.join())));
+  const chart = await chartOf('dr-chen', net.path('pat-a', 'card'));
+  assert.match(chart, secret);
+  assert.doesNotMatch(chart, /not yet discussed/i);
+}
+
+await runWithPhones(net, async (newPhone, wrong) => {
+  for (const step of [onScreens, aConsentedDoctorReadsMeanwhile, aChildTakesOver, theDeadlineReleases]) {
+    await step(newPhone, wrong).then(
+      () => console.log(`ok      ${step.name}`),
+      (error) => wrong.push(`${step.name}: ${error.stack}`),
+    );
+  }
+});

@@ -1,0 +1,85 @@
+// Lists the records that wait for release to their patient: one patient's, or all of the doctor's own.
+import { useEffect, useState } from "preact/hooks";
+import type { HoldRow } from "../api_types.ts";
+import { formatTime } from "../format.ts";
+import { Button, Card, Dialog, List, Tick } from "../parts/index.ts";
+import { say } from "../words/held.ts";
+import { patientName } from "./names.tsx";
+import { call } from "./operations.ts";
+
+// `version` changes with the patient's chart.
+export function HeldRecords({ patient, version }: { patient?: string; version?: number }) {
+  const [all, setAll] = useState<HoldRow[]>([]);
+  const [chosen, choose] = useState<HoldRow>();
+  useEffect(() => {
+    if (chosen) return;
+    // The chart and the status name a hospital that does not answer.
+    const load = () =>
+      void call("held", { known: patient }).then(
+        ({ report }) => setAll(report.records),
+        () => undefined,
+      );
+    const [first, later] = [setTimeout(load, 1000), setInterval(() => document.hidden || load(), 60_000)];
+    return () => {
+      clearTimeout(first);
+      clearInterval(later);
+    };
+  }, [patient, version, chosen]);
+  if (all.length === 0) return null;
+  const release = async (row: HoldRow) => {
+    await call("release", { known: row.patient, record: row.place, "to-representative": row.confidential });
+    setAll(all.filter((one) => one !== row));
+    choose(undefined);
+  };
+  return (
+    <div class="no-print">
+      <Card tone="warning" title={say("title")}>
+        <List
+          name="held"
+          of={all}
+          keyOf={(one) => one.patient + one.place}
+          each={(one) => (
+            <div class="offer">
+              <Described of={one} />
+              <Button onPress={() => choose(one)}>{say("release")}</Button>
+            </div>
+          )}
+        />
+      </Card>
+      {chosen && (
+        <Dialog title={say("ask")} onClose={() => choose(undefined)}>
+          <Confirmation of={chosen} onSure={() => release(chosen)} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function Described({ of }: { of: HoldRow }) {
+  return (
+    <p>
+      <strong>
+        <bdi>{patientName(of.name || null)}</bdi> ·{" "}
+        <bdi>{of.title || say("untitled", { place: of.place, time: formatTime(of.written) })}</bdi>
+      </strong>
+      <br />
+      {of.confidential || !of.until ? say("confidential") : say("until", { time: formatTime(of.until) })}
+    </p>
+  );
+}
+
+function Confirmation({ of, onSure }: { of: HoldRow; onSure: () => Promise<void> }) {
+  const [isAgreed, setAgreed] = useState(!of.confidential);
+  return (
+    <>
+      <Described of={of} />
+      <p>{say("effect")}</p>
+      {of.confidential && <Tick label={say("agreed")} isTicked={isAgreed} onTick={setAgreed} />}
+      {isAgreed && (
+        <Button kind="main" onPress={onSure}>
+          {say("release_now")}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+// Every patient reads these, whether or not a hospital holds anything back.
+import { wordsOf } from "./table.ts";
+
+export const { say, tell, table } = wordsOf({
+  later: ["Your hospital may release some results later.", "医院可能会稍后才发布部分结果。"],
+  confidential: [
+    "Confidential records of patients under 18 may be kept out of this app. The patient can ask the front desk for them, also as an adult.",
+    "未满 18 岁患者的保密病历可能不会出现在本应用中。患者本人可向医院服务台申请，成年后也可以。",
+  ],
+  reads: ["Reads of a record appear here only once its hospital has released it.", "病历经医院发布后，其查看记录才会显示在这里。"],
+});
