@@ -28,7 +28,7 @@ const pageOf = (root, script, style) => `<!doctype html>
 <meta name="referrer" content="no-referrer">
 <title>Caduceus</title>
 <link rel="icon" href="/icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="${root}${style}">${root === "/" ? "" : `\n<link rel="apple-touch-icon" href="${root}icon.png">`}
+<link rel="stylesheet" href="${root}${style}">${root !== "/wallet/" ? "" : `\n<link rel="apple-touch-icon" href="${root}icon.png">`}
 <script type="module" src="${root}${script}"></script>
 </head>
 <body>
@@ -105,7 +105,7 @@ async function buildFace(face, values, plugins = []) {
   const size = scripts.reduce((sum, script) => sum + gzipSync(files.get(script), { level: 9 }).length, 0);
   console.log(`${face}: ${size} bytes of script, gzipped`);
   if (size > mostScript) throw new Error(`${face}: its script has ${size} bytes, gzipped: at most ${mostScript} are allowed`);
-  files.set("index.html", pageOf(face === "wallet" ? "/wallet/" : "/", nameOf(".js"), nameOf(".css")));
+  files.set("index.html", pageOf(face === "wallet" || face === "shl" ? `/${face}/` : "/", nameOf(".js"), nameOf(".css")));
   files.set("icon.svg", await readFile(path.join(here, "icon.svg")));
   files.set("licences.txt", await licencesOf(made.metafile));
   const later = Object.keys(made.metafile.outputs).filter((name) => /later_(pages|problems)-.*js$/.test(name));

@@ -42,7 +42,7 @@ std::optional<ManifestRequest> read_manifest_request(std::string_view text) {
     return std::nullopt;
   ManifestRequest request{shown_text(recipient.get<std::string>(), roles::LinkUse::longest_recipient)};
   if (request.recipient.empty()) return std::nullopt;
-  if (!passcode.is_null()) request.passcode = half_width(passcode.get<std::string>());
+  if (!passcode.is_null()) request.passcode = as_text(half_width(as_bytes(passcode.get<std::string>())).expose());
   if (!most.is_null()) request.most_embedded = most.get<std::uint64_t>();
   return request;
 }

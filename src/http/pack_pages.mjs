@@ -42,7 +42,7 @@ function pack() {
     const brotli = face === 'wallet' ? brotliCompressSync(plain) : Buffer.alloc(0); // which phones load from far away
     const gzip = gzipSync(plain, { level: 9 });
     if (face === 'wallet') writeForProxy(file, { identity: plain, gzip, br: brotli });
-    if (face === 'chain') writeForProxy(file, { identity: plain, gzip, br: brotliCompressSync(plain) });
+    if (face === 'chain' || face === 'shl') writeForProxy(file, { identity: plain, gzip, br: brotliCompressSync(plain) });
     index.push({ face, path, type, tag, plain: put(plain), gzip: put(gzip), brotli: put(brotli) });
   }
   writeFileSync(out, Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...bytes]));

@@ -1,4 +1,5 @@
 // What a page asks the program for. Every answer is of the person whose folder the program has open.
+import type { ExportedRecords } from "./api_types.ts";
 import { keepCodes, type WithCodes } from "./message_codes.ts";
 import type { Subscriber } from "./patient/push_subscription.ts";
 import { say } from "./words/common.ts";
@@ -57,6 +58,7 @@ export interface Program {
   call(name: string, json: string): Promise<Answer<object>>;
   file(what: string): Promise<File>;
   backupFile(password: string): Promise<Blob>;
+  exportAll(): Promise<{ report: ExportedRecords; content: Blob }>;
   upload(file: File): Promise<string>;
   subscriber(): Subscriber; // the shown person
   unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled

@@ -5,6 +5,7 @@
 #include "client/patient/patient_summary.h"
 #include "client/patient/record_pages.h"
 #include "core/clinical/original.h"
+#include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "host/fhir/ips.h"
@@ -107,12 +108,12 @@ class RecordExport {
     constexpr std::uint64_t longest_in_memory = 32U << 20U;
     const std::string title =
         day_of(record.notice) + " " + title_after_day(record.notice) + " (" + wallet_.display_name(record.name().hospital) + ")";
-    auto held = wallet_.step().get(pat::record_bytes, record.htxm());
+    auto held = pat::bytes_on_device(wallet_.step(), record.htxm());
     if (!held && record.erased) {
       replaced_ += index_item(title);
       return {};
     }
-    Bytes bytes = held ? std::move(held->value) : Bytes();
+    Bytes bytes = held ? std::move(*held) : Bytes();
     ZipChecksum checksum;
     const auto take = [&](ByteView piece) -> Result<void> {
       checksum.add(piece);

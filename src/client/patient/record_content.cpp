@@ -88,6 +88,8 @@ Result<RecordContent> content_of_file(const std::filesystem::path& file) {
   constexpr std::size_t longest_file = std::size_t{1} << 30U;
   TRY(const SecretBytes bytes, read_whole(file, longest_file));
   const ByteView all = bytes.expose();
+  std::error_code ignored;
+  if (file.extension() == ".zip") std::filesystem::remove(file, ignored);  // An export is not encrypted, so it is handed over once.
   return RecordContent{"application/octet-stream", file.filename().string(), {all.begin(), all.end()}};
 }
 

@@ -5,7 +5,9 @@ import { Button, type IconName, Loading, Page, Troubles } from "../parts/index.t
 import { addressOf, type Path } from "../route.ts";
 import { say as sayHospitals } from "../words/hospitals.ts";
 import { say } from "../words/patient.ts";
+import { say as sayTakeOut } from "../words/take_out.ts";
 import { DeviceList } from "./devices.tsx";
+import { DownloadAll } from "./download_all.tsx";
 import { Exports } from "./exports.tsx";
 import { Hospitals } from "./hospitals.tsx";
 import { Menu, MenuLink } from "./menu.tsx";
@@ -41,6 +43,7 @@ function entriesOf(status: Status | undefined, extras: AccountExtras): AccountEn
       content: () => <Recovery />,
     },
     ...(extras.entries ?? []),
+    { path: "download", icon: "download", title: sayTakeOut("download_all"), content: () => <DownloadAll /> },
   ];
 }
 

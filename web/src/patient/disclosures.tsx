@@ -21,7 +21,7 @@ function KnownDangers(choice: Choice) {
   return names.length > 0 ? <p>{tell("discloses_dangers", { names: formatList(names) })}</p> : null;
 }
 
-function OmittedDangers(choice: Choice) {
+export function OmittedDangers(choice: Choice) {
   const known = new Set(namedIn(choice, "dangers"));
   const unknown = [...new Set(choice.of.flatMap((one) => (one.fits ? one.dangers : [])))].filter((one) => !known.has(one));
   if (choice.chosen.size === 0 || unknown.length === 0) return null;

@@ -4,6 +4,8 @@ import { formatDate } from "../format.ts";
 import { Button, Qr, Tick, Troubles } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
+import { say as sayTakeOut } from "../words/take_out.ts";
+import { CardDetails, useCardDetails } from "./card_details.tsx";
 import { ConfirmedChange, type Setup, whyStalled } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
@@ -76,6 +78,17 @@ export function EmergencyCard({ status, onChange }: Setup) {
 
 function PaperCard({ code, made }: { code: string; made?: number }) {
   const name = useOwnName();
+  const { details, lines } = useCardDetails();
+  const [isOnPicture, setOnPicture] = useState(false);
+  const notePrinted = () => details && details.choice !== "off" && call("emergency-set-details", { printed: true });
+  const printCard = async () => {
+    print();
+    await notePrinted();
+  };
+  const savePicture = async () => {
+    save(await paintLockScreen(code, name, isOnPicture ? lines : []), "caduceus.png");
+    if (isOnPicture) await notePrinted();
+  };
   return (
     <>
       <div class="paper-card">
@@ -87,17 +100,24 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
               <strong dir="auto">{name}</strong>
             </p>
           )}
+          {lines.map((line) => (
+            <p key={line} class="card-detail">
+              {line}
+            </p>
+          ))}
           <p>{say("purse_text")}</p>
           <p class="hint">{code}</p>
           {made && <p class="hint">{formatDate(made)}</p>}
         </div>
       </div>
       <OwnNameField />
+      {details && <CardDetails of={details} />}
+      {lines.length > 0 && <Tick label={sayTakeOut("on_lock_screen")} isTicked={isOnPicture} onTick={setOnPicture} />}
       <div class="actions">
-        <Button icon="print" onPress={() => print()}>
+        <Button icon="print" onPress={printCard}>
           {say("print_card")}
         </Button>
-        <Button icon="download" onPress={() => paintLockScreen(code, name).then((picture) => save(picture, "caduceus.png"))}>
+        <Button icon="download" onPress={savePicture}>
           {say("save_picture")}
         </Button>
       </div>

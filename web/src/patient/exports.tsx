@@ -1,4 +1,4 @@
-// The files that a patient can take away: an International Patient Summary, and a backup.
+// Saves a backup file.
 import { useState } from "preact/hooks";
 import { inBrowser } from "../api.ts";
 import { formatList, formatTime } from "../format.ts";
@@ -9,25 +9,17 @@ import { save } from "../save.ts";
 import { say } from "../words/exports.ts";
 import { call, useReport } from "./operations.ts";
 
-export const SaveSummary = () => <Download what="summary">{say("ips_save")}</Download>;
-
 export function Exports() {
   const { report: status, again } = useReport("status", { offline: true });
   const last = status?.last_backup;
   const lacking = status?.not_in_backup ?? [];
   return (
-    <>
-      <Card title={say("ips_title")}>
-        <p>{say("ips_why")}</p>
-        <SaveSummary />
-      </Card>
-      <Card title={say("backup_title")}>
-        <p>{say("backup_why")}</p>
-        {last && <p>{say("backup_last", { time: formatTime(last) })}</p>}
-        {last && lacking.length > 0 && <p>{say("backup_lacks", { names: formatList(lacking.map(memberName)) })}</p>}
-        {inBrowser ? <BackupWithPassword onMade={again} /> : <BackupOnComputer />}
-      </Card>
-    </>
+    <Card title={say("backup_title")}>
+      <p>{say("backup_why")}</p>
+      {last && <p>{say("backup_last", { time: formatTime(last) })}</p>}
+      {last && lacking.length > 0 && <p>{say("backup_lacks", { names: formatList(lacking.map(memberName)) })}</p>}
+      {inBrowser ? <BackupWithPassword onMade={again} /> : <BackupOnComputer />}
+    </Card>
   );
 }
 

@@ -11,6 +11,7 @@ import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.t
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isOrderNotice, isSafe, nameOfRecord, readerName, useReport } from "./operations.ts";
 import { PendingOrders, useUnansweredOrders } from "./orders.tsx";
+import { linkUseWords, OutdatedCopies } from "./outside_news.tsx";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
@@ -45,6 +46,7 @@ export function HomePage() {
       <EarlierGaps />
       <DamagedRecords />
       <Offers />
+      <OutdatedCopies />
       <ToDo />
       <NewRecords />
       <RecentReaders />
@@ -148,14 +150,19 @@ function NewRecords() {
 function RecentReaders() {
   const { report, error, again, emergencies, consented } = useHistory();
   const hasGaps = useHasEarlierGaps();
-  const recent = [...consented, ...emergencies.map((one) => one.whole)].sort((a, b) => b.time - a.time).slice(0, few);
+  const reads = [...consented, ...emergencies.map((one) => one.whole)].map((one) => ({
+    time: one.time,
+    title: sentenceOf(one),
+    hint: whenAndWhere(one),
+  }));
+  const recent = [...reads, ...(report?.link_uses ?? []).map(linkUseWords)].sort((a, b) => b.time - a.time).slice(0, few);
   return (
     <Section title={say("accesses_title")}>
       <Troubles of={{ error }} />
       {report && recent.length === 0 && !hasGaps && <p class="quiet">{say("nobody_read")}</p>}
       <Menu>
         {recent.map((one) => (
-          <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={whenAndWhere(one)} />
+          <MenuLink href={addressOf("sharing", "history")} title={one.title} hint={one.hint} />
         ))}
       </Menu>
       <Completeness onAsked={again} />

@@ -13,7 +13,7 @@ function lines(context: CanvasRenderingContext2D, text: string, width: number): 
 }
 
 // Paints the card for a phone held upright. Its upper third is left to the clock.
-export function paintLockScreen(cardCode: string, name: string): Promise<Blob> {
+export function paintLockScreen(cardCode: string, name: string, details: string[] = []): Promise<Blob> {
   const [width, height, margin] = [1080, 1920, 120];
   const canvas = document.createElement("canvas");
   canvas.width = width;
@@ -27,19 +27,25 @@ export function paintLockScreen(cardCode: string, name: string): Promise<Blob> {
   rectangle("#0d6354", 0, 0, width, height);
   context.fillStyle = "#fff";
   context.textAlign = "center";
-  let y = 660;
-  const write = (text: string, size: number) => {
-    context.font = `600 ${size}px system-ui, sans-serif`;
-    for (const line of lines(context, text, width - 2 * margin)) {
-      context.fillText(line, width / 2, y);
-      y += size * 1.35;
-    }
+  const fontOf = (size: number) => `600 ${size}px system-ui, sans-serif`;
+  const rowsOf = (text: string, size: number) => {
+    context.font = fontOf(size);
+    return text ? lines(context, text, width - 2 * margin).map((line) => ({ line, size })) : [];
   };
-  write(say("purse_head"), 72);
-  if (name) write(name, 52);
-  write(say("purse_text"), 40);
-
-  write(cardCode.replace(/:(?=[^:]*-)/, ": "), 34);
+  const rows = [
+    ...rowsOf(say("purse_head"), 72),
+    ...rowsOf(name, 52),
+    ...details.flatMap((line) => rowsOf(line, 40)),
+    ...rowsOf(say("purse_text"), 40),
+    ...rowsOf(cardCode.replace(/:(?=[^:]*-)/, ": "), 34),
+  ];
+  // A long text begins higher, so that the code stays whole.
+  let y = Math.min(660, 1240 - rows.reduce((sum, row) => sum + row.size * 1.35, 0));
+  for (const row of rows) {
+    context.font = fontOf(row.size);
+    context.fillText(row.line, width / 2, y);
+    y += row.size * 1.35;
+  }
 
   const code = qrPath(cardCode);
   const size = 560;

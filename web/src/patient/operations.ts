@@ -45,7 +45,7 @@ export function useRecord(name: string) {
 }
 
 // Returns the chart at once, and again when the records that are too long to be kept here have been fetched.
-export function useChart(input: { emergency?: boolean } = {}) {
+export function useChart(input: Api.PatientInputs["summary"] = {}) {
   const held = useReport("summary", { ...input, offline: true });
   const needsNetwork = !!held.report?.left_out.some((one) => one.reason === "not_fetched");
   const whole = useReport("summary", needsNetwork ? input : undefined);

@@ -61,7 +61,7 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
       <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
     </>,
   );
-  return { chosen, input, fields, brief: withWarnings(<BriefDisclosures of={records} chosen={chosen} />) };
+  return { chosen, isWaived, input, fields, brief: withWarnings(<BriefDisclosures of={records} chosen={chosen} />) };
 }
 
 function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {

@@ -10,7 +10,9 @@ import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";
 import { say as sayFollowing } from "../words/following.ts";
 import { say, tell } from "../words/patient.ts";
+import { say as sayTakeOut } from "../words/take_out.ts";
 import { Followed } from "./following.tsx";
+import { HealthLinks, useLinks } from "./health_links.tsx";
 import { Menu, MenuLink } from "./menu.tsx";
 import { type Access, call, isRevocable, readerName, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
@@ -56,6 +58,7 @@ export function SharingPage() {
   const over = answers.filter((answer) => !isOpen(answer));
   const readers = [...new Set(open.map(readerOf))];
   const accesses = useReport("accesses", open.length > 0 ? { offline: true } : undefined).report?.accesses;
+  const hasLinks = useLinks().working.length > 0;
   const dismissed = useDismissed(open.length > 0);
   // A hospital that does not answer must not keep the other answers in force.
   const stop = async (some: readonly Answer[]) => {
@@ -80,7 +83,7 @@ export function SharingPage() {
       <Troubles of={{ error, troubles }} />
       <Requests />
       {!report && !error && <Loading />}
-      {report && open.length === 0 && (
+      {report && open.length === 0 && !hasLinks && (
         <Empty title={say("no_grants")}>
           <p>{say("no_grants_why")}</p>
         </Empty>
@@ -94,9 +97,11 @@ export function SharingPage() {
           onStop={stop}
         />
       ))}
+      <HealthLinks />
       <Menu>
         <MenuLink href={addressOf("sharing", "give")} icon="share" title={say("give_title")} />
         <MenuLink href={addressOf("sharing", "team")} icon="people" title={sayFollowing("team_title")} hint={sayFollowing("team_hint")} />
+        <MenuLink href={addressOf("health", "summary")} icon="print" title={sayTakeOut("outside")} hint={sayTakeOut("outside_hint")} />
         <MenuLink href={addressOf("sharing", "card")} icon="person" title={say("own_card")} hint={say("own_card_hint")} />
         <MenuLink href={addressOf("sharing", "history")} icon="eye" title={say("accesses_title")} />
       </Menu>

@@ -1,36 +1,109 @@
-// The whole chart, to hand to a new doctor.
-import { formatDate } from "../format.ts";
-import { Button, Loading, Page, Troubles } from "../parts/index.ts";
+// The summary for a doctor outside the network. Paper, file and link all have only the chosen records.
+import { useState } from "preact/hooks";
+import type { ProposedRecord } from "../api_types.ts";
+import { Button, Empty, Form, Loading, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
+import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";
-import { say, tell } from "../words/patient.ts";
-import { SaveSummary } from "./exports.tsx";
+import { say as sayHealth } from "../words/health.ts";
+import { say as sayPatient } from "../words/patient.ts";
+import { say } from "../words/take_out.ts";
+import { OmittedDangers } from "./disclosures.tsx";
+import { NewLink } from "./health_links.tsx";
+import { call, recordAddress, useChart, useReport } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
-import { recordAddress, useChart } from "./operations.ts";
+import { useProposal, useSelection } from "./selection.tsx";
 
 export function SummaryPage() {
-  const { report, error } = useChart();
-  const name = useOwnName();
-  const lacksName = report?.patient.name === ""; // no record states it
+  const { report, error } = useProposal({ all: true, topics: ["all"] });
+  const owner = useReport("status", { offline: true }).report?.identity;
   return (
-    <Page
-      title={say("summary_title")}
-      up={["health"]}
-      lead={lacksName && name ? tell("summary_of", { name, day: formatDate(Date.now()) }) : formatDate(Date.now())}
-      actions={
-        <>
-          <Button kind="main" icon="print" onPress={() => print()}>
-            {sayCommon("print")}
-          </Button>
-          <SaveSummary />
-        </>
-      }
-    >
-      <p class="quiet">{say("summary_lead")}</p>
-      {lacksName && <OwnNameField />}
+    <Page title={sayPatient("summary_title")} up={["health"]}>
       <Troubles of={{ error }} />
-      {report ? <ChartView of={report} sourceAddress={recordAddress} /> : !error && <Loading />}
-      <p class="quiet no-print">{say("save_ips_why")}</p>
+      {!report && !error && <Loading />}
+      {report?.records.length === 0 && <Empty title={sayHealth("no_records")} />}
+      {owner && !!report?.records.length && <ChosenSummary owner={owner} records={report.records} />}
     </Page>
+  );
+}
+
+function ChosenSummary({ owner, records }: { owner: string; records: ProposedRecord[] }) {
+  const selection = useSelection(`the summary of ${owner}`, records, (one) => one.proposed);
+  const { chosen } = selection;
+  // A choice that needs a decision, such as a medicine without its stop, begins in the picker.
+  const [isChoosing, setChoosing] = useState(false);
+  const [isReviewed, setReviewed] = useState(false);
+  const needsDecision = chosen.size === 0 || !selection.isWaived || (!isReviewed && records.some((one) => one.caution || one.hidden));
+  if (needsDecision && !isChoosing) setChoosing(true);
+  if (isChoosing || needsDecision) {
+    const finish = async () => {
+      selection.input(false);
+      setReviewed(true);
+      setChoosing(false);
+      scrollTo(0, 0);
+    };
+    return (
+      <div class="no-print">
+        <Form send={say("show_summary")} onSend={finish}>
+          {selection.fields}
+        </Form>
+      </div>
+    );
+  }
+  const sensitive = records.filter((one) => one.sensitive);
+  const included = sensitive.filter((one) => chosen.has(one.record)).length;
+  return (
+    <>
+      <div class="year no-print">
+        <p>
+          {say("chosen", { n: chosen.size, all: records.length })}{" "}
+          {included < sensitive.length && say("sensitive_out", { n: sensitive.length - included })}{" "}
+          {included > 0 && <strong>{say("sensitive_in", { n: included })}</strong>}
+        </p>
+        <OmittedDangers of={records} chosen={chosen} />
+        <Button onPress={() => setChoosing(true)}>{say("choose")}</Button>
+      </div>
+      <Preview choice={selection.input(false)} />
+    </>
+  );
+}
+
+function Preview({ choice }: { choice: { records: string; "without-updates": boolean } }) {
+  const { report, error, needsNetwork } = useChart(choice);
+  const name = useOwnName();
+  const [isLinking, setLinking] = useState(false);
+  const saveFile = async () => {
+    const { inline_ips: text = "" } = (await call("summary", { ...choice, "inline-ips": true, offline: !needsNetwork })).report;
+    save(new Blob([text], { type: "application/fhir+json" }), `${new Date().toLocaleDateString("sv")} ${sayPatient("summary_title")}.json`);
+  };
+  return (
+    <>
+      {isLinking && <NewLink choice={choice} onClose={() => setLinking(false)} />}
+      <Troubles of={{ error }} />
+      {!report && !error && <Loading />}
+      {report && (
+        <>
+          <div class="actions">
+            <Button kind="main" icon="share" onPress={() => setLinking(true)}>
+              {say("share_by_link")}
+            </Button>
+            <Button icon="print" onPress={() => print()}>
+              {sayCommon("print")}
+            </Button>
+            <Button icon="download" onPress={saveFile}>
+              {say("ips_save")}
+            </Button>
+          </div>
+          <p class="hint no-print">{say("ips_why")}</p>
+          {!report.patient.name && <OwnNameField />}
+          <div class="chosen-summary">
+            <ChartView
+              of={report.patient.name || !name ? report : { ...report, patient: { ...report.patient, line: say("typed_name", { name }) } }}
+              sourceAddress={recordAddress}
+            />
+          </div>
+        </>
+      )}
+    </>
   );
 }

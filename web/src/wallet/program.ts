@@ -1,5 +1,6 @@
 // Stands for the program on a computer: the patient's pages ask it the same, and the shown person's worker answers.
 import type { Program } from "../api.ts";
+import type { ExportedRecords } from "../api_types.ts";
 import { hear } from "../live.ts";
 import { say } from "../words/wallet.ts";
 import { family, shownPerson, subscriberOf } from "./family.ts";
@@ -31,14 +32,17 @@ const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 type FileReport = { media_type: string; file_name: string };
 
 // They are large, and only the IPS file needs them.
-async function fhirDefinitions(): Promise<Uint8Array> {
+async function loadFhirDefinitions(): Promise<void> {
+  const person = family.shown;
   const response = await fetch(FHIR_DEFINITIONS).catch(() => undefined);
   if (!response?.ok) throw new Error(say("no_module"));
-  return new Uint8Array(await response.arrayBuffer());
+  const definitions = new Uint8Array(await response.arrayBuffer());
+  if (person !== family.shown) await new Promise(() => {}); // as in send()
+  await ask("fhir-definitions", definitions);
 }
 
 // The module knows operations as the command line does, with a space after a group: "emergency card", but "use-code".
-const commandName = (route: string) => route.replace(/^(document|emergency|error)-/, "$1 ");
+const commandName = (route: string) => route.replace(/^(document|emergency|error|health-link)-/, "$1 ");
 
 // A worker does one thing at a time, and checking the audit logs takes longer than loading the allergies.
 async function afterLoading(): Promise<void> {
@@ -52,13 +56,19 @@ export const wallet: Program = {
   subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
     if (name === "staff-activity" || (name === "accesses" && !JSON.parse(json).offline)) await afterLoading();
+    if (name === "health-link-create" || (name === "summary" && JSON.parse(json)["inline-ips"])) await loadFhirDefinitions();
     const outcome = await send(commandName(name), json);
     if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundNow());
     return answerOf(outcome);
   },
   async file(what) {
-    const { report, content = "" } = await (what === "summary" ? ask<FileReport>("summary-file", await fhirDefinitions()) : ask<FileReport>("content", what));
+    const { report, content = "" } = await ask<FileReport>("content", what);
     return new File([content], report.file_name, { type: harmless.exec(report.media_type.toLowerCase())?.[0] ?? "application/octet-stream" });
+  },
+  async exportAll() {
+    await loadFhirDefinitions();
+    const { report, content } = await ask<ExportedRecords>("export");
+    return { report, content: content! };
   },
   backupFile: async (password) => (await ask("backup-file", password)).content!,
   async upload(file) {

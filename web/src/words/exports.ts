@@ -1,13 +1,7 @@
-// The files that a patient can take away.
+// The backup file.
 import { wordsOf } from "./table.ts";
 
 export const { say, table } = wordsOf({
-  ips_title: ["Summary for other hospitals", "供其他医院使用的摘要"],
-  ips_why: [
-    "An International Patient Summary (IPS) is a file that hospitals elsewhere can import. Anyone who has the file can read it.",
-    "国际患者摘要（IPS）文件可供其他医院导入。文件未加密，拿到的人都能查看。",
-  ],
-  ips_save: ["Save as a file (IPS)", "保存为文件（IPS）"],
   backup_title: ["Backup in a file", "文件备份"],
   backup_why: [
     "If you lose both this device and your recovery code, a backup file brings your records back.",

@@ -164,12 +164,6 @@ export const { say, tell, table } = wordsOf({
 
   // The summary.
   summary_title: ["Health summary", "健康摘要"],
-  summary_of: ["Summary of {name}, {day}", "{name} 的摘要，{day}"],
-  summary_lead: ["This comes from what doctors wrote in your records, and may be incomplete. Check it before you hand it over.", "根据医生写入病历的内容整理，可能不完整。交给他人之前请先核对。"],
-  save_ips_why: [
-    "The file is for a doctor elsewhere, also in another country: hospitals' programs read it. It has the records behind these lines.",
-    "该文件供其他地方（包括国外）的医生使用，医院的程序可以读取；其中包含这些条目所依据的病历。",
-  ],
 
   // Sharing.
   sharing_why: ["The hospital that stores a record and the doctor who wrote it also have it. Only the doctor or care team you choose can open what you share.", "保存病历的医院和书写病历的医生也持有该病历。您共享的内容只有您选定的医生或诊疗团队能打开。"],

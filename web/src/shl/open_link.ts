@@ -1,0 +1,61 @@
+// Reads a SMART Health Link of this gateway, and decrypts its summary. The key never leaves the browser.
+import { say } from "../words/viewer.ts";
+
+export interface Link {
+  url: string;
+  key: string;
+}
+export interface Summary {
+  json: string;
+  language: string;
+  heading: string[];
+  sections: { title: string; lines: string[] }[];
+}
+interface Narrated {
+  title: string;
+  text: { div: string };
+}
+
+const bytesOf = (text: string) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (one) => one.charCodeAt(0));
+
+// Refuses another site's link, so that nobody can collect passcodes under this hospital's name.
+export function linkIn(address: string): Link | undefined {
+  try {
+    const { origin, hash } = new URL(address);
+    const { url, key } = JSON.parse(new TextDecoder().decode(bytesOf(decodeURIComponent(hash).replace("#shlink:/", "")))) as Link;
+    return new URL(url).href.startsWith(`${origin}/shl/`) && bytesOf(key).length === 32 ? { url, key } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+async function decrypt(jwe: string, key: string): Promise<string> {
+  const [header = "", , iv = "", ciphertext = "", tag = ""] = jwe.split(".");
+  const secret = await crypto.subtle.importKey("raw", bytesOf(key), "AES-GCM", false, ["decrypt"]);
+  const cipher = { name: "AES-GCM", iv: bytesOf(iv), additionalData: new TextEncoder().encode(header) };
+  const sealed = await new Blob([bytesOf(ciphertext), bytesOf(tag)]).arrayBuffer();
+  return new TextDecoder().decode(await crypto.subtle.decrypt(cipher, secret, sealed));
+}
+
+// Takes only a narrative's text. This origin also has patients' wallets, so no markup from a link may reach the page.
+function linesOf({ text }: Narrated): string[] {
+  const parsed = new DOMParser().parseFromString(text.div, "text/html");
+  return [...parsed.querySelectorAll("li, p")].map((one) => one.textContent ?? "");
+}
+
+export async function openLink({ url, key }: Link, recipient: string, passcode: string): Promise<Summary> {
+  const request = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ recipient, passcode }) };
+  const response = await fetch(url, request).catch(() => undefined);
+  const body = await response?.json().catch(() => undefined);
+  if (response?.status === 401 && body?.remainingAttempts > 0) throw new Error(say("wrong", { n: Number(body.remainingAttempts) }));
+  if (response?.status === 401 || response?.status === 404) throw new Error(say("ended"));
+  if (!response?.ok || !body) throw new Error(say("unavailable"));
+  try {
+    const json = await decrypt(body.files[0].embedded, key);
+    const composition: Narrated & { language: string; section: Narrated[] } = JSON.parse(json).entry[0].resource;
+    const sections = composition.section.map((one) => ({ title: String(one.title), lines: linesOf(one) }));
+    return { json, language: composition.language === "zh" ? "zh-CN" : "en", heading: linesOf(composition), sections };
+  } catch {
+    throw new Error(say("unreadable"));
+  }
+}
