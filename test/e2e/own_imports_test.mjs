@@ -167,7 +167,8 @@ async function inAnEmergency() {
   const card = net.file('card', await tab.page.locator('.paper-card code').innerText());
   const emergency = (...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
   const opened = await emergency('open', '--card', card, '--reason', 'unconscious');
-  const { summary } = await emergency('read', '--case', opened.case, '--out', net.path('summary'));
+  const first = opened.entries.filter((one) => one.for_summary).map((one) => `h1:${one.place}`);
+  const { summary } = await emergency('read', '--case', opened.case, '--records', first.join(), '--out', net.path('summary'));
   assert.equal(opened.entries.length, 4);
   assert.match(lines(summary, 'allergies'), contrast);
   assert.match(lines(summary, 'medicines'), /Warfarin 5 mg.*I take 2\.5 mg”/);

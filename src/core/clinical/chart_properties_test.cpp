@@ -114,7 +114,8 @@ Texts clinicians_lines(const Chart& chart) {
 TEST(chart_property, nothing_from_the_patient_changes_a_clinicians_line) {
   for (unsigned seed = 0; seed < seeds && !HasFailure(); ++seed) {
     RandomRecords random(seed);
-    ChartInput with = chart_input(random.records()), without = with;
+    ChartInput with = chart_input(random.records());
+    ChartInput without = with;
     for (std::size_t i = 0; i < with.sources.size(); ++i) {
       if (random.below(2) == 0) continue;
       with.sources[i].origin = RecordOrigin::patient;
