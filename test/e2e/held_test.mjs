@@ -76,7 +76,7 @@ async function onScreens(newPhone, wrong) {
   await author.page.getByRole('dialog').waitFor({ state: 'detached' });
   await author.page.close();
   await tab.sees(/biopsy/i);
-  assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), /pregnancy test/i);
+  assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), /Pregnancy test|parents are not told/);
   await tab.page.close();
 }
 

@@ -383,10 +383,11 @@ void Filing::follow_attachments() {
 std::set<std::string> Filing::held_apart() const {
   std::multimap<std::string, std::string> tied;
   std::vector<std::string> waiting;
+  std::set<Identity> unsplit;
   for (const auto& [name, one] : unplaced_) {
     const fhir::Resource& resource = one.resource.resource;
     const clinical::SecurityLabels labels = clinical::security_labels(resource.text);
-    if (labels.is_sensitive || (labels.awaits_release && resource.type == "Encounter")) return {};
+    if (labels.is_sensitive || (labels.awaits_release && resource.type == "Encounter")) unsplit.insert(*one.subject->member);
     if (labels.awaits_release) waiting.push_back(name);
     for (const std::string& other : resource.references) {
       if (!unplaced_.contains(other) || other.starts_with("Encounter/")) continue;
@@ -400,6 +401,7 @@ std::set<std::string> Filing::held_apart() const {
     waiting.pop_back();
     for (auto [one, end] = tied.equal_range(*name); is_new && one != end; ++one) waiting.push_back(one->second);
   }
+  std::erase_if(held, [&](const std::string& name) { return unsplit.contains(*unplaced_.at(name).subject->member); });
   return held;
 }
 

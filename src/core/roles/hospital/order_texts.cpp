@@ -5,7 +5,6 @@
 #include "core/base/wording.h"
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/hospital_records.h"
-#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -94,7 +93,7 @@ class ChangeDescription {
 // A record's title would outlast its erasure.
 std::string change_for_patient(const WriteSet& step, const Order& order, Language language) {
   const auto* const erasure = std::get_if<EraseRecord>(&order.change);
-  const auto record = erasure != nullptr && !is_held(step, erasure->htxm) ? step.get(held_records, erasure->htxm) : std::nullopt;
+  const auto record = erasure != nullptr ? step.get(held_records, erasure->htxm) : std::nullopt;
   if (!record) return describe_to_patient(order, language);
   const std::array values{std::to_string(record->place.batch) + "." + std::to_string(record->place.index),
                           clinical::day_at(static_cast<clinical::Seconds>(record->terms.written.value() / 1000))};

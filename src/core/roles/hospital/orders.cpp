@@ -8,6 +8,7 @@
 #include "core/roles/hospital/order_texts.h"
 #include "core/roles/hospital/ordered_changes.h"
 #include "core/roles/hospital/paper_entries.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/retired_names.h"
 #include "core/roles/hospital/staff_log.h"
 
@@ -252,6 +253,7 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
 bool needs_notice(const WriteSet& step, const Order& order) {
   constexpr std::uint64_t series = 600'000;  // ms in which erasures share a notice
   if (order.notice || !can_be_told(step, order.told(), order.made)) return false;
+  if (is_erasure_order(order) && is_held(step, std::get<EraseRecord>(order.change).htxm)) return false;
   return !is_erasure_order(order) || std::ranges::none_of(open_orders_of(step, order.subject), [&](const Order& other) {
     return is_erasure_order(other) && other.notice && distance(other.made, order.made) < series;
   });

@@ -127,13 +127,14 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
   std::vector<StaffActivity> rows;
   for (const Order& order : open_orders_of(step, patient)) {
     if (rows.size() == most_rows) break;
+    const auto* const erasure = std::get_if<EraseRecord>(&order.change);
+    if (erasure != nullptr && is_held(step, erasure->htxm)) continue;
     const std::string_view waiting = order.objected >= order.made ? "objected" : "pending";
     StaffActivity& row = rows.emplace_back(activity_row(order.made, order.by, "order", order_kind_name(order_kind(order.change)),
                                                         order.state == OrderState::approved ? "approved" : waiting));
     row.order.value = to_hex(encode(order.id));
     row.due = order.due.value_or(Time());
-    const auto* const erasure = std::get_if<EraseRecord>(&order.change);
-    const auto record = erasure == nullptr || is_held(step, erasure->htxm) ? std::nullopt : step.get(held_records, erasure->htxm);
+    const auto record = erasure == nullptr ? std::nullopt : step.get(held_records, erasure->htxm);
     if (record && record->patient == patient) row.record = record->place;
     const std::string title = record && !record->title.value.empty() ? record->title.value + ": " : "";
     row.sentence.value = shown_text(title + describe_to_patient(order, language), StaffActivity::longest_text);
