@@ -51,7 +51,9 @@ void RecordOrders::finish(const RecordCall& call, const roles::WriteSet& step, c
   if (has_ending && !std::is_same_v<Answer, roles::OrderPage>) {
     endings_.acknowledge(call, step, given);
   } else {
-    context_.write(step, [this, call, given] { context_.answer(call, given); });
+    RecordCall mine = call;  // An order can bind a record number.
+    if (std::is_same_v<Answer, roles::OrderOutcome> && !context_.require(mine, Durability::declared)) return;
+    context_.write(step, [this, mine, given] { context_.answer(mine, given); });
   }
   letters_.send_soon();
 }
