@@ -1,5 +1,6 @@
 // caduceus patient document add, withdraw (docs/protocol.md §5, "Documents from the patient").
 #include "client/patient/export_archive.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
@@ -115,8 +116,8 @@ void renew_readings_now(Wallet& wallet) {
 // Sends the parts of one file, and keeps what is to be said about them.
 class DocumentSender {
  public:
-  DocumentSender(Wallet& wallet, Identity hospital, const roles::DocumentChoices& choices, std::size_t parts)
-      : wallet_(wallet), hospital_(std::move(hospital)), choices_(choices), parts_(parts) {}
+  DocumentSender(Wallet& wallet, Identity hospital, roles::DocumentChoices choices, std::size_t parts)
+      : wallet_(wallet), hospital_(std::move(hospital)), choices_(std::move(choices)), parts_(parts) {}
 
   Result<void> send(const Checked<Bytes>& bytes, const std::string& title) {
     ++begun_;
@@ -132,6 +133,8 @@ class DocumentSender {
       if (!is_known) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
       if (!*is_known) return wallet_.refused(hospital_name(), Reject::submission_unsupported);
       document.choices.value = choices_;
+      if (const auto names = registered_names(wallet_.step()); is_export && !names.empty())
+        document.choices.value->registered = names.front();
     }
     TRY(auto progress, announce(document));
     if (!progress.record) {

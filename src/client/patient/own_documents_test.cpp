@@ -89,6 +89,13 @@ TEST(own_documents, only_the_picked_files_count_towards_the_limit) {
   EXPECT_EQ(parts_of_export(Files(most_export_parts + 1, file_with("%PDF-"))).error(), Reject::document_archive);
 }
 
+TEST(own_documents, a_download_brings_back_no_withdrawn_record) {
+  Files files;
+  for (const char* const path : {"summary.json", "records/a.pdf", "records/b.json", "replaced/c.pdf", "access-history.json"})
+    files.push_back(file_with("{}", path));
+  EXPECT_THAT(roles::patient::pick_files(files).value(), ElementsAre(0U, 1U));
+}
+
 TEST(own_documents, the_hospital_refuses_what_is_broken_mixed_or_expands) {
   const auto refusal = [](const std::string& text) {
     return formats::examine_export(as_bytes(stored_parts({file_with(text)}).at(0))).error();

@@ -116,6 +116,7 @@ class Proposer {
   [[nodiscard]] std::set<std::string> hidden_problems() const {
     std::set<std::string> hidden, open;
     for (const Entry& entry : chart_.entries) {
+      if (entry.is_from_patient && !all_[entry.source].is_sensitive) continue;  // An export repeats a diagnosis without its label.
       if (entry.kind == Kind::problem) (all_[entry.source].is_sensitive ? hidden : open).insert(lower_case(without_tag(entry.name)));
     }
     std::erase_if(hidden, [&](const std::string& name) { return open.contains(name); });
@@ -128,7 +129,9 @@ class Proposer {
     for (const Entry& entry : chart_.entries) {
       for (const std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(lower_case(name));
     }
-    for (const Entry& entry : chart_.entries) hidden.erase(diagnosis_of(entry));
+    for (const Entry& entry : chart_.entries) {
+      if (!entry.is_from_patient) hidden.erase(diagnosis_of(entry));
+    }
     return hidden;
   }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/chain/med_transaction.h"
+#include "core/roles/newcomer_request.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
@@ -30,8 +31,9 @@ inline constexpr std::string_view export_media_type = "application/zip";
 struct DocumentChoices {
   bool is_name_confirmed = false;  // the export is the patient's, whatever name it has
   bool is_excluded = false;  // from emergencies
+  std::optional<PatientName> registered{};  // elsewhere, for a hospital whose own register has no name
 
-  static auto fields(auto& self, auto visit) { return visit(self.is_name_confirmed, self.is_excluded); }
+  static auto fields(auto& self, auto visit) { return visit(self.is_name_confirmed, self.is_excluded, self.registered); }
 };
 
 // A patient's request, sent before and after the Uploads of the file. Answered by DocumentProgress.

@@ -83,7 +83,7 @@ Checked<void> PatientSubmissions::take(const RecordCall& call, const roles::Batc
     return {};
   }
   if (upload == nullptr || !upload->whole) return reject(Reject::upload_unknown);
-  TRY_VOID(roles::check_export_people(step, parties.patient, contents.people, choices.is_name_confirmed));
+  TRY_VOID(roles::check_export_people(step, parties.patient, contents.people, choices));
   TRY(const auto record, roles::document_record(document, *upload->whole, upload->document_type, context_.now(), contents.keywords));
   TRY(const auto taken, roles::take_service_records(step, parties, visit->agreement.factors(), {&record, 1}));
   // The exclusion has the earliest time, so that every choice of the wallet overrules it.

@@ -27,14 +27,15 @@ Checked<std::optional<TransactionHash>> check_document(const WriteSet& step, con
 }
 
 Checked<void> check_export_people(const WriteSet& step, const Identity& patient, std::span<const clinical::Person> people,
-                                  bool is_name_confirmed) {
-  const auto registered = step.get(names_of_patients, patient);
+                                  const DocumentChoices& choices) {
+  auto registered = step.get(names_of_patients, patient);
+  if (!registered) registered = choices.registered;
   if (!registered) return {};
   const clinical::Person known{{registered->known_as.value}, registered->born.value, {}, {}, {}};
   clinical::Match worst = clinical::Match::unknown;
   for (const clinical::Person& one : people) worst = std::max(worst, compare(known, one, {}));
   if (worst == clinical::Match::other_birth_date) return reject(Reject::document_person);
-  if (refuses(worst) && !is_name_confirmed) return reject(Reject::document_name);
+  if (refuses(worst) && !choices.is_name_confirmed) return reject(Reject::document_name);
   return {};
 }
 

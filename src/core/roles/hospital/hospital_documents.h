@@ -17,7 +17,7 @@ constexpr std::size_t most_documents = 1000;
 
 // Compares whom an export names with the register. Errors: Reject::document_person; document_name unless it is confirmed.
 [[nodiscard]] Checked<void> check_export_people(const WriteSet& step, const Identity& patient, std::span<const clinical::Person> people,
-                                                bool is_name_confirmed);
+                                                const DocumentChoices& choices);
 
 // Describes the record that an uploaded document becomes. Errors: Reject::record_hash if other bytes were announced.
 [[nodiscard]] Checked<IncomingRecord> document_record(const AddDocument& document, const UploadedRecord& upload,

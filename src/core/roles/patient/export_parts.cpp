@@ -31,6 +31,11 @@ bool is_wanted_file(const ExportFile& file, bool is_apple) {
   return clinical::is_among(ending, {"json", "pdf"}) || (!is_apple && clinical::is_among(ending, {"ndjson", "xml", "cda", "ccd", "ccda"}));
 }
 
+// A download from Caduceus also has withdrawn records, and stops that only their own network can apply. Its summary has neither.
+bool is_wanted_from_download(const ExportFile& file) {
+  return base_name(file) == "summary.json" || (folder_of_file(file).ends_with("records/") && file.path.value.ends_with(".pdf"));
+}
+
 // The hospital's readers decide. This only keeps other files on the device.
 bool looks_clinical(std::string_view bytes) {
   constexpr std::size_t looked_at = 64U << 10U;
@@ -116,7 +121,7 @@ class ResourceParts {
     std::size_t& open = open_.try_emplace(key, SIZE_MAX).first->second;
     if (open == SIZE_MAX || parts_[open].bytes >= usual_part_bytes) {
       open = parts_.size();
-      parts_.push_back({topic, is_person || shared_.contains(one.source)});
+      parts_.push_back({topic, is_person || (shared_.contains(one.source) && shared_.at(one.source) != SIZE_MAX)});
     }
     add(parts_[open], one.file);
     for (const std::string& reference : one.references) {
@@ -156,10 +161,11 @@ std::string base_name(const ExportFile& file) { return one_line(file.path.value.
 
 Checked<std::vector<std::size_t>> pick_files(std::span<const ExportFile> files) {
   const bool is_apple = std::ranges::any_of(files, is_from_apple);
+  const bool is_download = std::ranges::count(files, "access-history.json", base_name) > 0;
   std::vector<std::size_t> picked;
   std::uint64_t room = most_export_bytes;
   for (std::size_t i = 0; i < files.size(); ++i) {
-    if (!is_wanted_file(files[i], is_apple)) continue;
+    if (!is_wanted_file(files[i], is_apple) || (is_download && !is_wanted_from_download(files[i]))) continue;
     if (files[i].size > room || picked.size() == most_picked_files) return reject(Reject::document_archive);
     room -= files[i].size;
     picked.push_back(i);
