@@ -30,6 +30,8 @@ test("a code that was included by hand follows new keys, but passes to no namesa
   const [holder, child] = [person("王芳"), person("王乐", "Fang Wang")];
   assert.equal(carries(holder, child, [holder, child]), false);
   holder.members.push({ identity: "earlier", name: child.name, code: "code" });
+  assert.equal(carries(holder, child, [holder, child]), false);
+  child.hasNewKeys = true;
   assert.equal(carries(holder, child, [holder, child]), true);
   assert.equal(carries(holder, child, [holder, child, { ...child, identity: "earlier" }]), false);
 });

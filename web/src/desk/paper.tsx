@@ -51,6 +51,7 @@ export function EnrolOnPaper({ patient }: { patient?: string }) {
           </>
         ) : (
           <>
+            <Notice>{say("has_other_chart")}</Notice>
             <TextField label={sayDesk("her_name")} required mostBytes={256} value={name} onValue={setName} />
             <TextField label={sayDesk("born")} type="date" required value={born} onValue={setBorn} />
           </>

@@ -9,6 +9,8 @@ import { beginShutOut, isUnderWay, updateStanding } from "./shut_out.ts";
 export type Known = Entry & { person: Person };
 
 const lists = new WeakMap<Person, Member[]>();
+// Their mailbox host did not give the list.
+export const unchecked = new WeakSet<Person>();
 
 export const entryOf = (person: Person): Known => ({
   person,
@@ -16,6 +18,7 @@ export const entryOf = (person: Person): Known => ({
   name: knownName(person),
   representative: person.status?.representative,
   members: lists.get(person) ?? [],
+  hasNewKeys: !!(person.standing.shut_out ?? person.status?.earlier_keys),
 });
 
 export const openEntries = () =>
@@ -38,7 +41,8 @@ export function absentMembers(person: Person): Member[] {
 
 // Whoever cannot be restored stays among absentMembers().
 export async function restoreFamily(holder: Person): Promise<Person[]> {
-  await readList(holder, true);
+  if (!(await readList(holder, true))) unchecked.add(holder);
+  else if (!holder.standing.shut_out) unchecked.delete(holder);
   const restored: Person[] = [];
   for (const { code } of absentMembers(holder)) {
     const person = code && (await recoverBeside(code));

@@ -5,7 +5,16 @@ import { hospitalName } from "../names.ts";
 import { Button, Notice } from "../parts/index.ts";
 import { say } from "../words/keys.ts";
 import { family, nameOf, type Person } from "./family.ts";
-import { absentMembers, entryOf, includeInCode, type Known, openEntries, restoreFamily, shutOutTogether } from "./family_codes.ts";
+import {
+  absentMembers,
+  entryOf,
+  includeInCode,
+  type Known,
+  openEntries,
+  restoreFamily,
+  shutOutTogether,
+  unchecked,
+} from "./family_codes.ts";
 import { hasCodeOf, mayCarry } from "./family_plan.ts";
 import { isUnderWay } from "./shut_out.ts";
 import { unlockAgain } from "./unlock_again.tsx";
@@ -42,6 +51,12 @@ export function StillExposed({ person, left }: { person: Person; left: Person[] 
     if (restored.length === 0) throw new Error(say("not_restored"));
     if (person.standing.shut_out) await shutOutTogether(person, restored);
   };
+  if (names.size === 0 && unchecked.has(person))
+    return (
+      <Notice tone="warning" title={say("family_unchecked")}>
+        {say("others_not_covered")}
+      </Notice>
+    );
   if (names.size === 0) return <p>{say("others_not_covered")}</p>;
   return (
     <Notice tone="warning" title={say("still_exposed", { names: formatList([...names]) })}>

@@ -13,6 +13,7 @@ export interface Entry {
   name: string;
   representative?: { name: string; ended: boolean } | null;
   members: Member[];
+  hasNewKeys: boolean;
 }
 
 const wordsIn = (name: string) => folded(name).match(/[\p{L}\p{N}]+/gu) ?? [];
@@ -24,7 +25,8 @@ function isSameName(one: string, other: string): boolean {
 
 // New keys give a person another identity, so a row of nobody on this phone also counts by its name.
 export const isRowOf = (row: Member, person: Entry, all: Entry[]) =>
-  row.identity === person.identity || (!!row.name && row.name === person.name && !all.some((one) => one.identity === row.identity));
+  row.identity === person.identity ||
+  (person.hasNewKeys && !!row.name && row.name === person.name && !all.some((one) => one.identity === row.identity));
 
 export const mayCarry = (holder: Entry, person: Entry) => !holder.representative && person.representative?.ended === false;
 

@@ -11,6 +11,10 @@ export const { say, table } = wordsOf({
     "Any earlier card, app and sharing stop working. Records at other hospitals can then no longer be opened, even in an emergency.",
     "原有的急救卡、应用和授权都将失效。此后，其他医院的病历即使在急救时也无法调阅。",
   ],
+  has_other_chart: [
+    "Ask whether the patient has the app or a card from another hospital. This card does not open those records.",
+    "请先询问患者是否已在其他医院使用应用或领过急救卡。本卡无法调阅那些病历。",
+  ],
   ends_card: ["The old card stops working when the new one is made.", "制作新卡后，旧卡即失效。"],
   request: ["Request the card", "申请制卡"],
   other_person: ["This is a different person", "不是同一个人"],
@@ -45,7 +49,10 @@ export const { say, table } = wordsOf({
 
   sheet: ["Your records at {hospital}", "您在{hospital}的病历"],
   card: ["Emergency card", "急救卡"],
-  for_doctors: ["Doctors: scan this in Caduceus for allergies and medicines.", "医生：请用 Caduceus 扫码，查看过敏史和用药。"],
+  for_doctors: [
+    "Doctors: scan this in Caduceus for allergies and medicines. It opens one hospital's records only.",
+    "医生：请用 Caduceus 扫码，查看过敏史和用药。仅含一家医院的病历。",
+  ],
   carry: [
     "Cut out the card and carry it with you. Only a doctor can use it, in an emergency, and every use is recorded.",
     "请剪下急救卡随身携带。只有医生能在急救时使用，每次使用都有记录。",
