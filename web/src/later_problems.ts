@@ -58,6 +58,7 @@ export interface Problem {
   sentence: string; // the same with a capital and a full stop
   cause?: Cause;
   step?: string;
+  isUnworded?: boolean; // only the program's own words say what happened
   isOnlyOutage?: boolean;
 }
 
@@ -149,6 +150,7 @@ export function explain(message: string): Problem {
     sentence: isCoded || cause ? ended.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()) : text,
     cause,
     step: cause && nextStep(cause),
+    isUnworded: found.has("technical"),
     isOnlyOutage: [...found].every((one) => one === "unreachable") && (!!cause || messageParts.get(message)?.code === "mail_by_fallback"),
   };
 }

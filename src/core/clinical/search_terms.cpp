@@ -45,7 +45,7 @@ std::vector<std::string_view> search_pieces(std::string_view text, std::string_v
 // Takes the next term off the words. A date has up to three of them.
 SearchTerm next_search_term(std::span<const std::string_view>& words) {
   for (std::size_t count = std::min<std::size_t>(words.size(), 3);; --count) {
-    const std::string_view text(words.front().data(), words[count - 1].data() + words[count - 1].size());
+    const std::string_view text(&words.front().front(), &words[count - 1].back() + 1);
     const auto date = typed_date(text);
     if (!date && count > 1) continue;
     words = words.subspan(count);

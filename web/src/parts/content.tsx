@@ -141,6 +141,10 @@ export function Notice({ tone = "info", title, children }: NoticeInput) {
   );
 }
 
+export function GetHelp() {
+  return <p><a href={addressOf("help")}>{say("get_help")}</a></p>;
+}
+
 // One message of the program in the app's words.
 export function Explained({ of: message }: { of: string }) {
   return <>{useExplain()(message).text}</>;
@@ -151,12 +155,13 @@ export function Messages({ of: messages }: { of: readonly string[] }) {
   const problems = messages.map(useExplain());
   const paragraphs = (texts: readonly string[]) => [...new Set(texts)].map((text) => <p dir="auto">{text}</p>);
   const steps = problems.flatMap((one) => one.step ?? []);
+  const isUnworded = problems.some((one) => one.isUnworded);
   const reworded = messages.filter((one, i) => problems[i]?.text !== one);
   return (
     <>
       {paragraphs([...problems.map((one) => one.sentence), ...steps])}
-      {steps.length > 0 && isForPatient() && <p><a href={addressOf("help")}>{say("get_help")}</a></p>}
-      {reworded.length > 0 && <Details summary={say("technical_details")}>{paragraphs(reworded)}</Details>}
+      {steps.length > 0 && isForPatient() && <GetHelp />}
+      {reworded.length > 0 && <Details key={isUnworded} isOpen={isUnworded} summary={say("technical_details")}>{paragraphs(reworded)}</Details>}
     </>
   );
 }

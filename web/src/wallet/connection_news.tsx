@@ -1,5 +1,6 @@
 // Says which hospital is unavailable, and what else went wrong in the last round.
 import { hospitalName } from "../names.ts";
+import { GetHelp } from "../parts/content.tsx";
 import { Details, Notice, Troubles } from "../parts/index.ts";
 import { useExplain } from "../problems.ts";
 import { say as sayCommon } from "../words/common.ts";
@@ -24,6 +25,7 @@ export function ConnectionNews({ person }: { person: Person }) {
             <Details summary={sayCommon("technical_details")}>{folded.join(" · ")}</Details>
           </>
         )}
+        <GetHelp />
       </Notice>
       <Troubles of={{ troubles: person.troubles.filter((one) => !folded.includes(one)) }} />
     </>

@@ -156,7 +156,7 @@ export const table: Record<string, Text> = {
     "the hospital has not confirmed that sharing has stopped, so the doctor may still read these records: keep the app open until it has",
     "医院尚未确认停止共享，医生可能仍可查看这些病历：请保持应用打开，直到确认为止",
   ],
-  no_keys_with_doctor: ["{0} has to send you one request first: show them your card", "需要{0}先向您发送一次请求：请向其出示您的患者卡"],
+  no_keys_with_doctor: ["{0} has to send you one request first: show them your check-in code", "需要{0}先向您发送一次请求：请向其出示您的就诊码"],
   asked_time_is_over: ["the time that the doctor asked for is over: choose how long to share", "医生请求的期限已过：请选择共享多久"],
   doctor_is_dismissed: [
     "{0} no longer works at {1}: check with that hospital before you share",
@@ -170,10 +170,6 @@ export const table: Record<string, Text> = {
     "紧急授权已在另一台设备上更改，此处的急救卡可能已作废：请使用那台设备，或重新制卡",
   ],
   index_is_written: ["Adding records for emergencies: {0} left", "正在添加急救时可用的病历：还剩 {0} 份"],
-  warns_not_in_index: [
-    "{0} of your records would not be found in an emergency yet. Keep the app open.",
-    "您有 {0} 份病历在急救时还查不到。请保持应用打开。",
-  ],
   no_index_yet: ["emergency access is not set up: make an emergency card first", "尚未设置紧急授权：请先制作急救卡"],
   too_few_keepers: [
     "emergency access needs {1} hospitals, and only {0} have confirmed it; the app will try again: {2}",
@@ -228,7 +224,7 @@ export const table: Record<string, Text> = {
     "{0} has titles, dates and keywords of its own: leave those fields empty",
     "{0}自带标题、日期和关键词：请将这些栏留空",
   ],
-  not_met: ["this is not one of your patients yet: scan their card", "此人还不在您的患者列表中：请扫描其患者卡"],
+  not_met: ["this is not one of your patients yet: scan their check-in code", "此人还不在您的患者列表中：请扫描其就诊码"],
   long_delivery_waits: [
     "{0} MB of signed records are still waiting to be sent: keep Caduceus running",
     "还有 {0} MB 已签名的病历等待发送：请保持 Caduceus 运行",

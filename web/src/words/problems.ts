@@ -2,7 +2,7 @@
 import type { Text } from "./table.ts";
 
 export const table = {
-  unverified: ["it failed a security check, and was not accepted", "未通过安全核验，已被拒收"],
+  unverified: ["it did not pass a check, and was not accepted", "未通过核验，已被拒收"],
   unverified_step: [
     "Try again. If it happens again, show the hospital the technical details.",
     "请重试。如再次出现，请向医院出示技术详情。",
