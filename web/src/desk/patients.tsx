@@ -4,8 +4,10 @@ import type { HospitalPatientRow } from "../api_types.ts";
 import { formatDate, formatDay } from "../format.ts";
 import { Button, Details, Dialog, Facts, Loading, Page, TextField, Troubles } from "../parts/index.ts";
 import { plainName } from "../doctor/identity.ts";
+import { laterFrom } from "../parts/later.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
+import { say as sayOrders } from "../words/orders.ts";
 import { useMay } from "./account.ts";
 import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
@@ -19,6 +21,13 @@ import { Table } from "./table.tsx";
 import { ChangeForm } from "./order_status.tsx";
 import { PendingOrders } from "./orders.tsx";
 import { LatestStaffChanges } from "./staff_log.tsx";
+
+const LaterStanding = laterFrom(() => import("./standing.tsx"));
+
+function standingWord({ standing }: HospitalPatientRow): string {
+  if (!standing) return "";
+  return sayOrders(standing.deceased ? "has_died" : [standing.leave, standing.closure].includes("done") ? "has_left" : "is_leaving");
+}
 
 export function Patients() {
   const people = usePeople();
@@ -57,7 +66,7 @@ export function Patients() {
           empty={say(text ? "none_found" : "no_patients")}
           columns={[
             [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{nameIn(found, one.patient)}</a>],
-            [say("born"), (one) => one.born && formatDay(one.born)],
+            [say("born"), (one) => [one.born && formatDay(one.born), standingWord(one)].filter(Boolean).join(" · ")],
             [say("records"), (one) => one.records],
             [say("last_visit"), (one) => one.last && formatDate(one.last)],
           ]}
@@ -76,6 +85,7 @@ export function PatientPage({ patient }: { patient: string }) {
   const [isNaming, setNaming] = useState(false);
   return (
     <Page title={nameIn(people, patient)} up={["patients"]}>
+      {known?.standing && <LaterStanding draw={(later) => known.standing && <later.StandingNotices of={known.standing} />} />}
       <Facts
         of={[
           [say("born"), known?.born && formatDay(known.born)],
@@ -111,6 +121,7 @@ export function PatientPage({ patient }: { patient: string }) {
       <PendingOrders patient={patient} />
       {known && !known.replaced_by && <NumbersCard patient={patient} />}
       {known && !known.replaced_by && <RepresentativeCard of={known} />}
+      {known && !known.replaced_by && <LaterStanding draw={(later) => <later.StandingChanges of={known} />} />}
       <LatestStaffChanges patient={patient} />
       <FoundRecords search={{ patient }} people={people} />
     </Page>

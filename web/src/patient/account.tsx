@@ -4,12 +4,14 @@ import { formatTime } from "../format.ts";
 import { Button, type IconName, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
 import { say as sayHospitals } from "../words/hospitals.ts";
+import { say as sayLeaving } from "../words/leaving.ts";
 import { say } from "../words/patient.ts";
 import { say as sayTakeOut } from "../words/take_out.ts";
 import { DeviceList } from "./devices.tsx";
 import { DownloadAll } from "./download_all.tsx";
 import { Exports } from "./exports.tsx";
 import { Hospitals } from "./hospitals.tsx";
+import { LeaveForm } from "./leaving.tsx";
 import { Menu, MenuLink } from "./menu.tsx";
 import { NotificationSettings } from "./notifications.tsx";
 import { call, isSafe, type Status, useReport } from "./operations.ts";
@@ -32,7 +34,12 @@ export interface AccountExtras {
 
 function entriesOf(status: Status | undefined, extras: AccountExtras): AccountEntry[] {
   return [
-    { path: "hospitals", icon: "hospital", title: sayHospitals("hospitals"), content: () => <Hospitals /> },
+    {
+      path: "hospitals",
+      icon: "hospital",
+      title: sayHospitals("hospitals"),
+      content: ([hospital]) => (hospital ? <LeaveForm hospital={hospital} /> : <Hospitals />),
+    },
     { path: "notifications", icon: "bell", title: say("notifications"), content: () => <NotificationSettings /> },
     { path: "devices", icon: "phone", title: say("devices"), content: () => <Devices>{extras.devices}</Devices> },
     {
@@ -44,6 +51,7 @@ function entriesOf(status: Status | undefined, extras: AccountExtras): AccountEn
     },
     ...(extras.entries ?? []),
     { path: "download", icon: "download", title: sayTakeOut("download_all"), content: () => <DownloadAll /> },
+    { path: "close", icon: "close", title: sayLeaving("close_account"), content: () => <LeaveForm /> },
   ];
 }
 

@@ -19,6 +19,7 @@ import { type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, recordAddress, useChart, useReport } from "./operations.ts";
 import { PendingOrders, useReplacedAt } from "./orders.tsx";
+import { isClosed, Standings } from "./standings.tsx";
 
 export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
@@ -27,18 +28,20 @@ export function EmergencyPage() {
   // The card follows the state, and emergencies above them can fill a phone's screen.
   const state = useRef<HTMLDivElement>(null);
   const showChange = () => again().then(() => state.current?.scrollIntoView());
+  const open = status && isClosed(status) ? undefined : status;
   return (
     <Page title={say("emergency")}>
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
+      <Standings />
       <PendingOrders shown={1} />
       <EarlierGaps />
       <div ref={state} class="year">
         {status?.has_biometrics && <MissedHospitals unloaded={status.unloaded_hospitals} />}
-        {status && <State status={status} onChange={showChange} />}
+        {open && <State status={open} onChange={showChange} />}
       </div>
-      {status?.has_biometrics && <EmergencyCard status={status} onChange={showChange} />}
+      {open?.has_biometrics && <EmergencyCard status={open} onChange={showChange} />}
       <Menu>
         <MenuLink href={addressOf("emergency", "preview")} icon="eye" title={say("would_see")} />
         <MenuLink href={addressOf("emergency", "finger")} icon="person" title={say("fingers_title")} hint={say("find_title")} />

@@ -16,6 +16,7 @@ import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
+import { isClosed, Standings } from "./standings.tsx";
 
 const few = 3;
 const useNewRecords = () => useReport("records", { ...described, new: true, newest: 3 * few });
@@ -32,6 +33,7 @@ export function HomePage() {
   const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
   return (
     <Page title={say("home")}>
+      <Standings isBrief />
       <PendingOrders newRecords={newRecords} />
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
@@ -90,7 +92,7 @@ function Offers() {
 function ToDo() {
   const { report: status } = useReport("status", { offline: true });
   const wasUsed = useIsLockUsed();
-  if (!status) return null;
+  if (!status || isClosed(status)) return null;
   const isCatchingUp = Date.now() - (status.sealed_backup ?? 0) < 600_000; // a backup follows each change by itself
   const emergency = status.locks_pending
     ? "not_active"

@@ -11,7 +11,9 @@ import { ScanButton } from "../parts/scan_button.tsx";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/hospitals.ts";
 import { DeskCode } from "./desk_code.tsx";
+import { RemoveLink } from "./leaving.tsx";
 import { call, useReport } from "./operations.ts";
+import { Standings } from "./standings.tsx";
 
 export { DeskCodePage } from "./desk_code.tsx";
 
@@ -24,9 +26,10 @@ export function Hospitals() {
   const others = directory.hospitals.filter((one) => one.is_member && !mine.includes(plainId(one.hospital)));
   return (
     <>
+      <Standings />
       <CodeEntry />
       <Card title={say("my_hospitals")}>
-        <List name="my hospitals" of={mine} keyOf={(one) => one} each={(one) => <Hospital hospital={one} />} />
+        <List name="my hospitals" of={mine} keyOf={(one) => one} each={(one) => <Removable hospital={one} />} />
         {added && <Notice tone="good">{tell("was_added", { hospital: hospitalName(added) })}</Notice>}
       </Card>
       {others.length > 0 && <OtherHospitals of={others} onAdded={setAdded} />}
@@ -39,6 +42,15 @@ function Hospital({ hospital }: { hospital: string }) {
     <div>
       <strong dir="auto">{hospitalName(hospital)}</strong>
       <HospitalContact hospital={hospital} />
+    </div>
+  );
+}
+
+function Removable({ hospital }: { hospital: string }) {
+  return (
+    <div class="addable-hospital">
+      <Hospital hospital={hospital} />
+      <RemoveLink hospital={hospital} />
     </div>
   );
 }

@@ -17,6 +17,7 @@ import { Menu, MenuLink } from "./menu.tsx";
 import { type Access, call, isRevocable, readerName, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 import { Requests } from "./requests.tsx";
+import { Standings } from "./standings.tsx";
 
 // The grants of one answer: one doctor and one set of terms, at any number of hospitals. There is at least one.
 type Answer = readonly PatientGrantRow[];
@@ -79,6 +80,7 @@ export function SharingPage() {
   };
   return (
     <Page title={say("sharing")}>
+      <Standings isBrief />
       {stopped && <Notice tone="good">{tell("taken_back", factsOf(stopped))}</Notice>}
       <Troubles of={{ error, troubles }} />
       <Requests />

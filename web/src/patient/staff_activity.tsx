@@ -58,6 +58,8 @@ const actionOfOrder: Record<string, string> = {
   bind_number: "bind-number",
   unbind_number: "unbind-number",
   representative: "represent",
+  death: "record-death",
+  removal: "remove-patient",
   erasure: "erase",
 };
 

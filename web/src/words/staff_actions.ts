@@ -27,6 +27,8 @@ export const { say, table } = wordsOf({
   "action readmission": ["Re-admission: records moved to a new app", "恢复访问：病历转入新的应用"],
   "action name-patient": ["Change of name or date of birth", "修改姓名或出生日期"],
   "action represent": ["Change of representative", "变更代理人"],
+  "action record-death": ["Entry of a death, or its withdrawal", "死亡登记或撤销"],
+  "action remove-patient": ["Removal of the hospital from the account, or its undo", "从账户中移除本院或撤销移除"],
   "action bind-number": ["Adding a medical record number", "绑定病历号"],
   "action unbind-number": ["Removing a medical record number", "解绑病历号"],
   "action dismiss-merge": ["Merge of two entries dismissed", "忽略档案合并"],

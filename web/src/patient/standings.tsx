@@ -1,0 +1,102 @@
+// Says that a hospital is being removed, that the account is closing, or that a death is recorded, and offers the undo.
+import { useState } from "preact/hooks";
+import type { OwnStanding } from "../api_types.ts";
+import { formatDay, formatList, formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Button, Notice } from "../parts/index.ts";
+import { say, tell } from "../words/leaving.ts";
+import { call, type Status, useReport } from "./operations.ts";
+
+export type Scope = "leave" | "close";
+
+export function choiceOf(one: OwnStanding, scope: Scope) {
+  const [state, due, wish] =
+    scope === "leave" ? [one.leave, one.leave_due, one.wants_leave] : [one.closure, one.closure_due, one.wants_closure];
+  return { hospital: one.hospital, isOlder: one.unsupported, state, due, wish, isMade: state !== "none" || wish !== null };
+}
+type Choice = ReturnType<typeof choiceOf>;
+
+export function isClosed({ hospitals, standings }: Status): boolean {
+  return hospitals.length > 0 && hospitals.every((linked) => standings.some((one) => one.hospital === linked && one.closure === "done"));
+}
+
+const namesOf = (all: readonly Choice[]) => formatList(all.map((one) => hospitalName(one.hospital)));
+
+// `isBrief` leaves out the hospitals that the patient removed for good.
+export function Standings({ isBrief = false }: { isBrief?: boolean }) {
+  const status = useReport("status", { offline: true }).report;
+  const [needsCard, setNeedsCard] = useState(false);
+  if (!status) return null;
+  const made = (scope: Scope) => status.standings.map((one) => choiceOf(one, scope)).filter((one) => one.isMade);
+  const closures = made("close");
+  const isPartial = status.hospitals.some((linked) => !closures.some((one) => one.hospital === linked && one.state !== "none"));
+  const reopen = async () => setNeedsCard((await call("close-account", { undo: true })).report.needs_card);
+  return (
+    <>
+      {status.standings.map((one) => one.deceased && <Death key={one.hospital} of={one} />)}
+      {closures.length > 0 && <Leaving scope="close" of={closures} isPartial={isPartial} onUndo={reopen} />}
+      {needsCard && <Notice tone="warning">{say("needs_card")}</Notice>}
+      {made("leave")
+        .filter((one) => !isBrief || one.state !== "done" || one.wish !== null)
+        .map((one) => (
+          <Leaving key={one.hospital} scope="leave" of={[one]} onUndo={() => call("leave", { hospital: one.hospital, undo: true })} />
+        ))}
+    </>
+  );
+}
+
+function Death({ of }: { of: OwnStanding }) {
+  return (
+    <Notice tone="warning" title={tell("deceased", { hospital: hospitalName(of.hospital) })}>
+      {of.died && <p>{say("died_on", { date: formatDay(of.died) })}</p>}
+      <p>{say("deceased_why")}</p>
+      <HospitalContact hospital={of.hospital} />
+    </Notice>
+  );
+}
+
+interface LeavingInput {
+  scope: Scope;
+  of: readonly Choice[];
+  isPartial?: boolean;
+  onUndo: () => Promise<unknown>;
+}
+
+function Leaving({ scope, of, isPartial, onUndo }: LeavingInput) {
+  const taken = of.filter((one) => one.state !== "none");
+  const waiting = of.filter((one) => one.wish !== null);
+  const state = taken.some((one) => one.state === "done") ? "done" : "pending";
+  const hospital = namesOf(taken);
+  const undo = (
+    <div class="actions">
+      <Button onPress={onUndo}>{say(`${scope}_${state}_undo`)}</Button>
+    </div>
+  );
+  const why = waiting.some((one) => one.isOlder)
+    ? "unsupported"
+    : waiting.some((one) => one.wish)
+      ? "unconfirmed_leave"
+      : "unconfirmed_undo";
+  return (
+    <>
+      {taken.length > 0 && (
+        <Notice
+          tone="warning"
+          title={tell(`${scope}_${state}`, { hospital, time: formatTime(Math.min(...taken.map((one) => one.due ?? 0))) })}
+        >
+          {isPartial && <p>{tell("only_at", { hospital })}</p>}
+          <p>{say(state === "done" ? `${scope}_done_why` : "pending_why")}</p>
+          {undo}
+        </Notice>
+      )}
+      {waiting.length > 0 && (
+        <Notice tone="bad" title={tell("unconfirmed", { hospital: namesOf(waiting) })}>
+          <p>{say(why)}</p>
+          <p>{say("tries_again")}</p>
+          {taken.length === 0 && undo}
+        </Notice>
+      )}
+    </>
+  );
+}
