@@ -25,6 +25,8 @@ import { seal, sealTo } from '../protocol/sealing.mjs';
 import { A, asked, B, C, licence, policy as listPolicy } from './grant_scene.mjs';
 
 const fields = (...values) => concat(...values.map(encode));
+const holdMark = fields(optional(u64(9)), u8(0));
+const registerNote = fields(text('2026-12-29'), u8(0), u64(5), u64(6));
 // Each message is made from the same draws, which only test vectors may do.
 const draws = {
   ...Object.fromEntries(['a', 'b', 'u'].map((name) => [name, scalarOf(`${name} of the catalogue`)])),
@@ -71,10 +73,12 @@ function listing(grant) {
   const signed = fields(A, u64(asked), licence, t_b, list([query]), u8(1));
   const request = fields(signed, signature(otherDoctor, 'catalogue', signed));
   const description = fields(text('Allergy'), text('application/fhir+json'), u64(700), u8(3), list([u32(2)]), list([]), u8(0), u8(0));
-  const item = fields(later, u8(1), optional(fields(B, A, bytesOf('hEMR'), u64(asked))), list([htxm]), optional(null), description);
+  const marks = fields(list([text('Wrong dose')]), holdMark);
+  const item = fields(later, u8(1), optional(fields(B, A, bytesOf('hEMR'), u64(asked))), list([htxm]), optional(null), description, marks);
   const tag = H('outdated', H(grant.policy), 'ab/0').subarray(0, 2);
   const page = fields(u8(1), list([item]), list([]), u64(1), bytesOf('cursor'), u8(0), list([htxm]), list([tag]), u32(4));
-  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7), optional(null), u16(0))]), list([u64(7)]));
+  const person = fields(optional(null), u16(0), registerNote, u8(1), u8(0));
+  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7), person)]), list([u64(7)]));
   const reply = fields(signature(hospital, 'catalogue-page', H(H(request), answer)), answer);
   return {
     request: sealTo(sealingKeyOf(hospital).public_key, A, 'catalogue', draws, request).bytes,
@@ -114,6 +118,9 @@ function questions({ policy, terms }, sealed) {
   const order = texts('who', 'clerk', 'order', 'erasure', 'objected', '01');
   const activity = fields(u64(asked), order, u64(9), texts('text'), optional(place(1, 2)));
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
+  const [leave, closure] = [fields(u8(1), u64(2), u64(3), u8(1)), fields(u8(0), u64(4), u64(0), u8(0))];
+  const standing = fields(u64(1), leave, closure, registerNote, u8(1), u64(7), u64(8));
+  const holdNews = fields(list([fields(later, u64(9))]), list([fields(chosen, u32(2))]), u64(3));
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
     [u64(7), fields(list([fields(A, entry, t_a, 1n, 2n)]), u8(1))],
@@ -122,10 +129,13 @@ function questions({ policy, terms }, sealed) {
     [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
-    [optional(chosen), fields(placeList([later]), u32(1), list([]), u32(0), list([]))],
+    [optional(chosen), fields(placeList([later]), u32(1), list([]), u32(0), list([]), standing, holdNews)],
     [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
     [fields(texts('ab'), u8(1), u8(0), texts('01')), fields(list([activity]), texts('cd'))],
     [fields(htxm, texts('ED-1')), texts('ED-1')],
+    [optional(C), list([fields(C, later, htxm, u64(asked), text('Biopsy'), holdMark)])],
+    [fields(htxm, u8(1)), holdMark],
+    [fields(u64(2), htxm), list([fields(C, u64(2), htxm, htxm, t_a, 1n, 2n, optional(null))])],
   ].map(([question, answer], number) => ({ question: fields(u8(number), question), answer }));
 }
 

@@ -77,6 +77,10 @@ TEST_F(CatalogueVectors, Listing) {
   EXPECT_TRUE(page.is_from_beginning && !page.has_more);
   EXPECT_EQ(page.stamp, answer.stamps.items.at(0));
   EXPECT_EQ(page.items.items.at(0).title.value, "Allergy");
+  EXPECT_EQ(page.items.items.at(0).reports.items.at(0).value, "Wrong dose");
+  EXPECT_EQ(page.items.items.at(0).hold, HoldMark{Time(9)});
+  EXPECT_EQ(page.note, (RegisterNote{{{"2026-12-29"}}, Time(5), Time(6)}));
+  EXPECT_EQ(page.hold_gaps, (HoldGaps{true, false}));
   EXPECT_EQ(page.outdated_tags.items.at(0), outdated_tag(policy_hash(policy), "ab/0"));
   const SealedTo ours =
       seal_catalogue_answer(link.ppub, link.responder.signing, requester.request(), answer, draws({"fresh32", "u", "nonce"}));
@@ -122,11 +126,20 @@ TEST_F(CatalogueVectors, Questions) {
   expect_exchange(AskTeamPatients{licence, policy.patient}, {{{TeamPatient{policy.patient, stated.name, stated.born, now}}}, true});
   expect_exchange(AskMarks{licence, policy.patient, htxm, {{later}}, now}, {{htxm}});
   expect_exchange(AskReading{later, htxm}, {2, {{1, 2, 3}}});
-  expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1});
+  const RegisterNote note{{{"2026-12-29"}}, Time(5), Time(6)};
+  const PatientStanding standing{Time(1), {LeaveState::pending, Time(2), Time(3), true}, {LeaveState::none, Time(4)}, note, true, Time(7),
+                                 Time(8)};
+  const HoldNews holds{{{std::pair(later, Time(9))}}, {{std::pair(chosen, 2U)}}, 3};
+  expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1, {}, {}, standing, holds});
   expect_exchange(AskOwnPage{{{later}}, htxm}, {1, {{LetterContent(NotedRecord{htxm, {}})}}});
   const StaffActivity row{now, {"who"}, {"clerk"}, {"order"}, {"erasure"}, {"objected"}, {"01"}, Time(9), {"text"}, RecordPlace{1, 2}};
   expect_exchange(AskStaffActivity{{"ab"}, true, false, {"01"}}, {{{row}}, {"cd"}});
   expect_exchange(SetCaseNumber{htxm, {"ED-1"}}, {"ED-1"});
+  expect_exchange(AskHolds{policy.patient}, {{ListedHold{policy.patient, later, htxm, now, {"Biopsy"}, {Time(9)}}}});
+  expect_exchange(ReleaseHold{htxm, true}, {Time(9)});
+  OpaqueLog opaque;
+  opaque.entries.items.emplace_back(OpaqueEntry{policy.patient, {2, htxm}, htxm, {t_a, Scalar(1), Scalar(2)}}, std::nullopt);
+  expect_exchange(AskOpaqueLog{{2, htxm}}, opaque);
 }
 
 TEST_F(CatalogueVectors, Hashes) {
