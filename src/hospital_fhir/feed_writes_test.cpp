@@ -1,6 +1,7 @@
 #include "client/intake/node_rows.h"
 #include "client/intake/sent_documents.h"
 #include "core/clinical/proposal.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "hospital_fhir/feed_call.h"
 #include "test/fed_hospital.h"
 
@@ -54,6 +55,30 @@ struct FeedWritesTest : testing::Test, roles::FedHospital {
   std::string put_inline(const std::string& cda) { return send("PUT", "DocumentReference/d", document("'data':'" + cda + "'")); }
   std::string provide(const std::string& cda) { return transact({document("'url':'Binary/b'"), binary(cda, ",'id':'b'")}); }
 };
+
+TEST_F(FeedWritesTest, APatientResourceRecordsADeathAndItsCorrectionWithdrawsIt) {
+  send("PUT", "Patient/n", person("7", ",'deceasedBoolean':true"));
+  put_latex("n");
+  EXPECT_TRUE(roles::patient_standing(view, nora).note.death.holds());
+  EXPECT_EQ(charted(), "Latex");
+  send("PUT", "Patient/n", person("7"));
+  EXPECT_FALSE(roles::patient_standing(view, nora).note.death.holds());
+}
+
+TEST_F(FeedWritesTest, AfterLeavingOnlyCorrectionsAreStoredAndARepeatWithdrawsNothing) {
+  const auto allergy = [&](const std::string& to) {
+    return "{'resourceType':'AllergyIntolerance','code':{'text':'" + to + "'},'patient':" + to_nora + "}";
+  };
+  send("PUT", "AllergyIntolerance/a", allergy("Latex"));
+  ASSERT_TRUE(roles::remove_patient(view, {nora}, now));
+  roles::complete_leaves(view, node.hospital, now + roles::leave_wait);
+  send("PUT", "AllergyIntolerance/a", allergy("Latex"));
+  send("PUT", "AllergyIntolerance/b", allergy("Iodine"));
+  EXPECT_EQ(charted(), "Latex");
+  send("PUT", "AllergyIntolerance/a", allergy("Codeine"));
+  EXPECT_EQ(charted(), "Codeine");
+  EXPECT_THAT(counts_of("ehr"), ElementsAre(2, 1, 1, 0, 0));
+}
 
 TEST_F(FeedWritesTest, AnUnknownIdIsToldApartFromSomebodyWhoHasNotJoined) {
   EXPECT_EQ(put_latex("siv"), "202 unresolved unresolved_id");

@@ -11,7 +11,7 @@ const forAll = names(`directory disputes doctors error-reports feeds invitations
   refused-merges paper-patients shares status`);
 const rights = {
   clerk: names(`answer answer-report approve bind-number cancel-invitation cancel-order dismiss-merge erase finger-code finger-touch invite
-    name-patient enrol-on-paper paper-card paper-done represent reset-pin unbind-number`),
+    name-patient enrol-on-paper paper-card paper-done record-death remove-patient represent reset-pin unbind-number`),
   'privacy-officer': names('audit emergencies log logged-doctors review staff-log'),
 };
 const isAllowed = (role, name) => !rights[role] || forAll.includes(name) || rights[role].includes(name);

@@ -69,6 +69,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   const roles::StatedPerson numbered = roles::StatedPerson::of({{"Ann Lee"}, "1950-03-02", {}, {{"HOSP", "7", {}}}, {}});
   corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
   const roles::PrivacyNotice privacy{{"a"}, {"b"}};
+  const roles::Leave leave{{Role::patient, {"0a"}, 1}, {Role::hospital, {"h1"}, 1}, {}, {G1::generator(), Scalar(1), Scalar(2)}};
+  corpus.add_value("front_desk_request", roles::FrontDeskRequest(leave), "valid_leave");
   corpus.add_value("front_desk_request", roles::FrontDeskRequest(roles::SetPrivacyNotice{privacy}), "valid_privacy_notice");
   const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{Identity{Role::patient, {"ann"}, 1}, {"title"}, {"text/plain"}}};
   corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteIntake{{{"ehr"}}, {{change}}}), "valid_write");

@@ -480,7 +480,7 @@ Result<std::optional<Reading>> fetched_before(DoctorSession& session, const role
                                               const std::filesystem::path& out) {
   TRY(const UsedGrant grant, grant_of(session, id));
   const auto right = session.step().get(roles::agent::reader_rights, grant.right);
-  if (!right || !right->is_in_force(session.now()) || !check_may_read(session)) return std::nullopt;
+  if (!right || !right->is_in_force(session.now()) || right->listing.is_suspended || !check_may_read(session)) return std::nullopt;
   TRY_VOID(verify_copies(session, grant.right));
   const std::filesystem::path folder = std::filesystem::absolute(out / "x").lexically_normal().parent_path();
   Reading reading;

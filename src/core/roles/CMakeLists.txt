@@ -16,7 +16,7 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/kept_calls.h hospital/hospital_enrolment.h
-          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_standings.h patient/own_standings.h hospital/hospital_professions.h hospital/handed_reads.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h hospital/hospital_standings.h hospital/hospital_professions.h hospital/handed_reads.h
           hospital/invitations.h hospital/paper_entries.h hospital/order_texts.h hospital/ordered_changes.h hospital/orders.h
           hospital/hospital_directories.h hospital/hospital_numbers.h hospital/name_variants.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/record_mail.h hospital/notification_addresses.h hospital/hospital_succession.h
@@ -34,7 +34,7 @@ caduceus_library(hospital_roles
           hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
-          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_standings.cpp patient/own_standings.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp hospital/hospital_standings.cpp hospital/hospital_professions.cpp hospital/handed_reads.cpp
           hospital/invitations.cpp hospital/paper_entries.cpp hospital/order_texts.cpp hospital/ordered_changes.cpp hospital/orders.cpp
           hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/name_variants.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/record_mail.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
@@ -71,7 +71,7 @@ caduceus_library(patient_roles
           patient/index_conflicts.h patient/retired_vaults.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/author_reads.h patient/late_records.h patient/consents.h patient/grant_audit.h patient/shared_records.h patient/sharing_choices.h
           patient/patient_error_reports.h
-          patient/document_copies.h patient/export_parts.h patient/photo_metadata.h patient/lost_records.h patient/record_queue.h patient/packed_terms.h
+          patient/document_copies.h patient/export_parts.h patient/photo_metadata.h patient/lost_records.h patient/record_queue.h patient/own_standings.h patient/packed_terms.h
           patient/patient_letters.h patient/family_members.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/earlier_logs.cpp patient/patient_news.cpp
@@ -79,7 +79,7 @@ caduceus_library(patient_roles
           patient/index_conflicts.cpp patient/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/author_reads.cpp patient/late_records.cpp patient/consents.cpp patient/grant_audit.cpp patient/shared_records.cpp patient/sharing_choices.cpp
           patient/patient_error_reports.cpp
-          patient/document_copies.cpp patient/export_parts.cpp patient/photo_metadata.cpp patient/lost_records.cpp patient/record_queue.cpp patient/packed_terms.cpp
+          patient/document_copies.cpp patient/export_parts.cpp patient/photo_metadata.cpp patient/lost_records.cpp patient/record_queue.cpp patient/own_standings.cpp patient/packed_terms.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp
@@ -93,7 +93,7 @@ caduceus_test(roles
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/catalogues_test.cpp hospital/coverage_test.cpp hospital/long_file_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
-          hospital/orders_test.cpp hospital/paper_entries_test.cpp
+          hospital/orders_test.cpp hospital/hospital_standings_test.cpp hospital/paper_entries_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp hospital/staff_log_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp

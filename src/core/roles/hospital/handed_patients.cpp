@@ -47,7 +47,7 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
     }
   }
   handed.is_on_paper = paper_state_of(step, holder).has_value();
-  handed.death = patient_standing(step, step.get(patient_standings, patient) ? patient : holder).note.death;
+  handed.standing = patient_standing(step, step.get(patient_standings, patient) ? patient : holder);
   for (const HeldRecord& record : records_to_transfer(step, holder)) {
     constexpr std::size_t most_unheld = 2048;  // so that a long file of restricted records fits the message
     const TransactionHash htxm = hash_of(record.terms);
@@ -115,7 +115,7 @@ Checked<bool> take_handed_patient(WriteSet& step, const Identity& self, const Ha
     set_paper_state(step, handed.patient, PaperState::needs_card);
   const Identity patient = present_name(step, handed.patient);
   if (handed.name && !step.get(names_of_patients, patient)) set_registered_name(step, patient, handed.name);
-  inherit_death(step, patient, handed.death, now);
+  inherit_standing(step, patient, handed.standing, now);
   // No later choice could replace one that is dated in the future.
   if (auto representation = handed.representation) {
     representation->decided = std::min(representation->decided, now);

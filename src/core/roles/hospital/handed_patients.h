@@ -18,12 +18,12 @@ struct HandedPatient {
   MedicalRecordNumbers numbers{};
   MedicalRecordNumbers former_numbers{};
   bool is_on_paper = false;
-  Death death{};
+  PatientStanding standing{};
   List<std::pair<TransactionHash, RecordHold>, 1U << 20U> holds{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper,
-                 self.death, self.holds);
+                 self.standing, self.holds);
   }
 };
 

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_links.h"
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -42,7 +43,10 @@ void store_standing(WriteSet& step, const Identity& patient, const PatientStandi
   for (const LeaveScope scope : leave_scopes) {
     if (standing.leaving(scope).state == LeaveState::pending) step.put(due_leaves, {standing.leaving(scope).due, patient}, Byte{1});
   }
-  if (standing.has_left() && !before.has_left()) end_known_grants(step, patient);
+  if (standing.has_left() && !before.has_left()) {
+    end_known_grants(step, patient);
+    end_links(step, patient);
+  }
   if (!standing.is_closed() || before.is_closed()) return;
   erase_keyslots(step, patient);
   erase_handles(step, patient);
@@ -226,9 +230,11 @@ void take_fed_death(WriteSet& step, const FedRecord& record, Time now) {
   change_standing(step, record.patient, standing, now);
 }
 
-void inherit_death(WriteSet& step, const Identity& patient, const Death& death, Time now) {
+void inherit_standing(WriteSet& step, const Identity& patient, const PatientStanding& handed, Time now) {
   PatientStanding standing = patient_standing(step, patient);
-  if (standing.note.death.day.value.empty()) standing.note.death = death;
+  if (standing.note.death.day.value.empty()) standing.note.death = handed.note.death;
+  if (handed.hospital.state != LeaveState::none && standing.hospital == Leaving{} && !step.has_under(visits, encode(patient)))
+    decide_leaving(standing.hospital, true, now, handed.hospital.is_by_desk, now);
   change_standing(step, patient, standing, now);
 }
 

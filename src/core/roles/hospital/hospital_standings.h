@@ -38,8 +38,9 @@ struct FedRecord {
 };
 // Takes what the record says about the patient's death.
 void take_fed_death(WriteSet& step, const FedRecord& record, Time now);
-// Takes over what a hospital that has gone had recorded, unless this one has an entry of its own.
-void inherit_death(WriteSet& step, const Identity& patient, const Death& death, Time now);
+// Takes over what a hospital that has gone had recorded, unless this one has an entry of its own. Somebody who had left it, and
+// is not linked here, gets seven days to stay.
+void inherit_standing(WriteSet& step, const Identity& patient, const PatientStanding& handed, Time now);
 
 // Passes the standing on to new keys, which may have the same name. That cancels a pending leave, since a thief may have chosen it.
 // The front desk's re-admission also undoes a completed one. REQUIRES: the successor has the exclusions.

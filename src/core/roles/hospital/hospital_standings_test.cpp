@@ -1,0 +1,190 @@
+#include "core/roles/hospital/hospital_standings.h"
+
+#include <gmock/gmock.h>
+
+#include "core/roles/hospital/handed_patients.h"
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_lookup.h"
+#include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/orders.h"
+#include "test/hospital_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct StandingsTest : testing::Test, HospitalTables {
+  StandingsTest() { EXPECT_TRUE(name_patient(view, {ann, {{"Ann Lee"}, {"1900-03-02"}}}, now)); }
+
+  Checked<void> choose(bool leaves, LeaveScope scope = LeaveScope::hospital) {
+    today = today + 1;
+    return choose_leave(view, ann, {scope, leaves, today}, today);
+  }
+  void pass(std::uint64_t time) {
+    today = today + time;
+    complete_leaves(view, here, today);
+  }
+  void feed(const std::string& members, const std::string& source = "adt") {
+    const std::string json = R"({"resourceType":"Patient",)" + members + "}";
+    take_fed_death(view, {ann, {source}, rng.bytes<32>(), json}, today);
+  }
+  [[nodiscard]] Checked<void> old_grant() const { return check_still_shared(view, ann, now); }
+  [[nodiscard]] bool is_out_of_emergencies() const { return has_choice(view, ann, subject_of(here)); }
+
+  WriteSet view{tables};
+  Time today = now;
+  const Identity ann = patient.signing.identity, here = hospital.signing.identity, renamed{Role::patient, {"0b"}, 1};
+  const std::string died = R"("deceasedDateTime":"1969-05-06T08:15:00+01:00")", alive = R"("deceasedBoolean":false)";
+};
+
+TEST_F(StandingsTest, AnUndoInTheLastMomentLosesNothing) {
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait - 2);
+  EXPECT_EQ(old_grant(), reject(Reject::patient_left));
+  EXPECT_FALSE(is_out_of_emergencies());
+  EXPECT_TRUE(check_notes(view, delivery(1).first));
+  ASSERT_TRUE(choose(false));
+  pass(leave_wait);
+  EXPECT_TRUE(old_grant());
+  EXPECT_EQ(patient_standing(view, ann).note, RegisterNote{});
+}
+
+TEST_F(StandingsTest, TheSeventhDayEndsGrantsForGoodAndTheRestUntilAReturn) {
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait);
+  EXPECT_TRUE(is_out_of_emergencies());
+  EXPECT_EQ(check_notes(view, delivery(1).first), reject(Reject::patient_left));
+  ASSERT_TRUE(choose(false));
+  EXPECT_FALSE(is_out_of_emergencies());
+  EXPECT_EQ(old_grant(), reject(Reject::grant_revoked));
+  EXPECT_TRUE(check_still_shared(view, ann, Time(today.value() - request_window)));
+  EXPECT_EQ(patient_standing(view, ann).note.absent_until, today);
+}
+
+TEST_F(StandingsTest, AReturnKeepsThePatientsOwnExclusion) {
+  ASSERT_TRUE(set_exclusion(view, ann, {subject_of(here), true, now}) && choose(true));
+  pass(leave_wait);
+  ASSERT_TRUE(choose(false));
+  EXPECT_TRUE(is_out_of_emergencies());
+}
+
+TEST_F(StandingsTest, EveryChoiceCanBeUndoneAndNoRepeatRevivesIt) {
+  const LeaveChoice latest{LeaveScope::hospital, true, now + leave_wait};
+  EXPECT_EQ(choose_leave(view, ann, {latest.scope, true, latest.decided + 1}, now), reject(Reject::request_time));
+  EXPECT_EQ(choose_leave(view, renamed, latest, now), reject(Reject::visit_unknown));
+  ASSERT_TRUE(choose_leave(view, ann, latest, now));
+  ASSERT_TRUE(choose_leave(view, ann, {latest.scope, false, latest.decided + 1}, now));
+  ASSERT_TRUE(choose_leave(view, ann, latest, now));
+  EXPECT_TRUE(old_grant());
+}
+
+TEST_F(StandingsTest, ClosingDeletesKeyslotAndLookupAndItsUndoAddsNoHospital) {
+  const EmergencyChoices findable{3, now, Handle{}, {}};
+  const EncodedSlot slot{Bytes(100, 1)};
+  take_choices(view, ann, findable, now);
+  ASSERT_TRUE(keep_slot(view, ann, renamed, slot, {}, SlotSource::patient) && choose(true) && choose(true, LeaveScope::account));
+  EXPECT_EQ(matching_slots_of(view, ann).size(), 1U);
+  pass(leave_wait);
+  take_choices(view, ann, findable, today);
+  EXPECT_EQ(keep_slot(view, ann, renamed, slot, {}, SlotSource::patient), reject(Reject::patient_left));
+  EXPECT_TRUE(matching_slots_of(view, ann).empty());
+  EXPECT_EQ(choices_of(view, ann), (EmergencyChoices{3, {}, {}, {}}));
+  ASSERT_TRUE(choose(false, LeaveScope::account));
+  take_choices(view, ann, findable, today);
+  EXPECT_EQ(choices_of(view, ann), findable);
+  EXPECT_TRUE(is_out_of_emergencies());
+}
+
+TEST_F(StandingsTest, ARepresentativeNeedsTheDeskWhichCannotOverruleThePatient) {
+  ASSERT_TRUE(choose(true));
+  EXPECT_EQ(remove_patient(view, {ann, false}, today), reject(Reject::leave_own));
+  appoint(view, here, ann, {{{"Mary Lee"}}}, today);
+  EXPECT_TRUE(choose(false));
+  EXPECT_EQ(choose(true), reject(Reject::leave_represented));
+  ASSERT_TRUE(remove_patient(view, {ann, true}, today));
+  EXPECT_EQ(old_grant(), reject(Reject::patient_left));
+  EXPECT_TRUE(remove_patient(view, {ann, false}, today) && old_grant());
+}
+
+TEST_F(StandingsTest, NewKeysCancelAPendingLeaveAndKeepADeath) {
+  feed(died);
+  ASSERT_TRUE(choose(true, LeaveScope::account));
+  pass_standing_on(view, ann, renamed, false, today);
+  retire_name(view, ann, {renamed, here});
+  pass(leave_wait);
+  EXPECT_EQ(patient_standing(view, renamed).state(), LeaveState::none);
+  EXPECT_TRUE(patient_standing(view, renamed).note.death.holds());
+  EXPECT_FALSE(patient_standing(view, ann).is_closed()) << "the old card may be the only one";
+}
+
+TEST_F(StandingsTest, OnlyTheDesksReadmissionUndoesACompletedLeave) {
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait);
+  pass_standing_on(view, ann, renamed, false, today);
+  EXPECT_TRUE(patient_standing(view, renamed).has_left());
+  pass_standing_on(view, ann, ann, true, today);
+  EXPECT_FALSE(patient_standing(view, ann).has_left() || is_out_of_emergencies());
+}
+
+TEST_F(StandingsTest, ASuccessorTakesOverDeathAndLeave) {
+  feed(died);
+  ASSERT_TRUE(choose(true));
+  const MemoryTables none;
+  WriteSet successor(none);
+  ASSERT_TRUE(take_handed_patient(successor, employer.signing.identity, handed_patient(view, ann, false, today), today, rng));
+  EXPECT_EQ(patient_standing(successor, ann).note.death.day.value, "1969-05-06");
+  EXPECT_EQ(patient_standing(successor, ann).state(), LeaveState::pending);
+}
+
+TEST_F(StandingsTest, ARestoreRepeatsEveryChange) {
+  feed(died);
+  ASSERT_TRUE(choose(true) && record_death(view, {ann}, today));
+  const EndingsJournal journal(ppub, hospital.signing, SecretKey(Bytes32{1}));
+  const sup::AppendEndings word = journal.next_entries(view, rng).value();
+  WriteSet restored(tables);
+  for (const sup::EncryptedEnding& entry : word.entries.items) journal.take(restored, entry, today);
+  EXPECT_EQ(patient_standing(restored, ann), patient_standing(view, ann));
+  complete_leaves(restored, here, today + leave_wait);
+  EXPECT_TRUE(patient_standing(restored, ann).has_left());
+}
+
+TEST_F(StandingsTest, OnlyItsSourceOrTheDeskTakesADeathBackAndARepeatCannotOverruleTheDesk) {
+  feed(died);
+  feed(alive, "lab");
+  EXPECT_EQ(old_grant(), reject(Reject::patient_deceased));
+  EXPECT_FALSE(is_out_of_emergencies());
+  EXPECT_THAT(standing_notice({}, patient_standing(view, ann)), testing::HasSubstr("has recorded the death"));
+  feed(alive);
+  EXPECT_TRUE(old_grant());
+  feed(died);
+  ASSERT_TRUE(!old_grant() && record_death(view, {ann}, today));
+  feed(died, "lab");
+  feed(R"("deceasedBoolean":true)");
+  EXPECT_TRUE(old_grant());
+  feed(R"("deceasedDateTime":"1969-08-01")");
+  EXPECT_EQ(old_grant(), reject(Reject::patient_deceased));
+}
+
+TEST_F(StandingsTest, ARelativesDeathIsNotThePatients) {
+  feed(R"("contained":[{"resourceType":"Patient","id":"child",)" + died + "}]");
+  take_fed_death(view, {ann, {"ehr"}, {}, R"({"resourceType":"FamilyMemberHistory","deceasedBoolean":true})"}, now);
+  EXPECT_TRUE(old_grant());
+}
+
+TEST_F(StandingsTest, TwoAccountsRecordADeathAndOneWithdrawsIt) {
+  const OrderContext context{here, now, [](const StaffActor& /*who*/) { return true; }, [](const Identity& /*who*/) { return false; }};
+  const StaffActor colin{{"colin"}, StaffRole::clerk, StaffChannel::portal}, mei{{"mei"}, StaffRole::clerk, StaffChannel::portal};
+  for (const char* const day : {"1899-12-31", "2999-01-01", "1950-02-30", "yesterday"})
+    EXPECT_EQ(record_death(view, {ann, {day}}, now), reject(Reject::death_date)) << day;
+  const OrderId id = must(place_order(view, context, {colin, RecordDeath{ann, {"1969-05-06"}}})).order.value().id;
+  EXPECT_TRUE(must(place_order(view, context, {colin, RemovePatient{ann}})).order);
+  EXPECT_TRUE(old_grant());
+  ASSERT_TRUE(approve_order(view, context, {mei, id}));
+  EXPECT_EQ(old_grant(), reject(Reject::patient_deceased));
+  EXPECT_FALSE(must(place_order(view, context, {colin, RecordDeath{ann}})).order);
+  EXPECT_TRUE(old_grant());
+}
+
+}  // namespace
+}  // namespace caduceus::roles
