@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -36,6 +37,9 @@ struct Record {
   bool is_lost = false;
   std::optional<std::uint64_t> hidden_at{};  // of a first version, as is the next one
   std::set<Id> taken_back_from{};
+  bool is_delayed = false;  // it is labelled NOPAT
+  std::uint64_t released = 0;  // It waits for a clinician until then.
+  bool is_confidential = false;  // It is kept from the child's representative.
 
   [[nodiscard]] bool has_content() const { return !is_erased && !withdraws; }
   [[nodiscard]] bool has_label() const { return is_labelled && !withdraws; }
@@ -55,11 +59,34 @@ struct Permit {
   bool is_revoked = false;
 };
 
+// These stand for a hospital's deadline, and for the seven days after a choice to leave.
+constexpr std::uint64_t hold_steps = 16, leave_steps = 12;
+
+struct Membership {
+  bool is_dead = false;
+  bool was_death_denied = false;  // by the front desk
+  std::optional<std::uint64_t> leaves_at{};
+  bool has_left = false;
+
+  [[nodiscard]] bool suspends() const { return is_dead || leaves_at.has_value(); }
+};
+
 struct Model {
   std::uint64_t now = 0;
   std::vector<Record> records{};
   std::vector<Permit> grants{};
   std::set<Id> in_emergency{};  // readers
+  std::optional<std::uint64_t> majority{};  // of a child, whose representative has the wallet
+  std::array<Membership, hospital_count> memberships{};
+
+  [[nodiscard]] bool is_representation_over() const { return majority && *majority <= now; }
+  [[nodiscard]] bool is_held(Id r) const { return now < records[r].released || records[r].is_confidential; }
+  // A later version is held as the one before it is, whatever its own labels say.
+  void hold(Record& one) const {
+    if (one.is_delayed && !one.withdraws) one.released = now + hold_steps;
+    if (one.replaces && now < records[*one.replaces].released) one.released = records[*one.replaces].released;
+    one.is_confidential = (majority && one.has_label()) || (one.replaces && records[*one.replaces].is_confidential);
+  }
 
   [[nodiscard]] Id first_version(Id r) const { return records[r].replaces ? first_version(*records[r].replaces) : r; }
   [[nodiscard]] const Record& first(Id r) const { return records[first_version(r)]; }
@@ -83,7 +110,11 @@ struct Model {
   }
 
   [[nodiscard]] bool holds(Id reader, const Permit& grant) const {
-    return !grant.is_revoked && now < grant.until && (grant.holder == reader || grant.holder == team_of(employer_of(reader)));
+    return was_given(reader, grant) && !memberships.at(grant.hospital).suspends();
+  }
+  [[nodiscard]] bool was_given(Id reader, const Permit& grant) const {
+    return !is_representation_over() && !grant.is_revoked && now < grant.until &&
+           (grant.holder == reader || grant.holder == team_of(employer_of(reader)));
   }
   [[nodiscard]] bool is_taken_back(const Permit& grant, Id r) const { return first(r).taken_back_from.contains(grant.holder); }
   [[nodiscard]] bool is_chosen(const Permit& grant, Id r) const { return grant.chosen.contains(r) && !is_taken_back(grant, r); }
@@ -124,6 +155,7 @@ struct Model {
   [[nodiscard]] bool is_withheld(const Permit& grant, std::optional<Id> r) const {
     if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_next_version(grant, *r)) return false;
     const Record& one = records[*r];
+    if (one.is_confidential) return false;  // Holding others back for it would give it away.
     const auto is_refused = [&](Id which) { return is_taken_back(grant, which) || hidden_at(which); };
     if (one.has_label() || is_refused(*r) || grant.unticked.contains(*r) || is_withheld(grant, one.replaces)) return true;
     if (one.resends && !one.is_erased && (grant.unticked.contains(*one.resends) || (!grant.old.contains(*r) && is_refused(*one.resends))))
@@ -133,7 +165,7 @@ struct Model {
 
   [[nodiscard]] bool covers(const Permit& grant, Id r) const {
     const Record& one = records[r];
-    if (one.hospital != grant.hospital || is_taken_back(grant, r)) return false;
+    if (one.hospital != grant.hospital || one.is_confidential || is_taken_back(grant, r)) return false;
     if (grant.chosen.contains(r)) return true;
     if (grant.is_list || grant.old.contains(r)) return false;
     if (is_next_version(grant, r)) return true;
@@ -143,12 +175,13 @@ struct Model {
       if (!records[*earlier].is_erased || grant.old.contains(*earlier)) return false;
     }
     if (one.stops && covers(grant, *one.stops)) return true;
-    return grant.follows.contains(one.topic) && !one.is_imported && one.time > grant.time;
+    return grant.follows.contains(one.topic) && !one.is_imported && std::max(one.time, one.released) > grant.time;
   }
 
   // Nobody can judge a lost record's content any more, so a copy of it is ended only by the patient's choices.
   [[nodiscard]] bool may_see(Id reader, Id r) const {
-    if (records[r].author == reader || (in_emergency.contains(reader) && !hidden_at(r))) return true;
+    const bool has_left = memberships.at(records[r].hospital).has_left && !records[r].is_lost;
+    if (records[r].author == reader || (in_emergency.contains(reader) && !hidden_at(r) && !has_left)) return true;
     return std::ranges::any_of(grants, [&](const Permit& grant) {
       if (!holds(reader, grant) || grant.hospital != records[r].hospital) return false;
       return records[r].is_lost ? !is_taken_back(grant, r) : covers(grant, r);

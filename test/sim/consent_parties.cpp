@@ -17,8 +17,13 @@
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_publishing.h"
+#include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/opaque_log.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/sharing_choices.h"
 #include "core/roles/record_origin.h"
@@ -167,6 +172,7 @@ std::string Parties::json_of(Id record) const {
   resource["id"] = "r" + std::to_string(model_.first(record).resends.value_or(model_.first_version(record)));
   resource["meta"]["versionId"] = std::to_string(record + 1);
   if (one.is_labelled) resource["meta"]["security"][0]["code"] = "R";
+  if (one.is_delayed) resource["meta"]["security"].push_back(nlohmann::json{{"code", "NOPAT"}});
   if (!one.stops) return resource.dump();
   clinical::Source seen;
   seen.id = to_hex(records_[*one.stops].htxm);
@@ -195,7 +201,11 @@ void Parties::store_newest_record() {
   if (one.replaces) made.note = {{}, records_[*one.replaces].htxm, one.withdraws};
 
   const auto version = step.get(roles::file_versions, the_patient());
-  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json))},
+  roles::RecordHold hold = roles::hold_for(clinical::security_labels(made.json), now(), 1);
+  if (hold.mark.until) hold.mark.until = time_of(model_.now + hold_steps);
+  if (bug_ == "deliver-held" && one.replaces) hold.mark.until.reset();
+  if (bug_ == "tell-representative" && !one.author) hold.is_restricted = false;
+  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), hold},
                                        now(),
                                        made.notice.title,
                                        made.notice.media_type,
@@ -293,12 +303,105 @@ bool Parties::would_serve(Id grant, Id record) const {
   return roles::check_covered(view, grants_[grant].held.policy, std::array{records_[record].notice.place}).has_value();
 }
 
+void Parties::register_patient() {
+  for (Id h = 0; h < hospital_count; ++h) {
+    Hospital& one = hospitals_.at(h);
+    WriteSet step(*one.disk);
+    step.put(roles::visits, the_patient(), {people().card, decode<Responder>(encode_secret(people().links[h]).expose()).value()});
+    if (model_.majority) {
+      const Time until = time_of(*model_.majority + (bug_ == "outlast-majority" ? steps_per_day : 0));
+      roles::appoint(step, people().hospital(h), the_patient(), {{{"Parent"}}, until, true}, now());
+    }
+    one.disk->apply(step);
+    one.backup = copy_of(*one.disk);
+  }
+}
+
+void Parties::pass_time() {
+  for (Id h = 0; h < hospital_count; ++h) {
+    {
+      Step step(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
+      roles::release_due_holds(step, now());
+      if (bug_ != "never-leave") roles::complete_leaves(step, people().hospital(h), now());
+      if (!step.has_under(roles::queued_endings, {})) continue;
+    }
+    write_journal(h);
+  }
+}
+
+void Parties::release_held(Id record) {
+  const Id h = model_.records[record].hospital;  // which employs the reader of the same number
+  Step step(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
+  CHECK(roles::release_hold(step, people().holder(h), {records_[record].htxm}, now()).has_value());
+}
+
+void Parties::feed_death(Id hospital) {
+  {
+    Step step(*hospitals_.at(hospital).disk, &hospitals_.at(hospital).stamps);
+    const std::string json = nlohmann::json{{"resourceType", "Patient"}, {"deceasedDateTime", today}}.dump();
+    roles::take_fed_death(step, {the_patient(), {"ehr"}, rng_.bytes<32>(), json}, now());
+    if (bug_ == "feed-overrules-desk") CHECK(roles::record_death(step, {the_patient(), {today}}, now()).has_value());
+  }
+  write_journal(hospital);
+}
+
+void Parties::order_death(Id hospital, bool is_dead) {
+  {
+    Step step(*hospitals_.at(hospital).disk, &hospitals_.at(hospital).stamps);
+    CHECK(roles::record_death(step, {the_patient(), {is_dead ? today : ""}}, now()).has_value());
+  }
+  write_journal(hospital);
+}
+
+// A story lasts one day, so the hospital takes the choice as if it had come most of a week ago.
+bool Parties::leave(Id hospital, bool leaves, bool is_by_desk) {
+  const Time taken = leaves ? Time(time_of(model_.now + leave_steps).value() - roles::leave_wait) : now();
+  {
+    Step step(*hospitals_.at(hospital).disk, &hospitals_.at(hospital).stamps);
+    const auto done = is_by_desk ? roles::remove_patient(step, {the_patient(), leaves}, taken)
+                                 : roles::choose_leave(step, the_patient(), {roles::LeaveScope::hospital, leaves, now()}, taken);
+    if (!done) return false;
+  }
+  write_journal(hospital);
+  return true;
+}
+
+std::set<Id> Parties::told_records() const {
+  std::set<Id> all;
+  for (Id h = 0; h < hospital_count; ++h) {
+    WriteSet there(*hospitals_.at(h).disk);
+    const auto add = [&](const TransactionHash& htxm) {
+      all.insert(static_cast<Id>(std::ranges::find(records_, htxm, &Stored::htxm) - records_.begin()));
+    };
+    const roles::History history = roles::history_of(there, the_patient(), {});
+    std::ranges::for_each(history.records.items, add, &roles::History::Record::htxm);
+    std::ranges::for_each(history.erased.items, add);
+    there.for_each_under(roles::notices, {}, [&](std::uint64_t /*number*/, const roles::Notice& notice) {
+      if (const auto* const mailed = std::get_if<roles::NewRecord>(&notice.what)) add(mailed->htxm);
+      return true;
+    });
+    const roles::OpaqueLog opaque = roles::opaque_log_of(there, the_patient(), {});
+    for (const auto& [entry, disclosed] : opaque.entries.items) {
+      if (disclosed) std::ranges::for_each(disclosed->records.items, add);
+    }
+    for (const roles::LogEntry& entry : roles::AccessLog(there).entries_of(the_patient(), 0, 1000)) {
+      const auto* const read = std::get_if<GrantRequest>(&entry.request);
+      if (read == nullptr || read->records.items.front() == catalogue_place) continue;
+      for (const RecordPlace& place : read->records.items) all.insert(record_at(people().hospital(h), place));
+    }
+  }
+  return all;
+}
+
+bool Parties::is_in_wallet(Id record) const { return WriteSet(*wallet_).has_under(wallet::records_by_hash, records_[record].htxm); }
+
 void Parties::open_wallet() {
   Step step(*wallet_);
   for (Id h = 0; h < hospital_count; ++h) {
     if (!is_up(h)) continue;
     const Identity& hospital = people().hospital(h);
     const WriteSet there(*hospitals_.at(h).disk);
+    if (bug_ != "miss-late-release") wallet::take_hold_news(step, hospital, roles::hold_news_of(there, the_patient()));
     const roles::AskHistory ask{wallet::cursor_at(step, hospital).after};
     const roles::History page = roles::history_of(there, the_patient(), ask);
     for (const TransactionHash& htxm : wallet::missed_records(step, hospital, page)) {
@@ -481,6 +584,7 @@ void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, Rea
     if (pages == 1 || rng_.below(4) == 0) query.page_size = static_cast<std::uint16_t>(1 + rng_.below(4));
     auto page = answer(reader, right, query);
     if (!page) {
+      if (bug_ == "keep-suspended-copies" && page.error() == Reject::patient_left) return;
       goes_on = agent::take_result(step, key, query, Refusal::of(page.error()), now());
       continue;
     }
@@ -513,7 +617,8 @@ void Parties::fetch(Id reader, const agent::Right& right, const RecordPlaces& pl
     if (!roles::authored_records(there, request)) return;
     roles::record_author_read(there, request, now());
   } else {
-    roles::AccessLog(there).add(the_patient(), emergency_request(reader, right, places.items, now()), now());
+    const EmergencyRequest request = emergency_request(reader, right, places.items, now());
+    if (!roles::log_if_held(there, the_patient(), request, places.items, now())) roles::AccessLog(there).add(the_patient(), request, now());
   }
   std::vector<roles::FetchedFile> files;
   for (const RecordPlace& place : places.items) {
@@ -555,7 +660,12 @@ ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   }
   for (auto& [key, places] : wanted) {
     std::ranges::sort(places.items);
-    fetch(reader, WriteSet(disk).get(agent::reader_rights, key).value(), places);
+    std::map<std::pair<bool, bool>, RecordPlaces> apart;  // Held records are read by themselves.
+    for (const RecordPlace& place : places.items) {
+      const Id r = record_at(key.hospital, place);
+      apart[{model_.is_held(r), model_.records[r].is_confidential}].items.push_back(place);
+    }
+    for (const auto& [kind, some] : apart) fetch(reader, WriteSet(disk).get(agent::reader_rights, key).value(), some);
   }
   read_chart(wanted.empty() ? listed : basis(), found);
   return found;
@@ -569,6 +679,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     input.sources.push_back(one.source());
     if (one.row.copies.items.empty()) input.sources.back().content = clinical::Content::not_fetched;
     if (input.sources.back().is_left_out()) found.unread.insert(ids.back());
+    if (one.row.hold.until) found.undiscussed.insert(ids.back());
     if (one.is_damaged) found.damaged.insert(ids.back());
     if (one.is_unconfirmed) found.unconfirmed.insert(ids.back());
   }
@@ -580,10 +691,15 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
   for (const auto& [hospital, known] : basis.hospitals) {
     if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
     if (known.unreadable > 0) found.hospitals_with_unreadable.insert(people().number_of(hospital));
+    if (known.hold_gaps.omits_confidential) found.hospitals_without_confidential.insert(people().number_of(hospital));
     if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
   }
+  for (const auto& [hospital, note] : basis.notes) {
+    if (note.death.holds()) found.hospitals_with_death.insert(people().number_of(hospital));
+    if (basis.suspended.contains(hospital)) found.suspended_hospitals.insert(people().number_of(hospital));
+  }
   found.waits_for_urgent = basis.waiting.is_urgent;
-  found.lacks_records = !basis.ended.empty() || basis.lacks_gone;
+  found.lacks_records = !basis.ended.empty() || basis.lacks_gone || !basis.suspended.empty();
 }
 
 std::set<Read> Parties::served_reads() const {
@@ -604,6 +720,14 @@ std::map<Read, bool> Parties::access_history() {
       CHECK(wallet::take_entry(step, people().patient, key, sign(entry)).has_value());
     for (const roles::LogEntry& entry : roles::author_reads_of(there, the_patient(), {}))
       CHECK(wallet::take_author_read(step, people().patient, key, sign(entry), std::nullopt).has_value());
+    for (roles::LogHead asked; asked != roles::opaque_head_of(there, the_patient());) {
+      const roles::OpaqueLog page =
+          roles::sign_opaque_log(people().ppub, people().signing(h), roles::opaque_log_of(there, the_patient(), {asked}), rng_);
+      CHECK(roles::verify_opaque_log(people().ppub, key, the_patient(), asked, page).has_value());
+      for (const auto& [opaque, disclosed] : page.entries.items)
+        CHECK(wallet::take_opaque_entry(step, people().patient, key, opaque, disclosed, std::nullopt).has_value());
+      asked = page.entries.items.back().first.head();
+    }
   }
   std::map<Read, bool> all;
   for (const wallet::Access& access : wallet::accesses_of(step)) {

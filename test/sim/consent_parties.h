@@ -36,6 +36,10 @@ struct ReaderChart {
   std::set<Id> outdated{};
   std::set<Id> silent_hospitals{};
   std::set<Id> cut_off_hospitals{};
+  std::set<Id> undiscussed{};
+  std::set<Id> hospitals_without_confidential{};
+  std::set<Id> suspended_hospitals{};
+  std::set<Id> hospitals_with_death{};
   bool lacks_records = false;  // that it once had
   bool waits_for_urgent = false;
   std::size_t round_trips = 0;  // at the slowest hospital
@@ -57,6 +61,19 @@ class Parties {
   void restore(Id hospital);
   // Asks for a record under a grant that has been shown, whether or not it is listed.
   [[nodiscard]] bool would_serve(Id grant, Id record) const;
+
+  // Gives both hospitals the register entry, with the model's representative.
+  void register_patient();
+  // Lets both hospitals act on the deadlines that have come.
+  void pass_time();
+  void release_held(Id record);
+  void feed_death(Id hospital);
+  void order_death(Id hospital, bool is_dead);
+  // Returns whether the hospital accepts it.
+  [[nodiscard]] bool leave(Id hospital, bool leaves, bool is_by_desk);
+  // Returns the records that a hospital's history, mail or logs would name to the wallet.
+  [[nodiscard]] std::set<Id> told_records() const;
+  [[nodiscard]] bool is_in_wallet(Id record) const;
 
   // Each of the patient's steps ends when the hospitals that are up have acknowledged it.
   void open_wallet();

@@ -14,13 +14,21 @@ std::string listed(const auto& numbers) {
 class Story {
  public:
   Story(std::uint64_t seed, std::string_view bug)
-      : rng_(seed), glances_(seed ^ UINT32_MAX), damages_(seed ^ UINT16_MAX), parties_(model_, ~seed, bug) {}
+      : rng_(seed),
+        glances_(seed ^ UINT32_MAX),
+        damages_(seed ^ UINT16_MAX),
+        parties_(model_, ~seed, bug),
+        has_holds_(seed % 8 == 0),
+        has_life_(has_holds_ || seed % 8 == 6) {}
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
     const std::vector<Event> events = draw_mix();
     const bool has_damage = damages_.below(4) == 0;
+    if (has_holds_ && one_in(2)) model_.majority = (steps / 2) + below(steps);
+    if (has_life_) parties_.register_patient();
     for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) {
+      if (has_life_) pass_time();
       (this->*events[below(events.size())])();
       if (has_damage && damages_.below(4) == 0) look_during_damage(damages_.below(reader_count));
       if (glances_.below(6) == 0) glance(glances_.below(reader_count));
@@ -41,6 +49,11 @@ class Story {
     for (const Event event : {&Story::stop, &Story::stop, &Story::erase, &Story::resend, &Story::revoke, &Story::take_back, &Story::release,
                               &Story::hide, &Story::emergency, &Story::outage, &Story::back_up, &Story::restore, &Story::restore_reader})
       all.insert(all.end(), below(3), event);
+    if (has_holds_) {
+      std::erase(all, &Story::restore);
+      all.insert(all.end(), 2, &Story::release_held);
+    }
+    for (const Event event : {&Story::death, &Story::leave}) all.insert(all.end(), has_life_ ? below(3) : 0, event);
     return all;
   }
 
@@ -63,12 +76,15 @@ class Story {
   }
 
   void store(Record one) {
-    if (!parties_.is_up(one.hospital)) return;
+    if (!parties_.is_up(one.hospital) || (model_.memberships.at(one.hospital).has_left && !one.replaces)) return;
     one.time = model_.now;
+    one.is_delayed = has_holds_ && !one.is_imported && (one.topic == Topic::results || one.topic == Topic::allergies) && one_in(2);
+    model_.hold(one);
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
         field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
         field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) + field("resends", one.resends) +
-        (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : ""));
+        (one.is_labelled ? " labelled" : "") + (one.is_imported ? " imported" : "") + (one.is_delayed ? " NOPAT" : "") +
+        (one.is_confidential ? " confidential" : ""));
     model_.records.push_back(std::move(one));
     parties_.store_newest_record();
   }
@@ -126,11 +142,68 @@ class Story {
     parties_.erase(*r);
   }
 
+  void pass_time() {
+    parties_.pass_time();
+    for (Id h = 0; h < hospital_count; ++h) {
+      Membership& one = model_.memberships.at(h);
+      if (!one.leaves_at || model_.now < *one.leaves_at || std::exchange(one.has_left, true)) continue;
+      log("has left" + field("hospital", h));
+      for (Permit& permit : model_.grants) permit.is_revoked = permit.is_revoked || permit.hospital == h;
+    }
+    if (model_.majority == model_.now) log("majority");
+    if (!has_holds_ || model_.now % 12 != 0) return;
+    for (const Id r : parties_.told_records())
+      expect(!model_.is_held(r), "no history, message or log tells the wallet of a held record", r);
+  }
+  void release_held() {
+    const auto r =
+        pick(model_.records, [&](Id one) { return model_.is_held(one) && !at(one).is_confidential && !model_.is_replaced(one, false); });
+    if (!r) return;
+    log("discuss" + field("record", r));
+    for (auto version = r; version; version = at(*version).replaces) at(*version).released = std::min(at(*version).released, model_.now);
+    parties_.release_held(*r);
+  }
+  void death() {
+    const Id h = below(hospital_count);
+    Membership& one = model_.memberships.at(h);
+    has_refused_ = true;
+    if (!one.is_dead && !one_in(3)) {
+      log("fed death" + field("hospital", h));
+      one.is_dead = !one.was_death_denied;
+      return parties_.feed_death(h);
+    }
+    one.was_death_denied = std::exchange(one.is_dead, !one.is_dead);
+    log((one.is_dead ? "record death" : "withdraw death") + field("hospital", h));
+    parties_.order_death(h, one.is_dead);
+  }
+  void leave() {
+    const Id h = below(hospital_count);
+    if (!parties_.is_up(h)) return;
+    Membership& one = model_.memberships.at(h);
+    const bool leaves = !one.leaves_at;
+    log((leaves ? "leave" : "stay at") + field("hospital", h));
+    if (model_.majority && leaves) expect(!parties_.leave(h, true, false), "a representative cannot leave without the front desk", h);
+    expect(parties_.leave(h, leaves, model_.majority.has_value()), "leaving and its undo are accepted", h);
+    one.leaves_at = leaves ? std::optional(model_.now + leave_steps) : std::nullopt;
+    one.has_left = false;
+    has_refused_ = true;
+    open_wallet();
+  }
+  // A wallet that has missed a release takes the record for one that it had, and did not choose.
+  [[nodiscard]] bool may_grant() const {
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (model_.records[r].released != 0 && !model_.is_held(r) && !known_.contains(r)) return false;
+    }
+    return !model_.is_representation_over() && std::ranges::none_of(model_.memberships, &Membership::has_left);
+  }
+
   // The app is closed unless the patient does something.
   void open_wallet() {
     parties_.open_wallet();
     for (Id r = 0; r < model_.records.size(); ++r) {
-      if (at(r).is_lost || !parties_.is_up(at(r).hospital) || !known_.insert(r).second) continue;
+      if (has_holds_ && parties_.is_up(at(r).hospital) && !at(r).is_erased)
+        expect(parties_.is_in_wallet(r) != model_.is_held(r), "the wallet has every record that is not held, and no other", r);
+      if (at(r).is_lost || model_.is_held(r) || !parties_.is_up(at(r).hospital) || !known_.insert(r).second) continue;
       if (at(r).has_content()) offered_.insert(r);
       if (at(r).replaces) offered_.erase(*at(r).replaces);
     }
@@ -154,6 +227,7 @@ class Story {
   }
   void grant() {
     open_wallet();
+    if (!may_grant()) return;
     const Id holder = below(team_of(hospital_count)), before = model_.grants.size();
     const Permit terms{holder, 0,     model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6),
                        {},     known_};
@@ -313,11 +387,29 @@ class Story {
     for (Id g = 0; g < model_.grants.size(); ++g) {
       if (model_.holds(reader, model_.grants[g])) check_grant(reader, chart, g);
     }
+    for (Id h = 0; h < hospital_count && has_life_; ++h) check_membership(reader, chart, h);
     had_.at(reader) = chart.shown;
     if (!one_in(8)) return;
     const ReaderChart again = parties_.refresh(reader);
     expect(again.round_trips <= 1 && again.named.empty() && again.shown == chart.shown, "a refresh without news is one empty round trip",
            reader);
+  }
+
+  void check_membership(Id reader, const ReaderChart& chart, Id h) {
+    if (!parties_.is_up(h)) return;
+    const Membership& one = model_.memberships.at(h);
+    const bool has_grant =
+        std::ranges::any_of(model_.grants, [&](const Permit& permit) { return permit.hospital == h && model_.was_given(reader, permit); });
+    expect(chart.suspended_hospitals.contains(h) == (has_grant && one.suspends()), "a chart names a suspension while it lasts", h);
+    if (!one.has_left && (has_grant || model_.in_emergency.contains(reader)))
+      expect(chart.hospitals_with_death.contains(h) == one.is_dead, "a chart shows a death until it is withdrawn", h);
+    if (has_grant && !one.suspends())
+      expect(chart.hospitals_without_confidential.contains(h) == model_.majority.has_value(),
+             "every chart under a representative's grant says what it omits", h);
+    for (const Id r : chart.shown) {
+      if (at(r).hospital == h)
+        expect(chart.undiscussed.contains(r) == (model_.now < at(r).released), "a record is marked while it waits for a clinician", r);
+    }
   }
 
   void check_record(Id reader, const ReaderChart& chart, Id r) {
@@ -368,7 +460,9 @@ class Story {
 
   void check_grant(Id reader, const ReaderChart& chart, Id g) {
     const Permit& permit = model_.grants[g];
-    if (!parties_.is_up(permit.hospital)) return expect(chart.silent_hospitals.contains(permit.hospital), "a silent hospital is a gap", g);
+    if (!parties_.is_up(permit.hospital))
+      return expect(chart.silent_hospitals.contains(permit.hospital) || chart.suspended_hospitals.contains(permit.hospital),
+                    "a silent hospital is a gap", g);
     if (!follows(reader, permit.hospital))
       expect(chart.cut_off_hospitals.contains(permit.hospital), "a grant that does not follow has a cutoff", g);
     for (Id r = 0; r < model_.records.size(); ++r) {
@@ -379,16 +473,22 @@ class Story {
   }
 
   void finish() {
+    if (has_life_) pass_time();
     if (!parties_.is_up(0) || !parties_.is_up(1)) outage();
     for (Id reader = 0; reader < reader_count; ++reader) check_reader(reader);
     // An emergency ends after a day, and leaves no gap.
     model_.now += steps_per_day;
+    if (has_life_) pass_time();
     had_.at(0).clear();
     if (model_.in_emergency.erase(0) > 0) check_reader(0);
     open_wallet();
     const std::map<Read, bool> history = parties_.access_history();
     const std::set<Read> served = parties_.served_reads();
-    for (const Read& read : served) expect(history.contains(read), "the patient's history has every read", read.record);
+    for (const Read& read : served) {
+      const bool is_held = model_.is_held(read.record);
+      expect(history.contains(read) != is_held, is_held ? "the read of a held record stays opaque" : "the patient's history has every read",
+             read.record);
+    }
     for (const auto& [read, accuses] : history)
       expect(served.contains(read) && !accuses, "the wallet accuses no honest party", read.record);
   }
@@ -398,6 +498,8 @@ class Story {
   Model model_;
   Parties parties_;
   StoryReport report_;
+  bool has_holds_;  // and then no restore, which would hold a released record again
+  bool has_life_;  // leaving and death
   bool has_refused_ = false;  // the patient has hidden or taken back a record
   std::array<std::set<Id>, reader_count> listable_;  // at any refresh so far
   std::set<Id> known_;  // to the wallet
