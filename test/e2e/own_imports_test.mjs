@@ -44,7 +44,10 @@ async function exportsByCommand() {
   for (const year of [1971, 1972, 1973, 1974, 1975])
     await assert.rejects(nora(...adding(net.file('other.xml', summary.replace('1941', year))), '--other-name'), /document_person/);
   await nora('visit', '--hospital', 'h2');
-  await assert.rejects(nora('document', 'add', net.path('files', 'other.xml'), '--hospital', 'h2', '--title', 'Elsewhere'), /document_person/);
+  await assert.rejects(
+    nora('document', 'add', net.path('files', 'other.xml'), '--hospital', 'h2', '--title', 'Elsewhere'),
+    /document_person/,
+  );
   await nora(...adding(net.file('long.xml', summary.padEnd(1e6))));
   assert.match(lines(await nora('summary', '--offline'), 'allergies'), contrast);
 }

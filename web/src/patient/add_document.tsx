@@ -87,7 +87,7 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
   const today = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const options = hospitals.map((value) => ({ value, label: hospitalName(value) }));
   const send = (one: File) =>
-    addDocument(one, { hospital, title, date: date || today, exclude, other_name: otherName }).then(onAdded, (error: Error) => {
+    addDocument(one, { hospital, title, date: date || today, exclude, "other-name": otherName }).then(onAdded, (error: Error) => {
       if (error.message.includes("document_name")) setOtherName(false);
       throw error;
     });
