@@ -80,11 +80,11 @@ async function neverSays(pattern) {
   if (found) app.note(`it says ${found}`);
 }
 
-async function readHelp(name, text = notice) {
+async function readHelp(name) {
   await app.link('Help', app.page.getByRole('banner')).click();
   const help = app.page.getByRole('dialog');
-  if (text === notice) await app.unfold('Privacy notice');
-  await help.getByText(text).waitFor();
+  await app.unfold('Privacy notice');
+  await help.getByText(notice).waitFor();
   await app.unfold('I have lost my phone');
   await look(name);
   await app.confirm('Close');
@@ -378,7 +378,7 @@ async function offline() {
   const noNetwork = () => Promise.reject(new Error('no network'));
   await net.whileMeddling(noNetwork, async () => {
     await app.page.goto(`${net.origin}/wallet/`);
-    await readHelp('help-offline', inLanguage('cannot be loaded now', '暂时无法加载'));
+    await readHelp('help-offline');
     await app.unlock();
     await main().locator('.app-news .notice').first().waitFor();
     await app.to('Health');

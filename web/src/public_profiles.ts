@@ -10,14 +10,20 @@ interface PublicProfiles {
   privacy_notice: Bilingual<string[]>;
 }
 
+const address = "/chain/hospitals.json";
+
+// Keeps the last answer, since the telephone number matters most while the gateway is down. Nothing in it is personal.
+async function loadPublicProfiles(): Promise<PublicProfiles | null> {
+  const response = await fetch(address).catch(() => undefined);
+  if (!response?.ok) return JSON.parse(localStorage.getItem(address) ?? "null");
+  const profiles = await response.json();
+  localStorage.setItem(address, JSON.stringify(profiles));
+  return profiles;
+}
+
 export function usePublicProfiles() {
-  const [profiles, setProfiles] = useState<PublicProfiles>();
-  const [hasFailed, setFailed] = useState(false);
-  useEffect(() => {
-    fetch("/chain/hospitals.json")
-      .then((response) => (response.ok ? response.json().then(setProfiles) : setFailed(true)))
-      .catch(() => setFailed(true));
-  }, []);
+  const [profiles, setProfiles] = useState<PublicProfiles | null>();
+  useEffect(() => void loadPublicProfiles().then(setProfiles, () => setProfiles(null)), []);
   const nameOf = (hospital: string) => profiles?.hospitals[hospital]?.name?.[language()] || hospital;
-  return { profiles, hasFailed, nameOf };
+  return { profiles, hasFailed: profiles === null, nameOf };
 }

@@ -34,7 +34,9 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
   const [outcome, setOutcome] = useState<Outcome>();
   const [trouble, setTrouble] = useState("");
   const [isBusy, setBusy] = useState(false);
-  const { nameOf } = usePublicProfiles();
+  const published = usePublicProfiles();
+  // A reader who brings their own list of hospitals does not rely on this gateway for names.
+  const nameOf = (id: string) => (basis?.isOwn ? id : published.nameOf(id));
 
   useEffect(() => {
     void fetch("/chain/genesis", { cache: "no-cache" })

@@ -77,6 +77,11 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
+  const message = request.words && <blockquote dir="auto">{request.words}</blockquote>;
+  // The button that had the focus is gone.
+  useEffect(() => {
+    if (wantsChoice) document.querySelector<HTMLElement>(".picker")?.focus({ preventScroll: true });
+  }, [wantsChoice]);
 
   const allow = async () => {
     const choice = { ...input(following.isOn), ...following.input(terms.uses), hours: terms.hours };
@@ -85,6 +90,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   return (
     <Page title={say("answer_title")} up={["sharing"]}>
       <RequestSentence of={request} hours={terms.hours} follows={following.isOn} />
+      {!isBrief && report && message}
       {isDismissed && (
         <Notice tone="warning">
           <p>{tell("dismissed", { doctor, hospital: hospitalName(request.works_at) })}</p>
@@ -115,11 +121,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
       )}
       {isBrief && <Disclosed of={records} chosen={chosen} />}
       <p class="hint">{say("seen_stays")}</p>
-      {request.words && (
-        <Details summary={say("his_words")}>
-          <blockquote dir="auto">{request.words}</blockquote>
-        </Details>
-      )}
+      {isBrief && message}
       {isDenying && <DenyDialog to={request} onClose={() => setDenying(false)} />}
     </Page>
   );

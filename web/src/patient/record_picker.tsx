@@ -121,7 +121,7 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
   // Enter in the search field would otherwise send the form, and so give consent.
   const keepEnter = (event: KeyboardEvent) => event.key === "Enter" && event.target instanceof HTMLInputElement && event.preventDefault();
   return (
-    <fieldset class="picker" onKeyDown={keepEnter}>
+    <fieldset class="picker" tabIndex={-1} onKeyDown={keepEnter}>
       <legend>{say("which_records")}</legend>
       {hint && <p class="hint">{hint}</p>}
       {records.length > few && (

@@ -187,7 +187,6 @@ export const { say, tell, table } = wordsOf({
 
   // Giving permission.
   answer_title: ["Doctor's request", "医生的请求"],
-  his_words: ["The doctor's message", "医生的留言"],
   purpose: ["What for", "用途"],
   dismissed: [
     "{doctor} no longer works at {hospital}. Do you know why this person asks?",
