@@ -1,7 +1,8 @@
 // Takes a patient's fingerprint, and shows it to their phone as a code. Nothing stays at the desk.
 import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
-import { Button, Form, Notice, Page, Qr, Select } from "../parts/index.ts";
+import { Button, Form, Notice, Page, Select } from "../parts/index.ts";
+import { Qr } from "../parts/qr.tsx";
 import { TouchesField } from "../parts/touches.tsx";
 import { say } from "../words/desk.ts";
 import { allFingers, type Lock, lockName, lockOptions } from "../words/locks.ts";

@@ -2,7 +2,7 @@
 import type { HospitalStatus } from "../api_types.ts";
 import { formatAge, formatSize } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Card, Details, Facts, Notice, Troubles } from "../parts/index.ts";
+import { Card, Facts, Notice, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
 

@@ -1,4 +1,5 @@
-// The console's rarely used pages. They have a script of their own.
+// The console's pages that Today does not need. They have a script of their own.
+export { HandOver, InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 export { Doctors } from "./doctors.tsx";
 export { TakeFinger } from "./finger.tsx";
 export { Members } from "./members.tsx";

@@ -7,7 +7,6 @@ import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
 import { type OperationName, useAccount, useMay } from "./account.ts";
-import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 import { Emergencies, useOpenEmergencies } from "./emergencies.tsx";
 import { Log } from "./log.tsx";
 import { Later } from "./later.ts";
@@ -40,7 +39,7 @@ function ofPatients([what, patient]: readonly string[]) {
   if (what === "paper") return needing("enrol-on-paper", <Later draw={({ EnrolOnPaper }) => <EnrolOnPaper key={patient} patient={patient} />} />);
   if (what === "finger") return needing("finger-code", <Later draw={({ TakeFinger }) => <TakeFinger />} />);
   if (what !== "invite" && what !== "readmit") return <PatientPage patient={what} />;
-  return needing("invite", patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);
+  return needing("invite", <Later key={patient} draw={(pages) => (patient ? <pages.InviteRegistered patient={patient} /> : <pages.InvitePatient />)} />);
 }
 
 function Desk() {
@@ -64,7 +63,7 @@ function Desk() {
         { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview + errors + orders, page: ofToday },
         { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", isHidden, page: () => needing("emergencies", <Emergencies />) },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
-        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? needing("invite", <InviteDoctor />) : <Later draw={({ Doctors }) => <Doctors />} />) },
+        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? needing("invite", <Later draw={({ InviteDoctor }) => <InviteDoctor />} />) : <Later draw={({ Doctors }) => <Doctors />} />) },
         { path: "records", label: say("records"), icon: "records", page: () => <Records /> },
         { path: "log", label: say("log"), icon: "eye", isHidden, page: ofLog },
       ]}

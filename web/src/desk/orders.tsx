@@ -9,7 +9,6 @@ import { say as sayAudit } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { say } from "../words/orders.ts";
 import { useAccount, useMay } from "./account.ts";
-import { HandOver } from "./admission.tsx";
 import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { isOpen, OrderStatus } from "./order_status.tsx";
@@ -86,7 +85,12 @@ export function OrderPage({ id }: { id: string }) {
   const [sheet, setSheet] = useState<PaperSheet>();
   const order = report?.orders[0];
   if (sheet) return <Later draw={({ PaperSheetPage }) => <PaperSheetPage order={id} of={sheet} />} />;
-  if (invitation) return <HandOver of={invitation} name={doctorName(invitation.identity)} next={() => go("doctors", "invite")} />;
+  if (invitation)
+    return (
+      <Later
+        draw={({ HandOver }) => <HandOver of={invitation} name={doctorName(invitation.identity)} next={() => go("doctors", "invite")} />}
+      />
+    );
   return (
     <Page title={say(order?.kind ?? "order")} up={["today"]}>
       <Troubles of={rest} />

@@ -3,5 +3,4 @@ export { Card, Details, Empty, Facts, List, Loading, Messages, Notice, Progress,
 export { Choice, FileField, Form, type Option, Select, TextField, Tick } from "./form.tsx";
 export { Icon, type IconName } from "./icon.tsx";
 export { Dialog, Guard, Page } from "./page.tsx";
-export { Qr, qrPath } from "./qr.tsx";
 export { type Place, Shell, start } from "./shell.tsx";

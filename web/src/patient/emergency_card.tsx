@@ -1,7 +1,8 @@
 // The emergency card, on paper and for the lock screen.
 import { useEffect, useState } from "preact/hooks";
 import { formatDate } from "../format.ts";
-import { Button, Qr, Tick, Troubles } from "../parts/index.ts";
+import { Button, Tick, Troubles } from "../parts/index.ts";
+import { Qr } from "../parts/qr.tsx";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
 import { say as sayTakeOut } from "../words/take_out.ts";

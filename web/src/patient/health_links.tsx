@@ -2,7 +2,8 @@
 import { useState } from "preact/hooks";
 import type { HealthLinkRow, PatientInputs } from "../api_types.ts";
 import { formatDate, formatDuration, formatTime } from "../format.ts";
-import { Button, Card, Details, Dialog, Form, Notice, Qr, Select, TextField, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Dialog, Form, Notice, Select, TextField, Troubles } from "../parts/index.ts";
+import { Qr } from "../parts/qr.tsx";
 import { addressOf } from "../route.ts";
 import { CopyButton } from "../wallet/copy_button.tsx";
 import { say } from "../words/take_out.ts";

@@ -1,5 +1,5 @@
 // Paints the emergency card as a picture for a phone's lock screen.
-import { qrPath } from "../parts/index.ts";
+import { qrPath } from "../parts/qr.tsx";
 import { say } from "../words/patient.ts";
 
 // Breaks a text into lines that fit.

@@ -4,7 +4,8 @@ import type { GivenConsent, GivenGrant, PatientGrantRow } from "../api_types.ts"
 import { formatList, formatTime } from "../format.ts";
 import { doctorSpeciality, hospitalName, listedDoctor, loggedName } from "../names.ts";
 import { GivenBy } from "../parts/given_by.tsx";
-import { Button, Card, Details, Empty, List, Loading, Notice, Page, Qr, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Empty, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { Qr } from "../parts/qr.tsx";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";

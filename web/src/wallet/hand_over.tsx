@@ -1,6 +1,7 @@
 // Gives a child who has come of age their own records: their phone recovers with this code, and then signs this one out.
 import { useState } from "preact/hooks";
-import { Button, Card, Dialog, Qr } from "../parts/index.ts";
+import { Button, Card, Dialog } from "../parts/index.ts";
+import { Qr } from "../parts/qr.tsx";
 import { call, type Recovery } from "../patient/operations.ts";
 import { say as sayBegin } from "../words/begin.ts";
 import { say } from "../words/keys.ts";
