@@ -26,7 +26,7 @@ class TownWithFeed extends TownWithWallets {
 
 const net = new TownWithFeed(forTest('leaving'));
 const app = (...args) => net.of(patient, 'patient', ...args, '--lang', 'en');
-const chart = (reader = doctor) => net.of(reader, 'doctor', 'chart', '--patient', net.card, '--lang', 'en');
+const chart = async (reader = doctor) => (await net.of(reader, 'doctor', 'chart', '--patient', net.card, '--lang', 'en')).summary;
 const allergies = async () => namesOf((await chart()).allergies).join();
 const standings = async () => (await app('sync')).standings;
 const rosa = pid(7007, 'Lindqvist^Rosa', '19530418');

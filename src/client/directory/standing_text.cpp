@@ -1,5 +1,6 @@
 #include "client/directory/standing_text.h"
 
+#include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/format.h"
 
