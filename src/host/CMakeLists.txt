@@ -52,7 +52,7 @@ caduceus_library(formats
   PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB ${LIBZIP})
 
 caduceus_test(formats
-  SOURCES formats/any_file_test.cpp formats/cda_test.cpp formats/current_reading_test.cpp formats/interop_test.cpp formats/unwrapping_test.cpp
+  SOURCES formats/any_file_test.cpp formats/cda_test.cpp formats/current_reading_test.cpp formats/interop_test.cpp formats/unwrapping_test.cpp formats/zip_writer_test.cpp
   USES formats)
 
 find_package(PNG 1.6 REQUIRED)

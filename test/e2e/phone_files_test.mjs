@@ -85,10 +85,10 @@ await runWithPhones(net, async (newPhone, wrong) => {
     `ok      a computer's backup of ${statSync(backup).size} bytes is restored in ${Math.round((await tab.lastCall('restore')).ms)} ms`,
   );
 
-  await tab.to('Account');
-  await tab.follow('Recovery and backup');
+  await tab.to('Health');
+  await tab.follow('Health summary');
   const made = comparable((await tab.saves(() => tab.press('Save as a file (IPS)'))).path);
-  await onComputer('summary', '--ips', net.path('ips.json'));
+  await onComputer('summary', '--proposed', '--ips', net.path('ips.json'));
   assert.deepEqual(made, comparable(net.path('ips.json')));
   assert.deepEqual(
     JSON.stringify(made.resources)
@@ -100,6 +100,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   assert.equal(new Set(JSON.stringify(made.sections).match(/Pollen \d/g)).size, 6);
   console.log(`ok      the IPS file has the same ${made.resources.length} resources as a computer's`);
 
+  await tab.to('Account');
+  await tab.follow('Recovery and backup');
   await tab.press('Make a backup now');
   await tab.unlock();
   for (const field of ['A password for this file', 'The same password again']) await tab.fill(field, password);

@@ -63,7 +63,7 @@ caduceus_fuzz_targets(300
   emergency_requester envelope author_request catalogue_answer catalogue_grant catalogue_request consent_question opaque_log hold_news new_keys_question order_request transfer_question endpoints_question retirement_notices
   g1 g2 genesis grant grant_content grant_memory grant_request grant_requester held_record hello helper hospital_visit
   identity_keys individual_signature initiator issued_keys keyslot keystore letter log_entry master_secrets med_body
-  front_desk_request
+  front_desk_request link_question link_statuses
   intake_request med_message multi_signature notice number_question open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters

@@ -2,6 +2,7 @@
 #include "core/roles/catalogue_request.h"
 #include "core/roles/endpoints.h"
 #include "core/roles/grant_messages.h"
+#include "core/roles/health_link.h"
 #include "core/roles/hospital/handed_patients.h"
 #include "core/roles/new_keys_request.h"
 #include "core/roles/order_request.h"
@@ -34,6 +35,10 @@ void add_catalogues(const Corpus& corpus) {
   corpus.add_value("transfer_question", roles::TransferQuestion(roles::HandedPatient{patient}), "valid");
   corpus.add_value("new_keys_question", roles::NewKeysQuestion(roles::AskEarlierLog{{{roles::EarlierName{patient}}}}), "valid");
   corpus.add_value("retirement_notices", roles::RetirementNotices{{{roles::RetirementNotice{{patient, patient}, patient}}}, 1}, "valid");
+  corpus.add_value("link_question", roles::LinkQuestion(roles::PutLink{{1}, {2}, Time(9), 28, 0, {Bytes(28, 7)}}), "valid_put");
+  corpus.add_value("link_question", roles::LinkQuestion(roles::PutLink{{1}, {2}, Time(9), 27, 0, {Bytes(27, 7)}}), "short_file");
+  corpus.add_value("link_question", roles::LinkQuestion(roles::OpenLink{{1}, Bytes32{2}, {"Dr Sol"}}), "valid_open");
+  corpus.add_value("link_statuses", roles::LinkStatuses{{roles::LinkStatus{}}}, "valid_one");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, terms}), "valid_held_back");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskHeldBack{policy, content.grant.terms}), "widened");
   corpus.add_value("consent_question", roles::ConsentQuestion(roles::AskTeamGrants{w.licence, patient}), "valid_team");

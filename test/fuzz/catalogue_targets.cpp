@@ -3,6 +3,7 @@
 #include "core/roles/endpoints.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/handed_patients.h"
+#include "core/roles/hospital/hospital_links.h"
 #include "core/roles/new_keys_request.h"
 #include "core/roles/order_request.h"
 #include "test/fuzz/mutator.h"
@@ -33,6 +34,21 @@ FUZZ_DECODER(catalogue_answer, roles::CatalogueAnswer) {
 FUZZ_DECODER(author_request, roles::AuthorRequest) {
   accepted = roles::verify(world().parameters.signing, world().doctor.signing.verification_key(), value).has_value();
   CHECK(!accepted || value.records.items.size() == 1);
+}
+
+// Whatever a hospital takes as a whole file, its gateway can serve.
+FUZZ_DECODER(link_question, roles::LinkQuestion) {
+  const auto* const put = std::get_if<roles::PutLink>(&value);
+  if (put == nullptr) return;
+  const roles::MemoryTables tables;
+  roles::WriteSet step(tables);
+  accepted = roles::put_link(step, {Role::patient, {"ann"}, 1}, *put, Time(1)).has_value();
+  if (const auto file = roles::link_file(step, put->handle, Time(1)))
+    CHECK(std::ranges::count(roles::compact_jwe(file->value.value().sealed.value), '.') == 4);
+}
+
+FUZZ_DECODER(link_statuses, roles::LinkStatuses) {
+  for (const roles::LinkStatus& one : value.items) CHECK(is_known(one.state) && one.uses.items.size() <= roles::most_link_uses);
 }
 
 FUZZ_DECODER(consent_question, roles::ConsentQuestion) {

@@ -65,7 +65,9 @@ bool lacks_records_for_card(const roles::WriteSet& step, const clinical::Chart& 
   for (const clinical::Entry* const entry : entries) {
     const Bytes32 key = key_of(*entry);
     if (!seen.insert(key).second) continue;
-    const std::string allergen = one_line(clinical::without_tag(entry->name));
+    constexpr std::size_t longest = 120;  // A document's whole allergy section may be one entry.
+    std::string allergen = one_line(clinical::without_tag(entry->name));
+    if (allergen.size() > longest) allergen = shown_text(allergen, longest) + "…";
     if (!ordinary.contains(key)) output.sensitive.push_back(allergen);
     if (!ordinary.contains(key) && output.choice != "all") continue;
     output.allergies.push_back(allergen);

@@ -1,9 +1,11 @@
 #include "client/patient/chosen_summary.h"
 
 #include "client/patient/record_pages.h"
+#include "core/clinical/patient_statements.h"
 #include "core/clinical/plain_names.h"
 #include "core/clinical/proposal.h"
 #include "core/clinical/updates.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
@@ -24,6 +26,15 @@ void mark_outdated_entries(const PatientSummary& whole, const pat::RecordNames& 
     // An IPS then has it only in words, since a program would take the resource without the caution. An allergy is safer kept.
     if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;
   }
+}
+
+void add_open_error_reports(const roles::WriteSet& step, PatientSummary& part) {
+  for (const pat::OwnErrorReport& one : pat::error_reports_of(step)) {
+    const auto source = std::ranges::find(part.chart.sources, to_hex(one.report.said.htxm), &clinical::Source::id);
+    if (source != part.chart.sources.end() && !one.report.answer)
+      source->reports.push_back(one.report.said.is_for_readers() ? one.report.said.text() : "");
+  }
+  show_error_reports(part.chart);
 }
 
 // The wallet's own notices name hospitals and the titles of damaged records, which the patient has not chosen.
@@ -48,6 +59,7 @@ PatientSummary part_of_summary(const roles::WriteSet& step, const PatientSummary
   const Time now(static_cast<std::uint64_t>(whole.chart.now) * 1000);
   PatientSummary part = summary_of(step, whole.long_records, whole.chart.language, now, others, names);
   mark_outdated_entries(whole, chosen, part);
+  add_open_error_reports(step, part);
   replace_wallet_notices(step, whole, names, part.chart);
   use_plain_names(clinical::Formatter(part.chart.language), part.chart.entries);
   return part;

@@ -119,7 +119,7 @@ Result<void> revoke_links_of_withdrawn_records(Wallet& wallet) {
   const roles::Revisions revisions = pat::revisions_of(step);
   std::set<pat::OwnLink::Record> gone;
   for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if (record.erased || pat::state_of(step, revisions, record) == roles::RecordState::withdrawn) gone.insert(linked_record(record));
+    if (record.erased || has_ended(pat::state_of(step, revisions, record))) gone.insert(linked_record(record));
   }
   for (KnownLink& one : known_links(step)) {
     const bool has_one = std::ranges::any_of(one.own.records.items, [&](const auto& record) { return gone.contains(record); });
@@ -173,7 +173,7 @@ Failure link_state_text(const HealthLinkRow& row) {
   if (row.state == "expired") return Failure("Expired");
   if (row.state == "locked") return Failure("Locked after 10 wrong passcodes");
   if (row.state == "revoking") return Failure("Not stopped yet: the hospital has not confirmed it");
-  if (row.state == "withdrawn") return Failure("Stopped, because a record in it was withdrawn or erased");
+  if (row.state == "withdrawn") return Failure("Stopped, because a record in it was corrected, withdrawn or erased");
   return Failure("Stopped");
 }
 

@@ -5,8 +5,8 @@
 
 namespace caduceus {
 
-// Asks the hosts of open links for their uses, repeats unconfirmed revocations, and revokes a link that has a withdrawn or
-// erased record. Returns 0 if nothing has changed. A wallet without an open link sends nothing.
+// Asks the hosts of open links for their uses, repeats unconfirmed revocations, and revokes a link that has a corrected,
+// withdrawn or erased record. Returns 0 if nothing has changed. A wallet without an open link sends nothing.
 std::size_t look_after_links(Wallet& wallet, std::vector<std::string>& troubles);
 
 struct LinkUseRow {

@@ -4,6 +4,7 @@
 
 #include "client/operation/chart_report.h"
 #include "core/roles/patient/patient_history.h"
+#include "src/client/patient/chosen_summary.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -23,6 +24,11 @@ struct SummaryOfWallet : PatientTest {
   nlohmann::json chart() {
     const PatientSummary summary = summary_of(view(), {}, Language::english, Time(1'800'000'000'000));
     return output_json(chart_summary(clinical::ChartPresenter(summary.chart)));
+  }
+  nlohmann::json chart_of_first() {
+    const PatientSummary whole = summary_of(view(), {}, Language::english, Time(1'800'000'000'000));
+    const PatientSummary part = part_of_summary(view(), whole, {RecordName{hospital_id, {1, 1}}}, nullptr);
+    return output_json(chart_summary(clinical::ChartPresenter(part.chart)));
   }
   static std::string allergy(const std::string& name, const std::string& date) {
     return R"({"resourceType":"AllergyIntolerance","code":{"text":")" + name + R"("},"recordedDate":")" + date + R"("})";
@@ -75,6 +81,25 @@ TEST_F(SummaryOfWallet, forgets_what_a_doctor_withdrew) {
   EXPECT_EQ(chart()["allergies"].size(), 1U);
   change([&](WriteSet& one) { one.put(record_notes, htxm(2), RecordNote{{}, htxm(1), true}); });
   EXPECT_TRUE(chart()["allergies"].empty());
+}
+
+TEST_F(SummaryOfWallet, a_choice_does_not_depend_on_the_other_records) {
+  visit();
+  ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);
+  const nlohmann::json alone = chart_of_first();
+  EXPECT_EQ(alone["allergies"].size(), 1U);
+  EXPECT_EQ(alone["is_complete"], false);
+  for (const RecordNotice& other : {fhir(2, allergy("Abacavir", "2024-05-06")), notice({1, 3}, 4),
+                                    fhir(4, R"({"resourceType":"Condition","code":{"text":"HIV infection"}})")}) {
+    ASSERT_EQ(take(other), true);
+    EXPECT_EQ(chart_of_first(), alone);
+  }
+}
+
+TEST_F(SummaryOfWallet, a_choice_never_vouches_for_no_known_allergy) {
+  visit();
+  ASSERT_EQ(take(fhir(1, allergy("No known allergy", "2019-02-01"))), true);
+  EXPECT_NE(chart_of_first()["allergies"].dump().find("Do not rely on this"), std::string::npos);
 }
 
 }  // namespace

@@ -106,7 +106,7 @@ caduceus_test(roles
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp hospital/break_in_test.cpp hospital/anchored_blocks_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/damaged_records_test.cpp hospital/hidden_records_test.cpp
           hospital/record_release_test.cpp patient/late_records_test.cpp
-          hospital/hospital_endings_test.cpp hospital/hospital_progress_test.cpp lookup_test.cpp
+          hospital/hospital_endings_test.cpp hospital/hospital_progress_test.cpp hospital/hospital_links_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp doctor/record_catalogue_test.cpp
           doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks nlohmann_json::nlohmann_json)

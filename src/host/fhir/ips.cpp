@@ -119,7 +119,10 @@ class Document {
  public:
   Document(const IpsInput& input, Rng& rng) : input_(input), presenter_(input.chart), rng_(rng), copies_(input.bundle, rng) {
     copies_.name_patient(input.chart.patient);
-    if (const clinical::Entry* const patient = subject_entry(input.chart)) copies_.take_patient(patient->source, patient->position);
+    const clinical::Entry* const patient = subject_entry(input.chart);
+    // The front desk may have withdrawn the death that the resource states.
+    if (patient != nullptr && (!input.chart.died.empty() || clinical::is_among(patient->until, {"", "-"})))
+      copies_.take_patient(patient->source, patient->position);
   }
 
   Ips finish() && {

@@ -34,9 +34,9 @@ TEST(RecordSendersTest, EachKindOfCallerHasItsOwnRequests) {
   EXPECT_EQ(requests_of(Sender::doctor),
             (Numbers{0, 1, 2, 5, 6, 7, 9, 10, 11, 23, 31, 36, 37, 38, 43, 44, 45, 47, 48, 52, 56, 57, 65, 66, 67, 69, 71, 72}));
   EXPECT_EQ(requests_of(Sender::patient), (Numbers{0,  1,  2,  3,  4,  5,  8,  9,  12, 13, 14, 15, 22, 24, 25, 26, 31, 36, 39,
-                                                   40, 41, 44, 49, 50, 52, 54, 55, 57, 58, 59, 60, 61, 62, 67, 69, 71, 72}));
-  EXPECT_EQ(requests_of(Sender::administrator), (Numbers{0,  5,  16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33,
-                                                         34, 35, 42, 43, 46, 51, 52, 53, 57, 63, 64, 68, 69, 70, 71, 73}));
+                                                   40, 41, 44, 49, 50, 52, 54, 55, 57, 58, 59, 60, 61, 62, 67, 69, 71, 72, 74}));
+  EXPECT_EQ(requests_of(Sender::administrator), (Numbers{0,  5,  16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 34,
+                                                         35, 42, 43, 46, 51, 52, 53, 57, 63, 64, 68, 69, 70, 71, 73, 74}));
 }
 
 class RecordCallersTest : public RecordsWorld {

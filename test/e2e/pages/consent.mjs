@@ -60,7 +60,7 @@ async function saveSummary(net, she) {
   await chartSection(she, 'allergies').locator('a:focus', { hasText: 'Penicillin' }).waitFor();
   await openSource(she);
   await she.look();
-  const { name, path } = await she.saves(() => she.follow('Save as a file (IPS)'));
+  const { name, path } = await she.saves(() => she.press('Save as a file (IPS)'));
   expect(/^\d{4}-\d\d-\d\d .+\.json$/.test(name), name);
   const { accepted, refused, records } = await net.call('emr', 'import', path, '--out', net.path('imported'));
   expect(accepted > 5 && refused.length === 0 && records.length === 1, JSON.stringify({ accepted, refused, records }));
