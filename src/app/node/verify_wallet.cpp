@@ -35,6 +35,7 @@ Result<std::string> gateway_origin(const VerifyWalletOptions& options) {
 std::map<std::string, std::string_view> gateway_files() {
   std::map<std::string, std::string_view> files;
   for (const std::string& path : asset_paths("wallet")) files.emplace("/wallet" + path, find_asset("wallet", path)->plain);
+  for (const std::string& path : asset_paths("shl")) files.emplace("/shl" + path, find_asset("shl", path)->plain);
   for (const std::string& path : asset_paths("chain")) files.emplace(path == "/" ? "/chain" : path, find_asset("chain", path)->plain);
   return files;
 }
