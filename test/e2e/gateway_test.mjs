@@ -217,10 +217,28 @@ async function distrustTheNode() {
   });
   await once(mock.listen(gateway.port, gateway.host).unref(), 'listening');
   const phone = new Phone(proxy, addresses.home);
-  for (const path of ['/', '/wallet/', '/wallet/offline.js', '/wallet/other.js', '/other.js', '/chain', '/chain/med/1']) {
+  for (const path of [
+    '/',
+    '/wallet/',
+    '/wallet/offline.js',
+    '/wallet/other.js',
+    '/other.js',
+    '/shl/',
+    '/shl/other.js',
+    '/chain',
+    '/chain/med/1',
+  ]) {
     assert.notEqual(String((await phone.ask(path)).body), 'mock', path);
   }
-  for (const path of ['/wallet/relay', '/wallet/hospital.json', '/chain.json', '/chain/genesis', '/chain/med/1']) {
+  for (const path of [
+    '/wallet/relay',
+    '/wallet/hospital.json',
+    '/chain.json',
+    '/chain/genesis',
+    '/chain/med/1',
+    '/shl/a-_1',
+    '/shl/file/a',
+  ]) {
     const { headers, body } = await phone.ask(path, { accept: 'application/json' });
     assert.deepEqual(
       [String(body), headers['content-type'], headers['x-content-type-options']],

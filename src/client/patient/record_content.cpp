@@ -89,7 +89,7 @@ Result<RecordContent> content_of_file(const std::filesystem::path& file) {
   TRY(const SecretBytes bytes, read_whole(file, longest_file));
   const ByteView all = bytes.expose();
   std::error_code ignored;
-  if (file.extension() == ".zip") std::filesystem::remove(file, ignored);  // An export is not encrypted, so it is handed over once.
+  if (file.native().ends_with(".zip")) std::filesystem::remove(file, ignored);  // An export is not encrypted, so it is handed over once.
   return RecordContent{"application/octet-stream", file.filename().string(), {all.begin(), all.end()}};
 }
 

@@ -1,5 +1,6 @@
 // Makes, shows and stops SMART Health Links.
 import { useState } from "preact/hooks";
+import type { Answer } from "../api.ts";
 import type { HealthLinkRow, PatientInputs } from "../api_types.ts";
 import { formatDate, formatDuration, formatTime } from "../format.ts";
 import { Button, Card, Details, Dialog, Form, Notice, Select, TextField, Troubles } from "../parts/index.ts";
@@ -12,13 +13,16 @@ import { call, useReport } from "./operations.ts";
 export function NewLink({ choice, onClose }: { choice: PatientInputs["health-link-create"]; onClose: () => void }) {
   const [hours, setHours] = useState("168");
   const [label, setLabel] = useState("");
-  const [made, setMade] = useState<HealthLinkRow>();
-  const create = async () => setMade((await call("health-link-create", { ...choice, hours: Number(hours), label })).report);
+  const [made, setMade] = useState<Answer<HealthLinkRow>>();
+  const create = async () => setMade(await call("health-link-create", { ...choice, hours: Number(hours), label }));
   const periods = [24, 168, 720, 2160].map((one) => ({ value: String(one), label: formatDuration(one) }));
   return (
     <Dialog title={say(made ? "link_ready" : "share_by_link")} onClose={onClose}>
       {made ? (
-        <LinkCode of={made} />
+        <>
+          <Troubles of={made} />
+          <LinkCode of={made.report} />
+        </>
       ) : (
         <Form send={say("create_link")} onSend={create}>
           <p>{say("link_why")}</p>

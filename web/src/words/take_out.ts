@@ -95,7 +95,10 @@ export const { say, tell, table } = wordsOf({
     "Some records are not on this device yet, so an allergy may be missing. Check the list before you print it.",
     "部分病历尚未载入本设备，过敏信息可能不全。打印前请核对。",
   ],
-  card_outdated: ["Your allergies have changed since you printed or saved the card.", "打印或保存急救卡之后，您的过敏信息有了变化。"],
+  card_outdated: [
+    "Your allergies have changed. Replace every copy of the card, on paper and on your lock screen.",
+    "您的过敏信息有了变化，请更新所有纸质急救卡和锁屏图片。",
+  ],
   reprint: ["Print your emergency card again", "请重新打印急救卡"],
   on_lock_screen: ["Show these details in the lock screen picture too", "锁屏图片上也显示这些信息"],
 });
