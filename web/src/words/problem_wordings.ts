@@ -116,6 +116,10 @@ export const table: Record<string, Text> = {
     "the hospital has no such record: go back to the list of records, and choose again",
     "医院没有这份病历：请返回病历列表重新选择",
   ],
+  "The file includes sensitive records: {0}. Leave them out with --proposed.": [
+    "The file includes sensitive records: {0}. Check who will see it.",
+    "文件包含敏感病历：{0}。请留意谁会看到它。",
+  ],
   other_words: [
     "the answer that {0} sent you differs from the one that it registered with the other hospitals: ask it why",
     "{0}发给您的答复与其向各医院登记的不一致：请向该医院询问原因",
@@ -156,7 +160,10 @@ export const table: Record<string, Text> = {
     "the hospital has not confirmed that sharing has stopped, so the doctor may still read these records: keep the app open until it has",
     "医院尚未确认停止共享，医生可能仍可查看这些病历：请保持应用打开，直到确认为止",
   ],
-  no_keys_with_doctor: ["{0} has to send you one request first: show them your check-in code", "需要{0}先向您发送一次请求：请向其出示您的就诊码"],
+  no_keys_with_doctor: [
+    "{0} has to send you one request first: show them your check-in code",
+    "需要{0}先向您发送一次请求：请向其出示您的就诊码",
+  ],
   asked_time_is_over: ["the time that the doctor asked for is over: choose how long to share", "医生请求的期限已过：请选择共享多久"],
   doctor_is_dismissed: [
     "{0} no longer works at {1}: check with that hospital before you share",
@@ -195,6 +202,10 @@ export const table: Record<string, Text> = {
   ],
 
   // Doctors.
+  "a parent or guardian may read this confidential record: to release it anyway, add --to-representative": [
+    "a parent or guardian may read this confidential record: ask the patient before you release it",
+    "家长或监护人可能看到这份保密病历：发布前请先征求患者意见",
+  ],
   records_override: ["{0}. Check the patient before you go on", "{0}。请核对患者后再继续"],
   bad_request_period: [
     "the period ends before it begins, or a date is wrong: check both dates",
@@ -370,10 +381,11 @@ export const table: Record<string, Text> = {
       "These records are damaged, and doctors cannot read them: {0}. Later records of these patients may be held back, and their feeds' updates refused. The operator has to restore them from an older backup.",
       "这些病历已损坏，医生无法查看：{0}。这些患者之后的病历可能被暂缓共享，系统发来的更新可能被拒收。运维人员须从较早的备份中恢复。",
     ],
-  "There is no journal, so a lost disk would lose recent records. Start the node with --journal": [
-    "There is no journal, so a lost disk would lose recent records. The operator should set one up.",
-    "未启用写入日志，磁盘损坏会丢失最近的病历。运维人员应予启用。",
-  ],
+  "There is no journal, so a lost disk would lose recent records, and going back to a snapshot can go unnoticed: run caduceus hospital report-loss after that. Start the node with --journal":
+    [
+      "There is no journal, so a lost disk would lose recent records, and going back to a snapshot can go unnoticed. The operator should set one up.",
+      "未启用写入日志：磁盘损坏会丢失最近的病历，回退到快照也可能无人察觉。运维人员应予启用。",
+    ],
   "The journal began after the last backup, so a restore cannot use it yet. Run caduceus hospital backup": [
     "The journal began after the last backup, so a restore cannot use it yet. The operator should make a backup.",
     "写入日志在上次备份之后才启用，恢复时还用不上。运维人员应重新备份。",
