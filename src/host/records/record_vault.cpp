@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_shares.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "host/records/record_access.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_calls.h"
@@ -180,6 +181,7 @@ void RecordSlots::on(const RecordCall& call, const roles::AskSlot& ask) {
       },
       [this, call, ask, is_doctor = issuer->has_value()](const Checked<void>& licensed) {
         if (!licensed) return context_.refuse(call, licensed.error());
+        if (roles::patient_standing(context_.step(), ask.patient).is_closed()) return context_.refuse(call, Reject::patient_left);
         find(ask.patient, ask.hash, patience_to_give, [this, call, is_doctor](const Found& slot) { give(call, slot, is_doctor); });
       });
 }

@@ -14,8 +14,8 @@ export const { say, tell, table } = wordsOf({
     "立即：您在这家医院的病历暂停共享，其他医院病历的共享不受影响。",
   ],
   leave_later: [
-    "After seven days: you get no new records from it, and doctors cannot get its records in an emergency, not even your allergies.",
-    "七天后：您不再收到该院的新病历；急救时医生也无法调阅该院病历，包括过敏信息。",
+    "After seven days: you get no new records from it, and doctors cannot get its records in an emergency, not even your allergies. They may see the titles until you next open this app.",
+    "七天后：您不再收到该院的新病历；急救时医生也无法调阅该院病历，包括过敏信息。在您下次打开本应用之前，医生可能仍能看到病历标题。",
   ],
   close_at_once: ["At once: all sharing stops.", "立即：所有共享暂停。"],
   close_later: [
