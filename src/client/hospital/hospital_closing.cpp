@@ -189,6 +189,9 @@ Result<Reported<AgreedTakeOver>> take_over(Desk& desk, const TakeOverInput& inpu
   TRY_VOID(desk.ask<roles::Done>(roles::TakeOver{hospital}));
   Reported report(AgreedTakeOver{hospital.name.value, true});
   report.say(desk.say(Phrase::closing_agreed, {hospital.name.value, desk.self().name.value}));
+  report.say(desk.say(
+      Failure("Feeds cannot delete or replace the records that come from {0}. If its systems withdraw an entry, have a doctor end it here.",
+              {hospital.name.value})));
   return report;
 }
 

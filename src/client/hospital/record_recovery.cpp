@@ -186,6 +186,9 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
   report.say(desk.say(Failure(
       "{0} records of {1} patients are here. Charts warn that what {2} stored from {3} to {4} may be missing.",
       {std::to_string(done.records), std::to_string(done.patients), done.hospital, to_text(done.gap_from), to_text(done.gap_until)})));
+  report.say(desk.say(
+      Failure("Feeds cannot delete or replace the records that come from {0}. If its systems withdraw an entry, have a doctor end it here.",
+              {done.hospital})));
   const auto list = [&](const Failure& heading, const auto& items, const auto& columns) {
     std::vector<std::vector<std::string>> rows;
     std::ranges::transform(items, std::back_inserter(rows), columns);
