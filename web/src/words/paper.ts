@@ -34,8 +34,8 @@ export const { say, table } = wordsOf({
     "已开始保存病历。本网络尚不支持急救卡，该患者已列入“今日”的待制卡名单。",
   ],
   stays_hidden: [
-    "Records or hospitals that were hidden from emergencies in the app stay hidden. This card does not open them.",
-    "此前在应用中设为急救时隐藏的病历或医院仍保持隐藏，凭此卡无法调阅。",
+    "Some or all records here are hidden from emergencies, by an earlier choice. This card does not open them.",
+    "根据此前的选择，本院的部分或全部病历在急救时隐藏，凭此卡无法调阅。",
   ],
   has_card: ["No smartphone: has a printed emergency card", "无智能手机：已领取纸质急救卡"],
   needs_card: ["No smartphone: needs an emergency card", "无智能手机：尚需制作急救卡"],

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/ordered_changes.h"
 
@@ -66,6 +67,8 @@ PaperPage list_paper_patients(const WriteSet& step, const ListPaperPatients& req
                        return !page.next;
                      });
   for (const Identity& one : found) {
+    // Nobody is to call in a person who has died or left.
+    if (request.state == PaperState::needs_card && patient_standing(step, one).suspends_grants()) continue;
     if (holds_register_entry(step, one)) page.patients.items.push_back(paper_patient(step, one, *request.state));
   }
   return page;

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/handed_patients.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_succession.h"
 #include "core/roles/hospital/number_table.h"
 #include "test/counting_tables.h"
@@ -134,6 +135,8 @@ TEST_F(PaperOrders, ASuccessorListsThePatientAsNeedingACard) {
   WriteSet successor(tables);
   EXPECT_TRUE(take_handed_patient(successor, employer.signing.identity, handed, now, rng));
   EXPECT_EQ(list_paper_patients(successor, {PaperState::needs_card}).patients.items.at(0).name, nora);
+  EXPECT_TRUE(record_death(successor, {handed.patient, {std::string(Death::undated)}}, now));
+  EXPECT_TRUE(list_paper_patients(successor, {PaperState::needs_card}).patients.items.empty());
 }
 
 TEST_F(PaperOrders, APageCostsTheSameAmongTenTimesAsMany) {
