@@ -87,6 +87,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
 
   await tab.to('Health');
   await tab.follow('Health summary');
+  await tab.press('Show the summary');
   const made = comparable((await tab.saves(() => tab.press('Save as a file (IPS)'))).path);
   await onComputer('summary', '--proposed', '--ips', net.path('ips.json'));
   assert.deepEqual(made, comparable(net.path('ips.json')));

@@ -11,7 +11,7 @@ import { forTest } from '../../tools/devnet/world.mjs';
 import { SHLViewer } from '../../tools/node_modules/kill-the-clipboard/dist/index.esm.js';
 import { setChildrenClock } from './clock.mjs';
 import { markup } from './pages/person.mjs';
-import { runWithPhones, seesRecords } from './wallet/phones.mjs';
+import { recoverOnComputer, runWithPhones, seesRecords } from './wallet/phones.mjs';
 import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('take_out'));
@@ -122,6 +122,7 @@ async function theSummaryOnAPhone(newPhone, wrong) {
   await seesRecords(tab, 'Penicillin', 'HIV', 'Warfarin');
   await tab.to('Health');
   await tab.follow('Health summary');
+  await tab.press('Show the summary');
   await tab.lookOnPaper('Ida Berg');
   await look(tab, 'summary');
   const file = async () => readFileSync((await tab.saves(() => tab.press('Save as a file (IPS)'))).path, 'utf8');
@@ -145,6 +146,7 @@ function manifestWithMarkup(link) {
 async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   await tab.to('Sharing');
   await tab.follow('A doctor who does not use Caduceus');
+  await tab.press('Show the summary');
   await tab.press('Share by link');
   await tab.fill('Who is it for?', 'Seaview Clinic');
   await look(tab, 'new-link');
@@ -154,6 +156,8 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   const link = { url: (await tab.lastCall('health-link create')).report.url, passcode: await tab.page.innerText('.passcode') };
   await tab.page.keyboard.press('Escape');
   assert.match(JSON.stringify((await resolve(link)).fhirResources), /Ida Berg.*Penicillin/);
+  await recoverOnComputer(net, 'laptop', tab.code);
+  assert.equal((await net.of('laptop', 'patient', 'health-link', 'list')).links[0].url, link.url, 'a second device has the link');
 
   const reader = await Tab.open(net, await newPhone({ locale: process.env.LOCALE ?? 'en-GB' }), wrong, link.url);
   const open = async (passcode) => {

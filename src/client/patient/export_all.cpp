@@ -88,7 +88,7 @@ class RecordExport {
     const auto summary = shown_summary(wallet_, fetch_long_records(wallet_, named_elsewhere));
     TRY_VOID(zip_.add("summary.json", as_bytes(summary_ips(wallet_, *summary, named_elsewhere))));
     const clinical::ChartPresenter presenter(summary->chart);
-    std::string notes;
+    std::string notes = index_item(wallet_.say(Failure("A hospital may have further records that it has not released.")));
     for (const std::string& line : presenter.patient_warnings()) notes += index_item(line);
     for (const std::string& line : presenter.completeness()) notes += index_item(line);
     return index_section(presenter.patient_line(), notes + index_link("summary.json", "summary.json (IPS, FHIR R4)")) +
@@ -97,7 +97,9 @@ class RecordExport {
 
   Result<std::string> add_history_file() {
     TRY(const Report history, access_history(wallet_));
-    TRY_VOID(zip_.add("access-history.json", as_bytes(json_line(to_json(history.shown)))));
+    nlohmann::json rows = to_json(history.shown);
+    rows.erase("opaque_entries");  // The count would announce a held record.
+    TRY_VOID(zip_.add("access-history.json", as_bytes(json_line(rows))));
     std::string items;
     for (const std::string& line : to_lines(history.shown)) items += index_item(line);
     for (const std::string& line : history.troubles) items += index_item(line);

@@ -167,6 +167,7 @@ void warn_of_held_updates(const roles::WriteSet& step, PatientSummary& summary) 
     if (!is_whole) names.insert(shown_text(entry.name, 80));
     entry.labels.push_back(in_words(chart.language, Failure("may no longer be current")));
     entry.assessment = clinical::Assessment::doubtful;
+    if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;  // An IPS then has it only as text, with the label.
   }
   if (names.empty()) return;
   const Failure warning("This may no longer be current, so ask your doctor before you rely on it: {0}",

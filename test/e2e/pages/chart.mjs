@@ -55,12 +55,14 @@ export async function withdrawnRecord(net, { she: patient }) {
   const asDoctor = (command, ...more) => net.of('dr-lee', 'doctor', command, '--patient', net.card, ...more);
   const [{ place }] = (await asDoctor('write', net.file('allergy.json', allergyRecord()))).records;
   await patient.go('health', 'summary');
+  await patient.press('Show the summary');
   await chartSection(patient, 'allergies').getByRole('link', { name: withdrawnAllergy }).click();
   await patient.page.locator('.record').waitFor();
   await asDoctor('withdraw', '--record', place, '--reason', 'written for another patient');
   await patient.sees('This record was withdrawn.');
   await patient.look();
   await patient.go('health', 'summary');
+  await patient.press('Show the summary');
   await seesBanner(patient);
   await chartSection(patient, 'allergies').getByRole('link', { name: withdrawnAllergy }).waitFor({ state: 'detached' });
 }

@@ -55,6 +55,7 @@ async function photographCard(net, she, he) {
 async function saveSummary(net, she) {
   await she.follow('Health');
   await she.follow('Health summary');
+  await she.press('Show the summary');
   await seesBanner(she);
   await she.page.locator('.glance').getByRole('link', { name: 'Penicillin' }).first().click();
   await chartSection(she, 'allergies').locator('a:focus', { hasText: 'Penicillin' }).waitFor();

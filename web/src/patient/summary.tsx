@@ -1,8 +1,9 @@
 // The summary for a doctor outside the network. Paper, file and link all have only the chosen records.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { Button, Empty, Form, Loading, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
+import { useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say as sayHealth } from "../words/health.ts";
@@ -30,36 +31,41 @@ export function SummaryPage() {
 function ChosenSummary({ owner, records }: { owner: string; records: ProposedRecord[] }) {
   const selection = useSelection(`the summary of ${owner}`, records, (one) => one.proposed);
   const { chosen } = selection;
-  // A choice that needs a decision, such as a medicine without its stop, begins in the picker.
-  const [isChoosing, setChoosing] = useState(false);
-  const [isReviewed, setReviewed] = useState(false);
-  const needsDecision = chosen.size === 0 || !selection.isWaived || (!isReviewed && records.some((one) => one.caution || one.hidden));
-  if (needsDecision && !isChoosing) setChoosing(true);
+  const [isChoosing, setChoosing] = useKept("choosing", true);
+  // A new record may call for another decision, such as the stop of a chosen medicine.
+  const needsDecision = chosen.size === 0 || !selection.isWaived;
+  useEffect(() => {
+    if (needsDecision) setChoosing(true);
+  }, [needsDecision]);
+  const sensitive = records.filter((one) => one.sensitive);
+  const included = sensitive.filter((one) => chosen.has(one.record)).length;
+  const counts = (
+    <p>
+      {say("chosen", { n: chosen.size, all: records.length })}{" "}
+      {included < sensitive.length && say("sensitive_out", { n: sensitive.length - included })}{" "}
+      {included > 0 && <strong>{say("sensitive_in", { n: included })}</strong>}
+    </p>
+  );
   if (isChoosing || needsDecision) {
     const finish = async () => {
       selection.input(false);
-      setReviewed(true);
       setChoosing(false);
       scrollTo(0, 0);
     };
     return (
-      <div class="no-print">
+      <div class="year no-print">
+{counts}
+<Button onPress={finish}>{say("show_summary")}</Button>
         <Form send={say("show_summary")} onSend={finish}>
           {selection.fields}
         </Form>
       </div>
     );
   }
-  const sensitive = records.filter((one) => one.sensitive);
-  const included = sensitive.filter((one) => chosen.has(one.record)).length;
   return (
     <>
       <div class="year no-print">
-        <p>
-          {say("chosen", { n: chosen.size, all: records.length })}{" "}
-          {included < sensitive.length && say("sensitive_out", { n: sensitive.length - included })}{" "}
-          {included > 0 && <strong>{say("sensitive_in", { n: included })}</strong>}
-        </p>
+        {counts}
         <OmittedDangers of={records} chosen={chosen} />
         <Button onPress={() => setChoosing(true)}>{say("choose")}</Button>
       </div>
