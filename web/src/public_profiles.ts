@@ -14,7 +14,7 @@ const address = "/chain/hospitals.json";
 
 // Keeps the last answer, since the telephone number matters most while the gateway is down. Nothing in it is personal.
 async function loadPublicProfiles(): Promise<PublicProfiles | null> {
-  const response = await fetch(address).catch(() => undefined);
+  const response = await fetch(address, { signal: AbortSignal.timeout(5000) }).catch(() => undefined);
   if (!response?.ok) return JSON.parse(localStorage.getItem(address) ?? "null");
   const profiles = await response.json();
   localStorage.setItem(address, JSON.stringify(profiles));

@@ -20,6 +20,7 @@ std::set<std::string> pending_erasures(Wallet& wallet) {
   for (const Identity& hospital : hospitals_with_orders(wallet.step(), wall_clock()))
     calls.push_back({hospital, consent_question(roles::AskStaffActivity{.only_changes = true})});
   if (calls.empty()) return {};
+  const RecordsClient::Sparing sparing(wallet.hospitals());
   wallet.hospitals().exchange_each(calls, RecordsClient::Patience::brief);
   std::set<std::string> names;
   for (const RecordsClient::Call& call : calls) {

@@ -28,15 +28,19 @@ export function OmittedDangers(choice: Choice) {
   return <Notice tone="warning">{tell("dangers_left_out", { names: formatList(unknown) })}</Notice>;
 }
 
+// A longer list goes below the button as a whole, since its first few names would reassure falsely.
+const fitsAbove = (names: string[]) => names.join(", ").length <= 70;
+
 // Goes above the button that shares without showing each record. Disclosed goes below it.
 export function BriefDisclosures(choice: Choice) {
-  const told = namedIn(choice, "problems").length;
+  const told = namedIn(choice, "problems").sort();
+  const conditions = fitsAbove(told) ? tell("conditions_named", { names: formatList(told) }) : say("conditions_below", { n: told.length });
   const omitted = choice.of.filter((one) => (one.fits || one.unread) && !choice.chosen.has(one.record)).length;
   return (
     <>
-      {told + omitted > 0 && (
+      {told.length + omitted > 0 && (
         <p>
-          {told > 0 && say("conditions_below", { n: told })} {omitted > 0 && say("omitted", { n: omitted })}
+          {told.length > 0 && conditions} {omitted > 0 && say("omitted", { n: omitted })}
         </p>
       )}
       <OmittedDangers {...choice} />
@@ -48,7 +52,7 @@ export function Disclosed(choice: Choice) {
   const names = namedIn(choice, "problems").sort();
   return (
     <>
-      {names.length > 0 && <p>{tell("discloses_conditions", { names: formatList(names) })}</p>}
+      {!fitsAbove(names) && <p>{tell("discloses_conditions", { names: formatList(names) })}</p>}
       <KnownDangers {...choice} />
       <p class="hint">{say("shared_whole")}</p>
     </>

@@ -15,9 +15,13 @@ import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
 // Returns the proposal at once, and again when long records have been fetched and the hospitals have named hidden ones.
 export function useProposal(input: PatientInputs["proposal"] | undefined) {
   const held = useReport("proposal", input && { ...input, offline: true });
-  const needsNetwork = held.report?.may_be_hidden || held.report?.records.some((one) => one.unread);
-  const whole = useReport("proposal", needsNetwork ? input : undefined);
-  return whole.report ? whole : held;
+  const hasUnread = held.report?.records.some((one) => one.unread);
+  const whole = useReport("proposal", hasUnread || held.report?.may_be_hidden ? input : undefined);
+  if (!whole.report || !held.report) return held;
+  if (hasUnread) return whole;
+  // Only the marks are taken, so that the choice does not change as the patient taps Share.
+  const hidden = new Map(whole.report.records.filter((one) => one.hidden).map((one) => [one.record, one]));
+  return { ...held, report: { ...held.report, records: held.report.records.map((one) => hidden.get(one.record) ?? one) } };
 }
 
 // Holds the choice of records. `fields` shows it with its consequences, and `input` returns it for an operation, or throws.

@@ -11,6 +11,7 @@ export const { say, tell, table } = wordsOf({
     "是否向{who}共享{what}，为期 {duration}，包括今后的新病历？",
   ],
   choose_records: ["Choose records", "选择病历"],
+  conditions_named: ["They name {names}.", "其中写有{names}。"],
   conditions_below: ["They name {n} {n|condition|conditions}, listed below.", "其中写有 {n} 项健康问题，详见下方。"],
   omitted: ["{n} {n|record is|records are} left out unless you choose {n|it|them}.", "另有 {n} 份病历，须由您选择后才会共享。"],
   discloses_conditions: ["The reader will learn of these conditions: {names}.", "对方将得知以下健康问题：{names}。"],
