@@ -56,7 +56,7 @@ async function aGigabyteByCommand() {
   const peak =
     'import resource, subprocess, sys; subprocess.run(sys.argv[1:]); print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)';
   for (const [name, outcome] of Object.entries({
-    large: /has stored.*export\.xml/s,
+    large: /has stored.*export\.xml.*added for Nora Vik.*added earlier/s,
     expanding: /document_archive/,
     'false-size': /document_damaged/,
   })) {

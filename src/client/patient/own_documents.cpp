@@ -144,7 +144,7 @@ class DocumentSender {
     }
     if (!progress.record) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
     has_export_ = has_export_ || is_export;
-    has_unread_ = has_unread_ || progress.unread.value;
+    if (progress.findings.value) findings_.push_back(*progress.findings.value);
     return keep(*progress.record, *bytes);
   }
 
@@ -159,7 +159,7 @@ class DocumentSender {
     if (has_export_) renew_readings_now(wallet_);
     if (const auto told = choices_.is_excluded ? tell_exclusions(wallet_, hospital_) : Result<void>(); !told)
       warn(wallet_.say(told.error()));
-    if (has_unread_) warn(wallet_.say(Phrase::export_partly_read));
+    if (!findings_.empty()) warn_of_findings();
     if (has_export_ && !choices_.is_excluded && !pat::excluded_records(wallet_.step()).empty())
       warn(wallet_.say(Phrase::export_not_hidden));
     added_.hospital = short_name(hospital_);
@@ -173,6 +173,19 @@ class DocumentSender {
 
  private:
   [[nodiscard]] std::string hospital_name() const { return wallet_.display_name(hospital_); }
+
+  void warn_of_findings() {
+    if (std::ranges::none_of(findings_, &roles::ExportFindings::names_person)) {
+      const auto names = registered_names(wallet_.step());
+      warn(wallet_.say(Phrase::export_unnamed, {names.empty() ? short_name(wallet_.self().identity()) : names.front().known_as.value}));
+    }
+    if (std::ranges::any_of(findings_, &roles::ExportFindings::has_unread)) warn(wallet_.say(Phrase::export_partly_read));
+    const auto is_earlier = [&](const pat::HeldRecord& one) {
+      return !one.erased && roles::is_export(one.notice.terms, one.notice.media_type.value) &&
+             std::ranges::count(numbers_, to_string(one.name())) == 0;
+    };
+    if (std::ranges::any_of(pat::records_of(wallet_.step()), is_earlier)) warn(wallet_.say(Phrase::export_has_earlier));
+  }
 
   Result<roles::DocumentProgress> announce(const roles::AddDocument& document) {
     return ask_about_document<roles::DocumentProgress>(wallet_, hospital_, document, &reason_);
@@ -215,7 +228,8 @@ class DocumentSender {
   AddedDocument added_;
   std::vector<std::string> numbers_;
   std::string reason_;
-  bool has_export_ = false, has_unread_ = false;
+  std::vector<roles::ExportFindings> findings_;
+  bool has_export_ = false;
 };
 
 void warn_of_skipped_files(const Wallet& wallet, std::span<const pat::ExportFile> files, std::span<const pat::ExportPart> parts,
@@ -252,9 +266,11 @@ Result<Reported<AddedDocument>> add_own_document(Wallet& wallet, const AddDocume
         sender.send(packed_part(chosen.files, part), parts->size() == 1 ? title : format.labelled(shown_text(title, longest_title), what));
     if (sent) continue;
     if (sender.stored() == 0 && (!sender.concerns_one_part() || &part == &parts->back())) return tl::unexpected(sent.error());
-    if (!sender.concerns_one_part())
-      return wallet.fail(Phrase::export_interrupted,
-                         {std::to_string(sender.stored()), std::to_string(parts->size()), wallet.say(sent.error())});
+    if (!sender.concerns_one_part()) {
+      const AddedDocument added = std::move(sender).finish().output;
+      return wallet.fail(Phrase::export_interrupted, {std::to_string(added.records), std::to_string(parts->size()),
+                                                      clinical::joined(added.warnings, " "), wallet.say(sent.error())});
+    }
     sender.warn(wallet.say(Phrase::export_part_refused, {what}));
   }
   warn_of_skipped_files(wallet, chosen.files, *parts, sender);

@@ -29,5 +29,7 @@
   X(export_part_refused, "Not added, because it is unreadable or too large: {0}. Add it as a PDF instead.")     \
   X(export_partly_read, "Some of it is only text, or could not be read. Check your allergies and medicines.")   \
   X(export_not_hidden, "These records can be read in an emergency, and may repeat what you have hidden.")       \
-  X(export_interrupted, "Only {0} of {1} parts were added. {2}")                                                \
+  X(export_interrupted, "Only {0} of {1} parts were added. Withdraw them if they are not yours. {2} {3}")       \
+  X(export_unnamed, "The file does not say whose it is. It was added for {0}: withdraw it if that is wrong.")   \
+  X(export_has_earlier, "Records that you added earlier still count. Withdraw any that these replace.")         \
   X(document_withdrawn, "{0} has erased the document.")

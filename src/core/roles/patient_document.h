@@ -52,12 +52,19 @@ struct AddDocument {
   }
 };
 
+struct ExportFindings {
+  bool has_unread = false;  // some of it gives no entries
+  bool names_person = false;  // by name or birth date
+
+  static auto fields(auto& self, auto visit) { return visit(self.has_unread, self.names_person); }
+};
+
 struct DocumentProgress {
   std::uint64_t bytes = 0;                  // that the hospital has
   std::optional<TransactionHash> record{};  // once it is on disk
-  Tail<std::uint32_t> unread{};  // of an export that was just stored: the parts that give no entries
+  Tail<ExportFindings> findings{};  // of an export that was just stored
 
-  static auto fields(auto& self, auto visit) { return visit(self.bytes, self.record, self.unread); }
+  static auto fields(auto& self, auto visit) { return visit(self.bytes, self.record, self.findings); }
 };
 
 // A patient's order to erase a document that they added. Answered by ErasureReceipt.

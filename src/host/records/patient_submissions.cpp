@@ -89,7 +89,9 @@ Checked<void> PatientSubmissions::take(const RecordCall& call, const roles::Batc
   // The exclusion has the earliest time, so that every choice of the wallet overrules it.
   if (choices.is_excluded) TRY_VOID(roles::keep_exclusion(step, parties.patient, {taken.front(), true, Time(1)}));
   roles::DocumentProgress progress{document.size, taken.front()};
-  if (contents.unread > 0) progress.unread.value = static_cast<std::uint32_t>(contents.unread);
+  const auto is_named = [](const clinical::Person& one) { return !one.names.empty() || !one.birth_date.empty(); };
+  if (upload->document_type == roles::export_media_type)
+    progress.findings.value = roles::ExportFindings{contents.unread > 0, std::ranges::any_of(contents.people, is_named)};
   uploads_.release(id);
   answer(call, step, progress);
   return {};
