@@ -49,6 +49,7 @@ export function EnrolOnPaper({ patient }: { patient?: string }) {
           <>
             <Facts of={[[sayDesk("patient"), nameAndBirth(people, patient)]]} />
             <Notice tone="warning">{say(isOnPaper ? "ends_card" : "ends_app")}</Notice>
+            <p>{say("undoes_leaving")}</p>
           </>
         ) : (
           <>

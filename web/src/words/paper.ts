@@ -15,6 +15,7 @@ export const { say, table } = wordsOf({
     "Ask whether the patient has the app or a card from another hospital. This card does not open those records.",
     "请先询问患者是否已在其他医院使用应用或领过急救卡。本卡无法调阅那些病历。",
   ],
+  undoes_leaving: ["If the patient has left this hospital, this undoes that.", "如果患者已退出本院，此操作将撤销退出。"],
   ends_card: ["The old card stops working when the new one is made.", "制作新卡后，旧卡即失效。"],
   request: ["Request the card", "申请制卡"],
   other_person: ["This is a different person", "不是同一个人"],
