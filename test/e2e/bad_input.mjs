@@ -16,6 +16,7 @@ const seconds = (n) => n * 1000;
 const hidden = {
   patient: ['seen'],
   'patient error': ['seen'],
+  'patient document': ['pick'],
   doctor: ['draft', 'finger', 'seen'],
   hospital: ['logged-doctors'],
   'hospital finger': ['touch'],
