@@ -7,6 +7,7 @@
 #include "core/clinical/updates.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
+#include "src/client/patient/own_entry.h"
 
 namespace caduceus {
 namespace {
@@ -44,6 +45,8 @@ void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& w
                        {clinical::day_at(chart.now)});
   chart.coverage.clear();
   chart.coverage.push_back({in_words(chart.language, choice), true});
+  const Failure of_child("A child's confidential records are never in a representative's summary. Ask the patient in private.");
+  if (own_representation(step).ends_at_majority) chart.coverage.push_back({in_words(chart.language, of_child), true});
   if (std::ranges::any_of(whole.chart.coverage, &clinical::Coverage::is_gap))
     chart.coverage.push_back({in_words(chart.language, Failure("Some records were not available to the patient.")), true});
 }

@@ -6,6 +6,7 @@
 #include "client/patient/record_pages.h"
 #include "core/clinical/original.h"
 #include "core/roles/patient/document_copies.h"
+#include "core/roles/patient/earlier_logs.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "host/fhir/ips.h"
@@ -73,6 +74,9 @@ class RecordExport {
     const roles::WriteSet step = wallet_.step();
     std::vector<std::string>& lacking = report_.output.lacking;
     lacking = damage_notices(step, wallet_.language(), &wallet_);
+    const pat::EarlierKeys earlier = pat::earlier_keys_of(step);
+    for (const Identity& one : earlier.waiting) lacking.push_back(wallet_.say(Phrase::earlier_waiting, {wallet_.display_name(one)}));
+    for (const Identity& one : earlier.unknown) lacking.push_back(wallet_.say(Phrase::earlier_unknown, {wallet_.display_name(one)}));
     const auto members = wallet_.chains().addresses().members_from_home();
     for (const Identity& hospital : pat::visited(step)) {
       const bool is_current = pat::cursor_at(step, hospital).complete >= began && !pat::is_partly_loaded(step, hospital);

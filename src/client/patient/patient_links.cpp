@@ -9,8 +9,10 @@
 #include "core/clinical/base64.h"
 #include "core/crypto/aead.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/own_links.h"
+#include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/patient_history.h"
 #include "host/runtime/endpoints_file.h"
 
@@ -37,10 +39,20 @@ std::vector<KnownLink> known_links(const roles::WriteSet& step) {
   return all;
 }
 
-pat::OwnLink::Record linked_record(const pat::HeldRecord& record) {
-  pat::OwnLink::Record beginning{};
-  std::copy_n(record.htxm().begin(), beginning.size(), beginning.begin());
-  return beginning;
+// `is_marked`: the link already says that the record may no longer be current.
+pat::OwnLink::Record linked_record(const pat::HeldRecord& record, bool is_marked) {
+  pat::OwnLink::Record name{static_cast<Byte>(is_marked)};
+  std::copy_n(record.htxm().begin(), name.size() - 1, name.begin() + 1);
+  return name;
+}
+
+pat::RecordNames records_with_held_updates(const roles::WriteSet& step) {
+  pat::RecordNames all;
+  step.for_each_under(pat::hold_news, {}, [&](const Identity& hospital, const roles::HoldNews& news) {
+    for (const auto& entry : news.outdated.items) all.insert(pat::RecordName{hospital, entry.first});
+    return true;
+  });
+  return all;
 }
 
 // A late record may have an early date, so newer records are found by counting.
@@ -117,9 +129,12 @@ Failure unconfirmed_link_revocation(const Wallet& wallet, const Identity& host) 
 Result<void> revoke_links_of_withdrawn_records(Wallet& wallet) {
   roles::WriteSet step = wallet.step();
   const roles::Revisions revisions = pat::revisions_of(step);
+  const pat::RecordNames marked = records_with_held_updates(step);
   std::set<pat::OwnLink::Record> gone;
   for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if (record.erased || has_ended(pat::state_of(step, revisions, record))) gone.insert(linked_record(record));
+    const bool is_gone = record.erased || has_ended(pat::state_of(step, revisions, record));
+    if (is_gone) gone.insert(linked_record(record, true));
+    if (is_gone || marked.contains(record.name())) gone.insert(linked_record(record, false));
   }
   for (KnownLink& one : known_links(step)) {
     const bool has_one = std::ranges::any_of(one.own.records.items, [&](const auto& record) { return gone.contains(record); });
@@ -173,7 +188,7 @@ Failure link_state_text(const HealthLinkRow& row) {
   if (row.state == "expired") return Failure("Expired");
   if (row.state == "locked") return Failure("Locked after 10 wrong passcodes");
   if (row.state == "revoking") return Failure("Not stopped yet: the hospital has not confirmed it");
-  if (row.state == "withdrawn") return Failure("Stopped, because a record in it was corrected, withdrawn or erased");
+  if (row.state == "withdrawn") return Failure("Stopped, because a record in it may no longer be current");
   return Failure("Stopped");
 }
 
@@ -214,6 +229,7 @@ struct CreateLinkInput {
 Result<std::pair<Identity, std::string>> choose_link_host(Wallet& wallet) {
   const auto linked = pat::visited(wallet.step());
   for (const Identity& member : wallet.chains().addresses().members_from_home()) {
+    if (pat::standing_at(wallet.step(), member).standing.suspends_grants()) continue;
     if (std::ranges::count(linked, member) == 0 || !wallet.chains().addresses().refresh(wallet.hospitals(), {&member, 1})) continue;
     const roles::EndpointList held = load_endpoints(wallet.folder());
     const auto* const one = held.of(member);
@@ -254,7 +270,8 @@ Result<Reported<HealthLinkRow>> create_health_link(Wallet& wallet, const CreateL
       {"url", viewer + id}, {"key", to_base64url(key.expose())}, {"exp", own.expires.value() / 1000}, {"flag", "P"}};
   own.url.value = viewer + "#shlink:/" + to_base64url(as_bytes(json_line(payload)));
   own.passcode.value = std::to_string(1'000'000 + *decode<std::uint64_t>(wallet.rng().bytes<8>()) % 1'000'000).substr(1);
-  for (const pat::HeldRecord& record : summary->records) own.records.items.push_back(linked_record(record));
+  const pat::RecordNames marked = records_with_held_updates(wallet.step());
+  for (const pat::HeldRecord& record : summary->records) own.records.items.push_back(linked_record(record, marked.contains(record.name())));
   own.records_held = count_clinical_records(wallet.step());
   TRY_VOID(upload_link(wallet, own.host, {link.status.handle, roles::passcode_proof(id, own.passcode.value), own.expires}, sealed));
 

@@ -54,8 +54,8 @@ function ChosenSummary({ owner, records }: { owner: string; records: ProposedRec
     };
     return (
       <div class="year no-print">
-{counts}
-<Button onPress={finish}>{say("show_summary")}</Button>
+        {counts}
+        <Button onPress={finish}>{say("show_summary")}</Button>
         <Form send={say("show_summary")} onSend={finish}>
           {selection.fields}
         </Form>

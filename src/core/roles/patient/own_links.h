@@ -13,7 +13,7 @@ constexpr bool is_known(LinkRevocation why) { return why <= LinkRevocation::reco
 
 struct OwnLink {
   static constexpr std::size_t longest_label = 200, most_records = 60'000;
-  using Record = ByteArray<8>;  // the beginning of an htxM
+  using Record = ByteArray<8>;  // whether the link marks it as outdated, and the beginning of its htxM
 
   Identity host{};
   Time made{}, expires{};
