@@ -69,7 +69,7 @@ export const forTerminal = /\bcaduceus [a-z{]|(?:^|[^\w-])--[a-z{]|\b(?:SUP|MED)
 const tampering = /^(?:record_hash|answer_records|access_log|grant_forged|signature_|session_(?!version))/;
 // A notice of an outage does not stand for these.
 const unconfirmedChoices = ["choice_waits", "choices_wait", "revocation_waits", "your old recovery code may still work at {0}: {1}"];
-const address = /^(?!\d+:)\S+:\d{2,5}$/;
+const address = /^(?!\d+:)(?:\S*[.\]]\S*:\d{2,5}|\S+:\d{4,5})$/;
 const mayBeId = /(?:(hospital|doctor|patient|pn-med):)?(\w(?:[\w.-]*\w)?(?:#\d+)?)(?::(\d+\.\d+))?/g;
 
 const inLanguage = (text: Text) => text[language() === "zh" ? 1 : 0];
@@ -118,8 +118,8 @@ function fromParts(parts: MessageParts, found: Found, hospital?: string): string
   if (code === "no node answered:\n  {0}") return value(0);
   if (code === "{0}\n  {1}") return withoutRepeat(value(0), value(1));
   const own = Object.hasOwn(wordings, code) ? wordings[code] : undefined;
-  if (!own && forTerminal.test(parts.pattern)) return plainCause("technical", found);
   const text = fill(own ? inLanguage(own) : parts.pattern, value);
+  if (!own && forTerminal.test(parts.pattern)) return plainCause("technical", found);
   if (unconfirmedChoices.includes(code)) found.add("choice");
   if (kind !== "refusal") return text;
   found.add("refused");

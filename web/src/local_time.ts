@@ -1,5 +1,5 @@
-// Shows recorded times in the reader's time zone. A date without a time or a zone never moves. Nor does midnight, which
-// many systems write when they know only the day.
+// Shows recorded times in the reader's time zone. A date without a time or a zone never moves. Midnight keeps its day,
+// since many systems write it when they know only the day.
 import { isForPatient } from "./audience.ts";
 import { formatDay } from "./format.ts";
 
@@ -15,8 +15,9 @@ export function withLocalTimes(text: string): string {
     (whole, day, clock, zone = "Z") => {
       const when = new Date(`${day}T${clock}${zone}`);
       const offset = utcOffset(when);
-      if (clock === "00:00" || Number.isNaN(offset)) return whole;
+      if (Number.isNaN(offset)) return whole;
       const local = new Date(when.getTime() + offset * 60_000).toISOString();
+      if (clock === "00:00" && !local.startsWith(day)) return whole;
       const ahead = `${offset < 0 ? "-" : "+"}${twoDigits(Math.abs(offset) / 60)}:${twoDigits(Math.abs(offset) % 60)}`;
       return `${local.slice(0, 10)} ${local.slice(11, 16)} ${offset === 0 ? "UTC" : ahead}`;
     },
