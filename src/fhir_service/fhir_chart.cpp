@@ -87,7 +87,7 @@ ServedEntries served_entries(const DoctorChart& made, const std::string& patient
       one.newest = one.id;
       one.is_own = record.is_own;
       const std::pair place(i, one.position);
-      all.emplace(place, std::move(one));
+      all.emplace(place, with_hold_labels(std::move(one), record.hold));
     }
   }
   for (const clinical::Entry& entry : made.chart.entries) {

@@ -6,10 +6,12 @@
 #include <set>
 
 #include "core/base/bounded_json.h"
+#include "core/clinical/security_labels.h"
 #include "core/crypto/hash.h"
 #include "fhir_service/fhir_answer.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/labels.h"
 #include "host/fhir/references.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
@@ -134,6 +136,17 @@ std::vector<BundleEntry> entries_in(std::string_view bundle) {
     entry.text = text;
   }
   return all;
+}
+
+ServedResource with_hold_labels(ServedResource resource, const roles::HoldMark& hold) {
+  if (!hold.is_held() || resource.type == "Patient") return resource;
+  std::string text = R"({"resourceType":"Basic","meta":{"versionId":"0")" + resource.meta + "}}";
+  const auto add = [&](const std::string& label) { text = fhir::with_labels_of(R"({"meta":{"security":[)" + label + "]}}", text); };
+  if (hold.until) add(R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
+  if (hold.is_confidential && !clinical::security_labels(text).is_restricted)
+    add(R"({"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"})");
+  resource.meta = members_without(member_json(text, "meta"), {"versionId"});
+  return resource;
 }
 
 std::string id_prefix(const std::string& patient) { return to_hex(sha256(as_bytes(patient))).substr(0, 8); }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/number.h"
+#include "core/roles/record_hold.h"
 #include "fhir_service/fhir_answer.h"
 #include "host/fhir/json_edit.h"
 
@@ -76,5 +77,8 @@ struct RecordOrigin {
 // them. References lead to these ids. Every Patient in it is the record's patient, and has her id. A text that is no
 // bundle has no resources.
 [[nodiscard]] std::vector<ServedResource> resources_in(std::string_view bundle, const RecordOrigin& origin);
+
+// Labels a resource of a held record, so that an EHR which copies it does not show it to the patient or a parent.
+[[nodiscard]] ServedResource with_hold_labels(ServedResource resource, const roles::HoldMark& hold);
 
 }  // namespace caduceus

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "core/clinical/security_labels.h"
 #include "fhir_service/fhir_answer.h"
 #include "host/fhir/validate.h"
 
@@ -33,6 +34,14 @@ json parsed(const ServedResource& one) {
   const auto valid = fhir::parse_resource(one.text());
   EXPECT_TRUE(valid) << valid.error().to_json() << one.text();
   return json::parse(one.text());
+}
+
+TEST(record_resources, every_resource_of_a_held_record_is_labelled) {
+  ServedResource plain;
+  plain.type = "Observation";
+  EXPECT_EQ(with_hold_labels(plain, {}).text(), plain.text());
+  EXPECT_EQ(clinical::security_labels(with_hold_labels(plain, {Time(1)}).text()), clinical::SecurityLabels{true});
+  EXPECT_TRUE(clinical::security_labels(with_hold_labels(plain, {{}, true}).text()).is_restricted);
 }
 
 TEST(record_resources, are_about_the_record_s_patient_and_keep_their_digits) {

@@ -286,8 +286,9 @@ std::string cache_key(const ReadableRecord& one) {
          std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") +
          clinical::joined(one.source.keywords, " ") + clinical::joined(one.source.reports, " ") +
          std::to_string(one.source.reports.size()) + std::to_string(one.source.earlier_ids.size()) +
-         (one.source.lacks_correction ? "!" : "") + (one.is_hidden ? "-" : "") + (one.source.is_unavailable ? "~" : "") +
-         (one.is_fetchable(roles::agent::FetchCost::look) ? "+" : "") + (one.source.is_unconfirmed ? "?\n" : "\n");
+         (one.source.lacks_correction ? "!" : "") + (one.is_hidden ? "-" : "") + (one.hold.is_held() ? to_hex(encode(one.hold)) : "") +
+         (one.source.is_unavailable ? "~" : "") + (one.is_fetchable(roles::agent::FetchCost::look) ? "+" : "") +
+         (one.source.is_unconfirmed ? "?\n" : "\n");
 }
 
 std::string DoctorChart::json_of(std::size_t source) const {

@@ -69,6 +69,7 @@ ReadableRecord record_without_file(const roles::agent::ReadableRow& readable) {
   record.change = row.change;
   record.order = readable.order;
   record.is_hidden = readable.is_hidden;
+  record.hold = row.hold;
   return record;
 }
 

@@ -57,6 +57,7 @@ struct ReadableRecord {
   roles::agent::LoadOrder order{};
   clinical::Source source{};  // before its file is looked at
   bool is_hidden = false;  // Then `file` is empty, and `files` are kept only for an undo.
+  roles::HoldMark hold{};
 
   // Returns "h1:1.2", or the beginning of its id in place of a number that it does not have yet.
   [[nodiscard]] const std::string& name() const { return source.name; }

@@ -167,6 +167,8 @@ void warn_of_held_updates(const roles::WriteSet& step, PatientSummary& summary) 
     if (!is_whole) names.insert(shown_text(entry.name, 80));
     entry.labels.push_back(in_words(chart.language, Failure("may no longer be current")));
     entry.assessment = clinical::Assessment::doubtful;
+    // An IPS then has it only in words, since a program would take the resource without the label.
+    if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;
     if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;  // An IPS then has it only as text, with the label.
   }
   if (names.empty()) return;

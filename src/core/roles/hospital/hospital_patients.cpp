@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/record_mail.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 #include "core/roles/own_pages.h"
 
@@ -77,6 +78,7 @@ Checked<void> check(const PatientName& name, Time now) {
 Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now) {
   if (order.patient.role != Role::patient) return reject(Reject::patient_name);
   TRY_VOID(check(order.name, now));
+  note_invited_teenager(step, order, now);
   set_registered_name(step, order.patient, order.name);
   return {};
 }

@@ -4,6 +4,7 @@
 
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/authorship.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_representatives.h"
@@ -15,11 +16,12 @@ namespace caduceus::roles {
 namespace {
 
 constexpr std::uint64_t hold_day = 86'400'000;  // ms
+constexpr unsigned own_phone_age = 12, adult_age = 18;
 
 constexpr Table<TransactionHash, RecordHold> record_holds{hospital_table::record_holds};
 constexpr Table<std::pair<Identity, TransactionHash>, Byte> hold_lists{hospital_table::hold_lists};  // by patient, and by author
 constexpr Table<std::pair<Time, TransactionHash>, Byte> hold_deadlines{hospital_table::hold_deadlines};
-// Has the patients whom the front desk has re-admitted without a representative.
+// Has the patients whom the front desk has invited or re-admitted without a representative.
 constexpr Table<Identity, Byte> own_wallets{hospital_table::own_wallets};
 
 // Authors keep their records when they replace their keys.
@@ -87,12 +89,17 @@ Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet
 }
 
 bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now) {
-  constexpr unsigned adult_age = 18;
   const auto stated = step.get(representations, patient);
   if (stated && stated->ends_at_majority) return true;
   if (stated ? !stated->appointment() : step.get(own_wallets, patient).has_value()) return false;
   const auto person = step.get(names_of_patients, patient);
   return person && now < day_of_majority(person->born.value, adult_age).value_or(Time(0));
+}
+
+void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now) {
+  const auto has_reached = [&](unsigned age) { return day_of_majority(entry.name.born.value, age).value_or(Time(0)) <= now; };
+  if (!has_reached(own_phone_age) || has_reached(adult_age) || is_in_register(step, entry.patient)) return;
+  if (desk_code_of_newcomer(step, entry.patient)) step.put(own_wallets, entry.patient, Byte{1});
 }
 
 std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person) {

@@ -18,6 +18,8 @@ namespace caduceus::roles {
                                                                                 const RecordPlace& place);
 // Says whether a child's representative has, or may have, this patient's keys.
 [[nodiscard]] bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now);
+// Notes that a teenager whom the front desk invites without a representative will have their own keys.
+void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now);
 // Returns a patient's records that are or were held, or those that a doctor wrote and can release.
 [[nodiscard]] std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person);
 

@@ -1,6 +1,7 @@
 #include "core/roles/hospital/record_release.h"
 
 #include "core/roles/hospital/handed_patients.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/opaque_log.h"
 #include "test/catalogue_tables.h"
@@ -117,6 +118,14 @@ TEST_F(RecordReleaseTest, WithoutARepresentationTheBirthDateDecides) {
   EXPECT_TRUE(is_held(step, write(problem("Chlamydia", label()))));
   pass_holds_on(step, {Role::patient, {"o"}, 1}, patient, true);
   EXPECT_FALSE(is_held(step, write(problem("Anxiety", label()))));
+}
+
+TEST_F(RecordReleaseTest, ATeenagerWhoIsInvitedAloneGetsTheirOwnRecords) {
+  ASSERT_TRUE(keep_desk_code(step, hospital, {{}, patient, patient, {}, now + day}, now));
+  ASSERT_TRUE(name_patient(step, {patient, {{"Kim Lee"}, {"2010-06-01"}}}, now));
+  EXPECT_FALSE(is_held(step, write(problem("Chlamydia", label()))));
+  represent();
+  EXPECT_TRUE(is_held(step, write(problem("Anxiety", label()))));
 }
 
 TEST_F(RecordReleaseTest, TheWalletLearnsWhichOfItsEntriesAHeldRecordEnds) {
