@@ -86,13 +86,16 @@ Result<PostedMail> Post::send(const Identity* only) {
       TRY_VOID(divert(host, mail_failure(host, response), posted));
       continue;
     }
+    std::optional<Reject> lasting;
+    for (const Reject one : {Reject::patient_moved, Reject::patient_on_paper, Reject::patient_left}) {
+      if (is_mail_refused_as(response, one)) lasting = one;
+    }
     roles::WriteSet step = owner_.step();
     if (is_mail_taken(response)) {
       owner_.outbox.note_delivered(step, number, wall_clock());
-    } else if (const bool has_moved = is_mail_refused_as(response, Reject::patient_moved);
-               has_moved || is_mail_refused_as(response, Reject::patient_on_paper)) {
+    } else if (lasting) {
       if (!owner_.outbox.posting(step, number).delivered) posted.failures.emplace(host, mail_failure(host, response));
-      posted.unreachable.emplace(recipient, has_moved ? Reject::patient_moved : Reject::patient_on_paper);
+      posted.unreachable.emplace(recipient, *lasting);
       owner_.outbox.drop(step, number);
     } else {
       posted.failures.emplace(host, mail_failure(host, response));

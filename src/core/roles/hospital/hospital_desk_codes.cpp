@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/hospital_tables.h"
 #include "core/roles/hospital/invitations.h"
 #include "core/roles/hospital/number_table.h"
@@ -179,6 +180,7 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     return bring_waiting_records(step, user, now);
   }
   pass_entry_on(step, code.patient, user, true, now);
+  pass_standing_on(step, code.patient, user, true, now);
   forget_invited_person(step, code.patient);
 }
 

@@ -182,9 +182,10 @@ void complete_leaves(WriteSet& step, const Identity& hospital, Time now) {
     PatientStanding standing = patient_standing(step, patient);
     const bool had_left = standing.has_left();
     // Keys that were replaced may have been a thief's, whose choice must not end the patient's emergency access.
-    const bool is_void = step.get(replaced_patients, patient) || retirement_of(step, patient);
+    const bool is_replaced = step.get(replaced_patients, patient).has_value(), is_retired = retirement_of(step, patient).has_value();
     for (const LeaveScope scope : leave_scopes) {
       Leaving& one = standing.leaving(scope);
+      const bool is_void = is_replaced || (is_retired && !one.is_by_desk);
       if (one.state == LeaveState::pending && one.due <= now) one.state = is_void ? LeaveState::none : LeaveState::done;
     }
     if (standing.has_left() && !had_left) begin_absence(step, hospital, patient, standing, now);
@@ -233,7 +234,12 @@ void take_fed_death(WriteSet& step, const FedRecord& record, Time now) {
 void inherit_standing(WriteSet& step, const Identity& patient, const PatientStanding& handed, Time now) {
   PatientStanding standing = patient_standing(step, patient);
   if (standing.note.death.day.value.empty()) standing.note.death = handed.note.death;
-  if (handed.hospital.state != LeaveState::none && standing.hospital == Leaving{} && !step.has_under(visits, encode(patient)))
+  if (handed.note.absent_from != Time(0) && standing.note.absent_from == Time(0)) {
+    standing.note.absent_from = handed.note.absent_from;
+    standing.note.absent_until = handed.note.absent_until == Time(0) ? now : handed.note.absent_until;
+  }
+  const bool has_gone = handed.hospital.state != LeaveState::none || (handed.is_closed() && standing.account == Leaving{});
+  if (has_gone && standing.hospital == Leaving{} && !step.has_under(visits, encode(patient)))
     decide_leaving(standing.hospital, true, now, handed.hospital.is_by_desk, now);
   change_standing(step, patient, standing, now);
 }

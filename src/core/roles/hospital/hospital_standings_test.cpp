@@ -137,6 +137,16 @@ TEST_F(StandingsTest, ASuccessorTakesOverDeathAndLeave) {
   EXPECT_EQ(patient_standing(successor, ann).state(), LeaveState::pending);
 }
 
+TEST_F(StandingsTest, ALaterMemberInheritsAClosureAsALeaveAndNamesTheGap) {
+  ASSERT_TRUE(choose(true, LeaveScope::account));
+  pass(leave_wait);
+  const MemoryTables none;
+  WriteSet successor(none);
+  inherit_standing(successor, ann, patient_standing(view, ann), today + 5);
+  EXPECT_EQ(patient_standing(successor, ann).hospital.state, LeaveState::pending);
+  EXPECT_EQ(patient_standing(successor, ann).note, (RegisterNote{{}, today, today + 5}));
+}
+
 TEST_F(StandingsTest, ARestoreRepeatsEveryChange) {
   feed(died);
   ASSERT_TRUE(choose(true) && record_death(view, {ann}, today));
