@@ -58,9 +58,10 @@ struct ChartLine {
   std::string specimen;  // or the site or organism
   bool is_normal = false;  // a result that its laboratory or its range calls normal
   bool is_on_summary = false;
+  Omittable<bool> from_patient{};
   CADUCEUS_KEYS(ChartLine, id, record, hospital, place, title, text, headline, name, type, codes, status, certainty, criticality, flag,
                 tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name, specimen, is_normal,
-                is_on_summary);
+                is_on_summary, from_patient);
 };
 
 struct ChartPatient {

@@ -52,6 +52,7 @@ ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const 
   line.warnings = std::move(shown.warnings);
   for (const clinical::Facts& dose : entry.doses) line.doses.push_back(fact_pairs(dose));
   line.facts = fact_pairs(shown.facts);
+  if (entry.is_from_patient) line.from_patient.emplace(true);
   line.notes = entry.notes;
   line.date = entry.time;
   line.when = clinical::shown_time(entry.time);

@@ -4,6 +4,7 @@ import { Guard } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Labels } from "./line.tsx";
+import { OriginMark } from "./origin.tsx";
 import { isFromIndex, UnreadAllergy, unreadAllergies } from "./unread.tsx";
 
 interface Group {
@@ -93,6 +94,12 @@ function Allergy({ of: line }: { of: Line }) {
   return (
     <>
       <bdi>{line.name}</bdi>
+      {line.from_patient && (
+        <>
+          {" "}
+          <OriginMark origin="patient" />
+        </>
+      )}
       {line.tone === "danger" && (
         <>
           {" "}
