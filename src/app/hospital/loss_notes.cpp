@@ -27,9 +27,10 @@ struct ReportLossOptions : MemberOptions {
 Result<void> report_loss(const ReportLossOptions& options) {
   TRY(const Time since, time_of_option(options, options.since));
   const Time now = wall_clock();
-  if (since > now) return failure("--since is in the future: give the time in UTC, or with its zone");
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis(options.spoken()));
+  if (since > now || since < genesis.time)
+    return failure("--since is in the future, or before this network began: give the time in UTC, or with its zone");
   TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
   const auto records = JournalledStore::open(folder.records());
   if (!records) return failure("stop the node before you report a loss: {0}", {records.error()});

@@ -1,4 +1,4 @@
-// Words a period that a hospital may have lost, for doctors' charts and patients' summaries alike.
+// Words what a restore or a hospital's departure may have cost, for doctors' charts and patients' summaries alike.
 #pragma once
 
 #include "client/operation/report.h"
@@ -16,6 +16,13 @@ namespace caduceus {
   const Failure between("{0} was restored from a backup. Records, corrections and withdrawals from {1} to {2} may be missing.",
                         {hospital, to_text(period.from), to_text(period.until)});
   return {in_words(language, period.from == Time(0) ? ever : between), true};
+}
+
+// A successor has the records of a feed, and not the rows by which that feed changed them.
+[[nodiscard]] inline clinical::Coverage inherited_feed_coverage(Language language) {
+  const Failure gap(
+      "Some records come from the systems of a hospital that has left the network. Its later stops, corrections and deletions do not reach them.");
+  return {in_words(language, gap), true};
 }
 
 }  // namespace caduceus

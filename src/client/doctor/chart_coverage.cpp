@@ -9,6 +9,7 @@
 #include "core/clinical/names.h"
 #include "core/clinical/topics.h"
 #include "core/clinical/unconfirmed.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus {
 namespace {
@@ -40,6 +41,11 @@ std::vector<clinical::Coverage> possibly_lost(const roles::agent::ChartBasis& ba
   for (const auto& [hospital, periods] : basis.lost_periods) {
     for (const roles::LostPeriod& one : periods.items) all.push_back(lost_period_coverage(one, name(one.of.value_or(hospital)), language));
   }
+  const auto is_cut_off = [](const roles::agent::ReadableRow& one) {
+    const roles::agent::Row& row = one.row;
+    return row.is_inherited && !row.has_ended() && row.writer && roles::origin_of(*row.writer) == roles::RecordOrigin::system;
+  };
+  if (std::ranges::any_of(basis.records, is_cut_off)) all.push_back(inherited_feed_coverage(language));
   return all;
 }
 

@@ -4,6 +4,7 @@
 
 #include "client/doctor/doctor_chart.h"
 #include "client/operation/results_report.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus {
 namespace {
@@ -44,6 +45,14 @@ TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
   EXPECT_TRUE(all.at(1).is_gap && all.at(1).text.starts_with("This chart follows allergies at h1."));
   EXPECT_TRUE(!all.at(2).is_gap && all.at(2).text == "h1: as of 2026-03-09 12:00:00 UTC.");
   EXPECT_TRUE(all.at(3).is_gap && all.at(3).text.starts_with("h2 has not confirmed its records since 2026-03-04"));
+}
+
+TEST_F(ChartCoverage, an_inherited_record_of_a_feed_is_a_gap) {
+  roles::agent::Row& row = basis.records.emplace_back().row;
+  row.writer = roles::service_signer(roles::RecordOrigin::system, {});
+  EXPECT_EQ(said().size(), 1U);
+  row.is_inherited = true;
+  EXPECT_TRUE(said().at(0).is_gap && said().at(0).text.starts_with("Some records come from the systems"));
 }
 
 TEST_F(ChartCoverage, own_records_alone_are_never_complete) {

@@ -307,6 +307,10 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
         {std::to_string(erased)});
     input.coverage.push_back({in_words(language, gap), true});
   }
+  const auto is_cut_off = [](const pat::HeldRecord& one) {
+    return one.notice.terms.hospital != one.name().hospital && roles::origin_of(one.notice.terms.doctor) == roles::RecordOrigin::system;
+  };
+  if (std::ranges::any_of(summary.records, is_cut_off)) input.coverage.push_back(inherited_feed_coverage(language));
   summary.chart = chart_of(std::move(input));
   for (const auto& [hospital, held] : pat::all_standings(step)) {
     // A summary without a hospital's records must not name it.

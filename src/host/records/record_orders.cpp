@@ -51,8 +51,12 @@ void RecordOrders::finish(const RecordCall& call, const roles::WriteSet& step, c
   if (has_ending && !std::is_same_v<Answer, roles::OrderPage>) {
     endings_.acknowledge(call, step, given);
   } else {
-    RecordCall mine = call;  // An order can bind a record number.
-    if (std::is_same_v<Answer, roles::OrderOutcome> && !context_.require(mine, Durability::declared)) return;
+    RecordCall mine = call;
+    // An order can bind a record number. A cancellation never waits, since it can bring back a hidden allergy.
+    if constexpr (std::is_same_v<Answer, roles::OrderOutcome>) {
+      const bool is_cancelled = answer->order && answer->order->state == roles::OrderState::cancelled;
+      if (!is_cancelled && !context_.require(mine, Durability::declared)) return;
+    }
     context_.write(step, [this, mine, given] { context_.answer(mine, given); });
   }
   letters_.send_soon();

@@ -66,6 +66,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   const TransactionHash htxm = hash_of(*item.terms);
   if (row.htxm && row.htxm != htxm) row = Row{.key = row.key, .since = now, .covers = row.covers};
   std::tie(row.htxm, row.writer, row.written) = std::tie(htxm, item.terms->doctor, item.terms->written);
+  row.is_inherited = item.terms->hospital != row.key.hospital;
   if (!item.is_hidden && item.state != ItemState::erased) take_return(row, right.key.id);
   row.take_state(item.state);
   row.hold = item.hold;

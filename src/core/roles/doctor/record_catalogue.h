@@ -180,6 +180,7 @@ struct Row {
   std::uint64_t change = 0;  // the Progress::version of its last news
   OpenReports reports{};
   HoldMark hold{};
+  bool is_inherited = false;  // it was written at a hospital that has gone
 
   [[nodiscard]] bool has_ended() const { return state && state != ItemState::current && state != ItemState::withdrawal; }
   // Takes a hospital's word. A record that has ended never becomes current again.
@@ -191,7 +192,8 @@ struct Row {
 
   static auto fields(auto& self, auto visit) {
     return visit(self.key, self.since, self.htxm, self.state, self.writer, self.written, self.earlier, self.corrected_by, self.title,
-                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change, self.reports, self.hold);
+                 self.keywords, self.is_fhir, self.size, self.was_granted, self.covers, self.copies, self.change, self.reports, self.hold,
+                 self.is_inherited);
   }
 };
 
