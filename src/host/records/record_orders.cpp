@@ -54,9 +54,9 @@ void RecordOrders::finish(const RecordCall& call, const roles::WriteSet& step, c
     RecordCall mine = call;
     // An order can bind a record number. A cancellation never waits, since it can bring back a hidden allergy.
     if constexpr (std::is_same_v<Answer, roles::OrderOutcome>) {
-      const bool is_cancelled = answer->order && answer->order->state == roles::OrderState::cancelled;
-      if (!is_cancelled && !context_.require(mine, Durability::declared)) return;
+      if (!answer->order || answer->order->state != roles::OrderState::cancelled) mine.needs = Durability::declared;
     }
+    if (!context_.require(mine, mine.needs)) return;
     context_.write(step, [this, mine, given] { context_.answer(mine, given); });
   }
   letters_.send_soon();
