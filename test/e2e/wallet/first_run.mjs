@@ -20,9 +20,9 @@ async function switchLanguage({ page }) {
 export async function look(tab, name) {
   const folder = process.argv[3] ?? process.env.PICTURES;
   const photograph = (file) => folder && tab.page.screenshot({ path: join(folder, file), fullPage: true });
-  await tab.look();
-  assert.doesNotMatch(await tab.page.innerText('body'), /[\w-]{60}/);
   for (const language of tab.words ? ['zh', 'en'] : ['en', 'zh']) {
+    await tab.look();
+    assert.doesNotMatch(await tab.page.innerText('body'), /[\w-]{60}/);
     await photograph(`${language}-${name}.png`);
     await checkLegibility(tab, () => photograph(`${language}-${name}-large.png`));
     await switchLanguage(tab);
