@@ -40,6 +40,8 @@ stories_of(web leaving lost_phone family_phone paper_patient majority phone_file
 stories_of(web integration_guide new_phone everyday_input)
 stories_of(commands staff_log staff_roles)
 stories_of(web submissions own_imports take_out)
+caduceus_check(e2e.own_imports.zh-CN SLICE web ALONE
+  COMMAND ${CMAKE_COMMAND} -E env LOCALE=zh-CN ${NODE} ${here}/own_imports_test.mjs ${CMAKE_BINARY_DIR})
 stories_of(web notifications notification_settings senders)
 stories_of(web browsers family first_run firefox gateway)
 foreach(locale en-GB zh-CN)
