@@ -104,6 +104,7 @@ Checked<HttpResponse> LinkGateway::manifest(const HttpRequest& request) {
   }
   nlohmann::json body;
   body["files"].push_back(std::move(file));
+  if (verdict.has_newer_records) body["_newerRecords"] = true;
   return json_response(body);
 }
 

@@ -172,7 +172,7 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   await open(link.passcode);
   await reader.sees('Warfarin');
   await look(reader, 'viewer');
-  assert.doesNotMatch(await reader.page.innerText('main'), /HIV/);
+  assert.doesNotMatch(await reader.page.innerText('main'), /HIV|newer records/);
   assert.ok(!net.seen.some((one) => `${one.url}${one.body}`.includes(viewerOf(link).shl.key)));
   await reader.page.route(viewerOf(link).shl.url, (route) => route.fulfill({ json: manifestWithMarkup(link) }), { times: 1 });
   await open(link.passcode);
@@ -180,6 +180,9 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   await reader.look();
 
   await write(tab.card, 'stop', '--entry', 'Warfarin', '--reason', 'bleeding');
+  await open(link.passcode);
+  await reader.sees(/has newer records|已有更新的病历/);
+  await look(reader, 'viewer-outdated');
   await tab.to('Home');
   await tab.sees('Dr Luz');
   await tab.sees('Check your link');

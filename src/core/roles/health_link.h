@@ -77,8 +77,9 @@ struct OpenLink {
 struct LinkVerdict {
   bool is_accepted = false;
   std::uint8_t attempts_left = 0;
+  bool has_newer_records = false;  // at this hospital; only with the right passcode
 
-  static auto fields(auto& self, auto visit) { return visit(self.is_accepted, self.attempts_left); }
+  static auto fields(auto& self, auto visit) { return visit(self.is_accepted, self.attempts_left, self.has_newer_records); }
 };
 // The gateway's, after an accepted OpenLink. Answered by LinkFile.
 struct FetchLink {

@@ -10,7 +10,8 @@ import { call } from "./operations.ts";
 async function exportOnComputer() {
   const out = `export-${Date.now()}.zip`;
   const { report } = await call("export", { out });
-  return { report, content: await (await content(out)).blob() };
+  const response = await content(out).catch(() => Promise.reject(new Error(say("download_on_disk"))));
+  return { report, content: await response.blob() };
 }
 
 export function DownloadAll({ onSaved }: { onSaved?: (isComplete: boolean) => void }) {

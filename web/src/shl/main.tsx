@@ -2,6 +2,7 @@
 import "./style.css";
 import { render } from "preact";
 import { useState } from "preact/hooks";
+import { formatTime } from "../format.ts";
 import { Button, Form, Notice, Page, TextField } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";
@@ -41,6 +42,7 @@ function Opener({ link }: { link: Link }) {
 
 function SummaryView({ of: summary }: { of: Summary }) {
   const [patient, ...notes] = summary.heading;
+  const [days, time] = [Math.floor((Date.now() - summary.made) / 86_400_000), formatTime(summary.made)];
   const items = (lines: string[]) =>
     lines.map((line, i) => (
       <li key={i} dir="auto">
@@ -54,7 +56,8 @@ function SummaryView({ of: summary }: { of: Summary }) {
       <p class="patient" lang={summary.language} dir="auto">
         {patient}
       </p>
-      <Notice tone="warning">
+      {summary.hasNewerRecords && <Notice tone="bad">{say("newer")}</Notice>}
+      <Notice tone="warning" title={days > 0 ? say("age", { n: days, time }) : say("made", { time })}>
         <p>{say("unverified")}</p>
         <ul lang={summary.language}>{items(notes)}</ul>
       </Notice>

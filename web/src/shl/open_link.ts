@@ -7,6 +7,8 @@ export interface Link {
 }
 export interface Summary {
   json: string;
+  made: number;
+  hasNewerRecords: boolean;
   language: string;
   heading: string[];
   sections: { title: string; lines: string[] }[];
@@ -52,9 +54,16 @@ export async function openLink({ url, key }: Link, recipient: string, passcode: 
   if (!response?.ok || !body) throw new Error(say("unavailable"));
   try {
     const json = await decrypt(body.files[0].embedded, key);
-    const composition: Narrated & { language: string; section: Narrated[] } = JSON.parse(json).entry[0].resource;
+    const composition: Narrated & { date: string; language: string; section: Narrated[] } = JSON.parse(json).entry[0].resource;
     const sections = composition.section.map((one) => ({ title: String(one.title), lines: linesOf(one) }));
-    return { json, language: composition.language === "zh" ? "zh-CN" : "en", heading: linesOf(composition), sections };
+    return {
+      json,
+      made: Date.parse(composition.date) || 0,
+      hasNewerRecords: body._newerRecords === true,
+      language: composition.language === "zh" ? "zh-CN" : "en",
+      heading: linesOf(composition),
+      sections,
+    };
   } catch {
     throw new Error(say("unreadable"));
   }

@@ -15,8 +15,8 @@ export const { say, tell, table } = wordsOf({
 
   share_by_link: ["Share by link", "通过链接共享"],
   link_why: [
-    "Anyone with the link and its passcode can read and save this summary. Later records are not added.",
-    "持有链接和访问码的人都能查看并保存这份摘要。以后的新病历不会加入。",
+    "Anyone with the link and its passcode can read and save this summary. Later records are not added, but readers may be told that there are some.",
+    "持有链接和访问码的人都能查看并保存这份摘要。以后的新病历不会加入，但对方可能会看到“已有新病历”的提示。",
   ],
   link_period: ["The link works for", "链接有效期"],
   link_label: ["Who is it for?", "给谁使用？"],
@@ -65,6 +65,10 @@ export const { say, tell, table } = wordsOf({
   downloaded: [
     "The file is in your downloads, with {n} {n|record|records}. Unpack it and open “index”.",
     "文件已下载，共 {n} 份病历。解压后打开“index”即可查看。",
+  ],
+  download_on_disk: [
+    "The browser could not take the file; its limit is 1 GB. Look for it in the folder “received” inside your Caduceus folder, and move it somewhere private.",
+    "浏览器未能接收文件（上限为 1 GB）。请到 Caduceus 文件夹下的“received”文件夹中查找，并移到安全的地方。",
   ],
   download_incomplete: ["The download is not complete", "下载不完整"],
   download_lacks: [

@@ -10,6 +10,12 @@ export const { say, table } = wordsOf({
   passcode_hint: ["The patient gives you these 6 digits.", "6 位数字，请向患者索取。"],
   open: ["Open the summary", "打开摘要"],
   save: ["Save as a file (IPS)", "保存为文件（IPS）"],
+  made: ["A copy made on {time}", "生成于 {time} 的副本"],
+  age: ["This copy is {n} {n|day|days} old ({time})", "此副本生成于 {n} 天前（{time}）"],
+  newer: [
+    "The hospital has newer records that are not shown here. Medicines or allergies may have changed: ask the patient for a new link.",
+    "医院已有更新的病历，未包含在本摘要中。用药或过敏信息可能已改变，请向患者索取新链接。",
+  ],
   unverified: [
     "This comes from the patient's own app, and the hospital has not checked it. Confirm the patient's identity and current medicines.",
     "本摘要来自患者本人的应用，未经医院核实。请核对患者身份和当前用药。",

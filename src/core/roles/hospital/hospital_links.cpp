@@ -3,10 +3,13 @@
 #include <algorithm>
 
 #include "core/crypto/aead.h"
+#include "core/roles/desk_notice.h"
+#include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/retired_names.h"
 
 namespace caduceus::roles {
@@ -17,9 +20,12 @@ struct HostedLink {
   Bytes32 proof{};
   std::uint32_t size = 0, received = 0;
   LinkStatus status{};
+  std::uint32_t last_batch = 0;  // the patient's, when the link was made
 
   [[nodiscard]] bool is_whole() const { return received == size; }
-  static auto fields(auto& self, auto visit) { return visit(self.patient, self.proof, self.size, self.received, self.status); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patient, self.proof, self.size, self.received, self.status, self.last_batch);
+  }
 };
 constexpr Table<LinkHandle, HostedLink> health_links{hospital_table::health_links};
 constexpr Table<Identity, List<LinkHandle, most_listed_links>> links_of_patients{hospital_table::links_of_patients};  // the oldest first
@@ -62,6 +68,20 @@ LinkStatus listed_link_status(const WriteSet& step, const HostedLink& link, Time
   return status;
 }
 
+// Held and restricted records do not count, since the reader may be the patient or a parent.
+bool has_records_after_link(const WriteSet& step, const HostedLink& link) {
+  constexpr std::size_t most_examined = 1024;
+  std::vector<TransactionHash> later;
+  const Bytes first = encode(std::pair(link.patient, RecordPlace{link.last_batch + 1, 1}));
+  step.for_each_from(records_by_place, encode(link.patient), first, [&](const auto& /*key*/, const TransactionHash& htxm) {
+    later.push_back(htxm);
+    return later.size() < most_examined;
+  });
+  return std::ranges::any_of(later, [&](const TransactionHash& htxm) {
+    return !is_held(step, htxm) && !hold_of(step, htxm).is_restricted && !is_desk_notice(step.get(held_records, htxm).value().terms.doctor);
+  });
+}
+
 // A full list drops a used link only long after its expiry, so that making links cannot hide who has read one.
 Checked<void> list_new_link(WriteSet& step, const Identity& patient, const LinkHandle& handle, Time now) {
   const std::vector<HostedLink> before = hosted_links_of(step, patient);
@@ -93,7 +113,7 @@ Checked<HostedLink> link_to_fill(WriteSet& step, const Identity& patient, const 
   if (put.size < aead_nonce_size + aead_tag_size || put.size > longest_link_file) return reject(Reject::link_part);
   TRY_VOID(list_new_link(step, patient, put.handle, now));
   step.put(links_by_expiry, {put.expires, put.handle}, Byte{1});
-  return HostedLink{patient, put.proof, put.size, 0, {put.handle, now, put.expires}};
+  return HostedLink{patient, put.proof, put.size, 0, {put.handle, now, put.expires}, step.get(batches_of_patients, patient).value_or(0)};
 }
 
 }  // namespace
@@ -145,7 +165,8 @@ Checked<LinkVerdict> open_link(WriteSet& step, const Identity& hospital, const O
   const bool locks = status.wrong_passcodes == link_attempts;
   if (locks && end_link(step, ask.handle, LinkState::locked)) queue_ending(step, LinkEnded{ask.handle, true});
   if (locks || is_accepted) raise_notification(step, hospital, link.patient, NotificationKind::link, now);
-  return LinkVerdict{is_accepted, static_cast<std::uint8_t>(link_attempts - status.wrong_passcodes)};
+  return LinkVerdict{is_accepted, static_cast<std::uint8_t>(link_attempts - status.wrong_passcodes),
+                     is_accepted && has_records_after_link(step, link)};
 }
 
 Checked<StoredLinkFile> link_file(const WriteSet& step, const LinkHandle& handle, Time now) {
