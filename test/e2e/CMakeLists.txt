@@ -42,6 +42,8 @@ stories_of(commands staff_log staff_roles)
 stories_of(web submissions own_imports take_out)
 caduceus_check(e2e.own_imports.zh-CN SLICE web ALONE
   COMMAND ${CMAKE_COMMAND} -E env LOCALE=zh-CN ${NODE} ${here}/own_imports_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(e2e.take_out.zh-CN SLICE web ALONE
+  COMMAND ${CMAKE_COMMAND} -E env LOCALE=zh-CN ${NODE} ${here}/take_out_test.mjs ${CMAKE_BINARY_DIR})
 stories_of(web notifications notification_settings senders)
 stories_of(web browsers family first_run firefox gateway)
 foreach(locale en-GB zh-CN)
