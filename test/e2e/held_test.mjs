@@ -51,6 +51,7 @@ async function onScreens(newPhone, wrong) {
   const write = (name, text) => as(doctor, 'write', tab.card, '--patient-name', 'Kim Lee', net.file(name, text));
   assert.match((await write('a.json', biopsy)).warnings.join(), /when a clinician releases it/);
   await write('b.json', pregnancy);
+  await as(doctor, 'note', tab.card, '--hold', '--title', 'Tumour board', '--text', 'Carcinoma: to be discussed.');
   await write('Vaccination.txt', 'Tetanus.');
   await tab.sees('Vaccination');
   await tab.sees('Confidential records of patients under 18');

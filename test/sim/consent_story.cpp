@@ -80,6 +80,10 @@ class Story {
     one.time = model_.now;
     one.is_delayed = has_holds_ && !one.is_imported && (one.topic == Topic::results || one.topic == Topic::allergies) && one_in(2);
     model_.hold(one);
+    if (one.withdraws && model_.now < model_.first(*one.replaces).released) {  // It was withdrawn unseen.
+      one.released = UINT32_MAX;
+      for (auto version = one.replaces; version; version = at(*version).replaces) at(*version).released = one.released;
+    }
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
         field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
         field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) + field("resends", one.resends) +

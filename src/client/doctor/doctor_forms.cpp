@@ -11,6 +11,7 @@
 #include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/fhir/forms.h"
+#include "host/fhir/labels.h"
 #include "host/fhir/validate.h"
 #include "host/store/durable_file.h"
 
@@ -23,6 +24,7 @@ struct FormInput {
   CardInput patient;
   std::string time;
   bool is_sensitive = false;
+  bool is_held = false;
 
   void declare(const Command& command) {
     patient.declare(command);
@@ -38,6 +40,7 @@ struct NoteFormInput : FormInput {
     FormInput::declare(command);
     command.add_option("--text", text, "The note's text").required();
     command.add_option("--title", title, "The note's title, which the hospital's front desk can also see");
+    command.add_flag("--hold", is_held, "Keep the note from the patient until a clinician releases it, or the hospital's deadline");
   }
 };
 struct AllergyFormInput : FormInput, fhir::AllergyForm {
@@ -116,6 +119,12 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
   std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
   if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
+  if (input.is_held) {
+    if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true))
+      return failure("Your hospital's software cannot hold records back. Nothing was written.");
+    resource =
+        fhir::with_meta_element(resource, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
+  }
   if (const fhir::Examined found = fhir::examine_resource(resource); !found.issues.empty())
     return session.fail(Phrase::form_invalid, {found.issues.front().diagnostics});
   const std::string record = clinical::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
@@ -270,8 +279,10 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     return session.fail(Phrase::form_allergy_changed);
   // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
   const auto is_labelled = [&](std::size_t i) { return clinical::is_sensitive_record(chart->json_of(chart->chart.entries[i].source)); };
+  const auto is_held = [&](std::size_t i) { return chart->records[chart->chart.entries[i].source].hold.until.has_value(); };
   const FormInput form{input.patient, input.time,
-                       input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled))};
+                       input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled)),
+                       is_held(line->entry) && std::ranges::all_of(line->merged, is_held)};
   const auto make = [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); };
   TRY(auto report, sign_form(session, form, session.say(title), make));
   report.say(session.say(Phrase::form_ended, {one_line(chart->chart.entries[line->entry].name)}));

@@ -5,9 +5,11 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
+#include "core/roles/representation.h"
 #include "host/fhir/file.h"
 #include "host/fhir/visits.h"
 #include "host/formats/labelled_file.h"
+#include "host/runtime/system.h"
 
 namespace caduceus::intake {
 namespace {
@@ -24,6 +26,15 @@ constexpr std::size_t most_kept = 1024;
 using KeptVersions = List<std::pair<Bytes32, Text<0, 512>>, most_kept>;
 Bytes32 kept_key(const NodeRows& rows, const std::string& name) { return rows.key_of("kept " + name); }
 using FileLabels = Blob<0, Known::most_text>;
+
+bool is_restricted_for_child(const Version& version) {
+  if (version.subject == nullptr) return false;
+  const auto* const whole = version.whole != nullptr ? std::get_if<Bytes>(&version.whole->content) : nullptr;
+  if (!clinical::security_labels(whole != nullptr ? as_text(*whole) : std::string_view(version.resource.resource.text)).is_restricted)
+    return false;
+  const auto majority = roles::day_of_majority(clinical::Value::parse(version.subject->patient_json)["birthDate"].raw(), 18);
+  return majority && wall_clock() < *majority;
+}
 
 }  // namespace
 
@@ -162,6 +173,10 @@ IntakeOutcome Filing::write(Version version, bool is_repeat) {
   const Bytes32 subject = version.subject == nullptr ? Bytes32{} : version.subject->digest;
   IntakeOutcome outcome = version.subject == nullptr ? IntakeOutcome{} : version.subject->verdict;
   const Bytes32 medicines = medicines_of(version, outcome);
+  if (outcome.code.empty() && is_restricted_for_child(version)) {
+    const Failure why("a child's representative gets neither this nor the rest of its message or visit: send what they need separately");
+    outcome = explained(Status::written, "kept_confidential", why, source_.language);
+  }
   if (is_moving(row.record)) return wait_for_move();
   if (is_repeat) {
     if (row.medicines != medicines && row.record && drafts_.owner_of(*row.record)) drafts_.refresh(*row.record);

@@ -245,7 +245,8 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
   report.output.link_uses = say_link_uses(wallet, report);
-  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0) report.output.opaque_entries = opaque;
+  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !own_representation(step).appointment())
+    report.output.opaque_entries = opaque;
   report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {

@@ -169,7 +169,6 @@ void warn_of_held_updates(const roles::WriteSet& step, PatientSummary& summary) 
     entry.assessment = clinical::Assessment::doubtful;
     // An IPS then has it only in words, since a program would take the resource without the label.
     if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;
-    if (entry.kind != clinical::Kind::allergy) entry.is_whole_resource = false;  // An IPS then has it only as text, with the label.
   }
   if (names.empty()) return;
   const Failure warning("This may no longer be current, so ask your doctor before you rely on it: {0}",

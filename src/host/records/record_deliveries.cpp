@@ -30,7 +30,7 @@ constexpr std::uint64_t most_labelled = 256U << 20U;  // bytes; no FHIR record i
 bool may_have_labels(ByteView start) {
   std::string_view text = as_text(start);
   text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r\n\v\xEF\xBB\xBF")));
-  return text.starts_with('{') || text.starts_with('<') || text.starts_with("MSH");
+  return text.starts_with('{') || text.starts_with('<') || text.starts_with("MSH") || text.starts_with("FHS") || text.starts_with("BHS");
 }
 
 Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return encode(std::pair(std::pair(Byte{3}, doctor), id)); }

@@ -76,6 +76,7 @@ export function OptionalAppointment({ label, born, value, onValue }: OptionalInp
     <>
       <Tick label={label} isTicked={!!value} onTick={(isTicked) => onValue(isTicked ? blank : undefined)} />
       {value && <AppointmentFields born={born} value={value} onValue={onValue} />}
+      {!value && Date.now() - Date.parse(born ?? "") < 18 * 365.25 * 86_400_000 && <p class="hint">{say("minor_alone")}</p>}
     </>
   );
 }

@@ -2,8 +2,8 @@
 import { hospitalName } from "../names.ts";
 import { ManagedBy } from "../parts/given_by.tsx";
 import { Notice } from "../parts/index.ts";
-import { say as sayLater } from "../words/later_records.ts";
 import { say, tell } from "../words/hospitals.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { useReport } from "./operations.ts";
 
 const warningTime = 90 * 86_400_000;
@@ -16,7 +16,8 @@ export function useRepresented(): string {
 
 export function RepresentativeNotice() {
   const status = useReport("status", { offline: true }).report;
-  if (!status?.representative) return null;
+  const age = (Date.now() - Date.parse(status?.born ?? "")) / (365.25 * 86_400_000);
+  if (!status?.representative) return status?.earlier_keys && age < 19 ? <Notice>{sayLater("took_over")}</Notice> : null;
   const { until, ended, at_majority: isMajority, recorded_by: recorder } = status.representative;
   const names = { patient: status.name || say("this_person"), hospital: hospitalName(recorder) };
   const isSoon = !ended && until !== null && Date.parse(until) - Date.now() < warningTime;

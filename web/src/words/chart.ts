@@ -40,6 +40,7 @@ export const { say, tell, table } = wordsOf({
   new_since_look: ["{n} {n|record is|records are} new or changed since you last looked.", "自您上次查看以来，有 {n} 份病历新增或变更。"],
   retrieve_shared: ["Retrieve {n} more {n|record|records}", "再调取 {n} 份病历"],
   sensitive: ["Sensitive", "敏感内容"],
+  hold: ["Hold back from the patient until released (at most 30 days)", "发布前暂不让患者看到（最长 30 天）"],
   sensitive_hint: [
     "Other clinicians, even on your team, get it only if the patient chooses it, or in an emergency. A child's parent or guardian does not get it.",
     "只有患者主动选择或急救时，其他医护人员（包括本团队）才能看到。未成年患者的家长或监护人不会收到。",
@@ -115,7 +116,10 @@ export const { say, tell, table } = wordsOf({
   ],
   sign: ["Sign", "签名"],
   discard: ["Discard", "放弃草稿"],
-  signing_means: ["Goes into the chart of {name}, who can read it.", "将写入 {name} 的病历，患者本人可以查看。"],
+  signing_means: [
+    "Goes into the chart of {name}, who can read it unless it is held back.",
+    "将写入 {name} 的病历；除暂缓发布的内容外，患者本人均可查看。",
+  ],
   signed: ["Signed, and in the chart.", "已签名并写入病历。"],
   continue_draft: ["Unsigned draft: {form}", "未签名的草稿：{form}"],
   has_draft: ["unsigned draft", "有未签名的草稿"],

@@ -218,6 +218,7 @@ export const { say, tell, table } = wordsOf({
   representative: ["Representative", "代理人"],
   no_representative: ["The patient manages their own records.", "患者自行管理病历。"],
   has_representative: ["A parent or someone else acts for this patient", "由家长或他人代为管理"],
+  minor_alone: ["Without a representative, this phone also gets a teenager's confidential records. Check whose phone it is.", "如无代理人，这部手机也会收到未成年患者的保密病历。请核实手机由谁持有。"],
   has_new_representative: ["Someone else takes over as representative", "改由另一人代为管理"],
   representative_name: ["Representative's name", "代理人姓名"],
   representative_hint: ["Check their identity and their right to act. Doctors and the patient's other hospitals see this name.", "请核实其身份和代理资格。医生和患者的其他医院会看到此姓名。"],

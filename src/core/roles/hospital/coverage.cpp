@@ -325,7 +325,7 @@ HoldGaps hold_gaps_of(const WriteSet& step, const PatientFile& file, const FileC
     const FileRecord& record = file.records()[i];
     if (record.hold.mark.is_confidential) gaps.omits_confidential = true;
     if (record.hold.is_restricted || record.is_erased || cover.records[i].is_in || (open && open->terms.follows())) continue;
-    if (record.terms.written < made && record.hold.was_held_at(made)) gaps.has_unseen = true;
+    if (record.state == RecordState::current && record.terms.written < made && record.hold.was_held_at(made)) gaps.has_unseen = true;
   }
   return gaps;
 }

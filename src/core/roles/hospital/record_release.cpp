@@ -10,12 +10,15 @@
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/opaque_log.h"
 #include "core/roles/hospital/patient_file.h"
+#include "core/roles/hospital/rights.h"
+#include "core/roles/hospital/service_records.h"
 #include "core/roles/hospital/staff_log.h"
 
 namespace caduceus::roles {
 namespace {
 
 constexpr std::uint64_t hold_day = 86'400'000;  // ms
+constexpr Time no_deadline(UINT64_MAX / 2);
 constexpr unsigned own_phone_age = 12, adult_age = 18;
 
 constexpr Table<TransactionHash, RecordHold> record_holds{hospital_table::record_holds};
@@ -43,7 +46,8 @@ bool store_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Ti
   if (!record || !hold.was_held_at(Time(0))) return is_released;
   step.put(hold_lists, {record->patient, htxm}, Byte{1});
   const std::pair of_author(hold_list_of(record->terms.doctor), htxm);
-  hold.mark.until && !hold.is_replaced ? step.put(hold_lists, of_author, Byte{1}) : step.erase(hold_lists, of_author);
+  hold.mark.until.value_or(no_deadline) != no_deadline && !hold.is_replaced ? step.put(hold_lists, of_author, Byte{1})
+                                                                            : step.erase(hold_lists, of_author);
   note_file_change(step, record->patient);
   return is_released;
 }
@@ -56,6 +60,39 @@ void lift_hold(WriteSet& step, const TransactionHash& htxm, bool is_for_represen
   if (!record || !active_visit_of(step, record->patient)) return;
   for (const Notice& notice : notices_about(step, record->patient, htxm))
     std::holds_alternative<NewRecord>(notice.what) ? announce(step, notice, NotificationKind::record) : notify(step, notice);
+}
+
+// Returns a held record and the held versions before it, the newest first.
+std::vector<TransactionHash> held_versions(const WriteSet& step, const TransactionHash& newest) {
+  std::vector<TransactionHash> versions;
+  for (std::optional next = newest; next && is_held(step, *next) && std::ranges::count(versions, *next) == 0;) {
+    const auto version = step.get(held_records, versions.emplace_back(*next));
+    next = version ? version_before(*version) : std::nullopt;
+  }
+  return versions;
+}
+
+// What is withdrawn before the patient got any version of it may be somebody else's bad news, so no deadline delivers it.
+void drop_deadlines(WriteSet& step, const TransactionHash& withdrawal, Time now) {
+  const std::vector<TransactionHash> versions = held_versions(step, withdrawal);
+  const auto first = step.get(held_records, versions.back());
+  if (!first || version_before(*first) || !hold_of(step, versions.back()).mark.until) return;
+  for (const TransactionHash& htxm : versions) {
+    RecordHold hold = hold_of(step, htxm);
+    hold.mark.until = no_deadline;
+    store_hold(step, htxm, hold, now);
+  }
+}
+
+// A system's record has no author, so it is listed for each doctor who has shown a right to its patient.
+std::map<TransactionHash, RecordHold> holds_for_doctor(const WriteSet& step, const Identity& doctor) {
+  auto all = holds_of(step, doctor);
+  const auto feeds = find_service_signer(step, RecordOrigin::system);
+  if (!feeds) return all;
+  for (const auto& one : holds_of(step, *feeds)) {
+    if (step.has_under(rights_by_reader, encode(std::pair(doctor, step.get(held_records, one.first).value().patient)))) all.insert(one);
+  }
+  return all;
 }
 
 // A mere contradiction counts only between medicines: marking "No known problems" would announce a diagnosis.
@@ -91,9 +128,10 @@ Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet
 bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now) {
   const auto stated = step.get(representations, patient);
   if (stated && stated->ends_at_majority) return true;
-  if (stated ? !stated->appointment() : step.get(own_wallets, patient).has_value()) return false;
+  if (stated && !stated->appointment()) return false;
+  const unsigned age = !stated && step.get(own_wallets, patient) ? own_phone_age : adult_age;
   const auto person = step.get(names_of_patients, patient);
-  return person && now < day_of_majority(person->born.value, adult_age).value_or(Time(0));
+  return person && now < day_of_majority(person->born.value, age).value_or(Time(0));
 }
 
 void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now) {
@@ -129,7 +167,7 @@ void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& r
   const Time now = record.terms.written;
   const auto before = version_before(record);
   if (auto earlier = before ? step.get(record_holds, *before) : std::nullopt) {
-    if (earlier->mark.until) hold.mark.until = earlier->mark.until;
+    if (earlier->mark.until.value_or(no_deadline) != no_deadline) hold.mark.until = earlier->mark.until;
     hold.mark.is_confidential = earlier->mark.is_confidential;
     hold.is_restricted = hold.is_restricted || earlier->is_restricted;
     earlier->is_replaced = true;
@@ -137,11 +175,12 @@ void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& r
   }
   if (hold.is_restricted && is_childs_wallet(step, record.patient, now)) hold.mark.is_confidential = true;
   if (hold != RecordHold{}) store_hold(step, htxm, hold, now);
+  if (hold.mark.until && before && record.note.value->withdraws) drop_deadlines(step, htxm, now);
 }
 
 void adopt_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Time now) {
   if (step.get(held_records, htxm) || step.get(record_holds, htxm)) return;
-  if (hold.mark.until) hold.mark.until = std::min(*hold.mark.until, now + (most_hold_days * hold_day));
+  if (hold.mark.until.value_or(no_deadline) != no_deadline) hold.mark.until = std::min(*hold.mark.until, now + (most_hold_days * hold_day));
   hold.released = {};
   store_hold(step, htxm, hold, now);
 }
@@ -162,8 +201,8 @@ void move_hold(WriteSet& step, const TransactionHash& htxm, const Identity& pati
 AskHolds::Answer list_holds(const WriteSet& step, const Identity& doctor, const AskHolds& ask) {
   AskHolds::Answer all;
   if (ask.patient && ask.patient->role != Role::patient) return all;
-  for (const auto& [htxm, hold] : holds_of(step, ask.patient ? file_name_of(step, *ask.patient) : doctor)) {
-    if (!hold.mark.is_held() || hold.is_replaced) continue;
+  for (const auto& [htxm, hold] : ask.patient ? holds_of(step, file_name_of(step, *ask.patient)) : holds_for_doctor(step, doctor)) {
+    if (!hold.mark.is_held() || hold.is_replaced || hold.mark.until == no_deadline) continue;
     const HeldRecord record = step.get(held_records, htxm).value();
     const bool is_author = record.terms.doctor.name == doctor.name;
     if (record.is_erased || (hold.mark.is_confidential && !is_author)) continue;
@@ -179,11 +218,7 @@ Checked<HoldMark> release_hold(WriteSet& step, const Identity& doctor, const Rel
   const RecordHold hold = hold_of(step, order.htxm);
   if (!record || !hold.mark.is_held() || hold.is_replaced) return reject(Reject::record_not_held);
   if (hold.mark.is_confidential && record->terms.doctor.name != doctor.name) return reject(Reject::record_not_held);
-  std::vector<TransactionHash> versions;
-  for (std::optional next = order.htxm; next && is_held(step, *next) && std::ranges::count(versions, *next) == 0;) {
-    const auto version = step.get(held_records, versions.emplace_back(*next));
-    next = version ? version_before(*version) : std::nullopt;
-  }
+  const std::vector<TransactionHash> versions = held_versions(step, order.htxm);
   for (const TransactionHash& htxm : std::views::reverse(versions)) lift_hold(step, htxm, order.is_for_representative, now);
   const HoldMark left = hold_of(step, order.htxm).mark;
   // A wallet gets the staff log's entries that name its patient.

@@ -56,6 +56,14 @@ TEST_F(RecordReleaseTest, NothingExtendsTheDeadline) {
   EXPECT_EQ(backdated(hold_for({true}, now, 14), "2999-03-01 Biopsy", now).mark.until, now + (14 * day));
 }
 
+TEST_F(RecordReleaseTest, AResultThatIsWithdrawnUnseenNeverArrives) {
+  withdraw(write(result("Misfiled biopsy", nopat())));
+  withdraw(correct(write(result("Sodium")), result("Sodium, amended", nopat())));
+  release_due_holds(step, now + (400 * day));
+  EXPECT_EQ(in_history(), 3U);
+  EXPECT_TRUE(list_holds(step, author, {patient}).items.empty());
+}
+
 TEST_F(RecordReleaseTest, AColleagueReleasesOnlyTheNewestVersionAndLearnsNoTitle) {
   const auto first = write(result("Biopsy", nopat())), second = correct(first, result("Biopsy, final"));
   EXPECT_EQ(list_holds(step, author, {}).items.at(0).title.value, "Visit");

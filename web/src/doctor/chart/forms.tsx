@@ -22,7 +22,7 @@ function send({ patient: known, form, fields }: Draft) {
   const { time, title, reaction, reason, days, text = "", substance = "", medicine = "", dosage = "", entry = "" } = fields;
   const criticality = (["high", "low"] as const).find((one) => one === fields.criticality);
   const common = { known, time, sensitive: !!fields.sensitive };
-  if (form === "note") return call(form, { ...common, text, title });
+  if (form === "note") return call(form, { ...common, text, title, hold: !!fields.hold });
   if (form === "allergy") return call(form, { ...common, substance, reaction, criticality, suspected: !!fields.suspected });
   if (form === "prescribe") return call(form, { ...common, medicine, dosage, reason, days: days ? Number(days) : undefined });
   if (form === "resolve") return call(form, { ...common, entry, reason, allergy: fields.ends === "allergies" });
@@ -116,6 +116,9 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
           isTicked={!!draft.fields.sensitive}
           onTick={(is) => change({ sensitive: is ? "yes" : undefined })}
         />
+        {form === "note" && (
+          <Tick label={say("hold")} isTicked={!!draft.fields.hold} onTick={(is) => change({ hold: is ? "yes" : undefined })} />
+        )}
         <p class="hint">{tell("signing_means", { name: chart?.patient.name || name })}</p>
       </Form>
       {kept?.state === "failed" ? (
