@@ -28,6 +28,7 @@ const net = new TownWithFeed(forTest('leaving'));
 const app = (...args) => net.of(patient, 'patient', ...args, '--lang', 'en');
 const chart = async (reader = doctor) => (await net.of(reader, 'doctor', 'chart', '--patient', net.card, '--lang', 'en')).summary;
 const allergies = async () => namesOf((await chart()).allergies).join();
+const isListedAsDead = async () => (await net.of(doctor, 'doctor', 'patients', '--offline')).patients.some((one) => one.deceased);
 const standings = async () => (await app('sync')).standings;
 const rosa = pid(7007, 'Lindqvist^Rosa', '19530418');
 const death = `${rosa}|F${'|'.repeat(21)}20250611081500+0100|Y`;
@@ -64,6 +65,7 @@ async function fedDeath() {
   assert.equal(await feed('ADT^A03', death, 'PV1|1|I'), 'AA stored');
   const suspended = await chart();
   assert.deepEqual(suspended.allergies, []);
+  assert.equal(await isListedAsDead(), true);
   assert.match(suspended.patient.line, /deceased/);
   assert.match(suspended.patient.warnings.join(' '), /has recorded that the patient has died.*consent is paused/);
   const urgent = await emergency('dr-chen');
@@ -96,6 +98,7 @@ async function deathOnScreens({ phone, clerk, reader }, identity) {
   await order(clerk, 'Withdraw a death');
   await phone.seesNoMore(notice);
   assert.equal(await allergies(), 'Penicillin');
+  assert.equal(await isListedAsDead(), false);
   assert.doesNotMatch((await chart('dr-chen')).patient.line, /died|deceased/);
 }
 
@@ -145,6 +148,7 @@ async function sevenDays() {
   assert.equal(await feedAllergy('Iodine'), 'AA not_member');
   await assert.rejects(writeNote(net, 'dr-lee', patient, 'Letter'), /patient_left/);
   await assert.rejects(emergency('dr-chen'), /patient_left/);
+  await assert.rejects(consent(net, doctor, patient, { topics: 'medicines' }), /patient_left/);
   assert.deepEqual(namesOf((await app('summary')).allergies), ['Latex', 'Penicillin']);
   console.log('ok      after seven days there are no new records and no emergency, and the patient still reads');
 

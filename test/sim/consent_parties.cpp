@@ -630,6 +630,23 @@ void Parties::fetch(Id reader, const agent::Right& right, const RecordPlaces& pl
   agent::note_read(step, right.key, files, {}, now());
 }
 
+namespace {
+
+void read_hospitals(const agent::ChartBasis& basis, ReaderChart& found) {
+  for (const auto& [hospital, known] : basis.hospitals) {
+    if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
+    if (known.unreadable > 0) found.hospitals_with_unreadable.insert(people().number_of(hospital));
+    if (known.hold_gaps.omits_confidential) found.hospitals_without_confidential.insert(people().number_of(hospital));
+    if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
+  }
+  for (const auto& [hospital, note] : basis.notes) {
+    if (note.death.holds()) found.hospitals_with_death.insert(people().number_of(hospital));
+    if (basis.suspended.contains(hospital)) found.suspended_hospitals.insert(people().number_of(hospital));
+  }
+}
+
+}  // namespace
+
 ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   roles::MemoryTables& disk = *agents_.at(reader);
   const auto basis = [&] { return agent::chart_basis(WriteSet(disk), people().hospital(employer_of(reader)), the_patient(), now()); };
@@ -658,15 +675,15 @@ ReaderChart Parties::refresh(Id reader, std::size_t pages) {
       wanted[{key.patient, key.hospital, roles::emergency_right_id(key.patient, *listed.emergency)}].items.push_back(key.place);
     }
   }
+  std::map<std::pair<agent::RightKey, std::pair<bool, bool>>, RecordPlaces> apart;  // Held records are read by themselves.
   for (auto& [key, places] : wanted) {
     std::ranges::sort(places.items);
-    std::map<std::pair<bool, bool>, RecordPlaces> apart;  // Held records are read by themselves.
     for (const RecordPlace& place : places.items) {
       const Id r = record_at(key.hospital, place);
-      apart[{model_.is_held(r), model_.records[r].is_confidential}].items.push_back(place);
+      apart[{key, {model_.is_held(r), model_.records[r].is_confidential}}].items.push_back(place);
     }
-    for (const auto& [kind, some] : apart) fetch(reader, WriteSet(disk).get(agent::reader_rights, key).value(), some);
   }
+  for (const auto& [kind, some] : apart) fetch(reader, WriteSet(disk).get(agent::reader_rights, kind.first).value(), some);
   read_chart(wanted.empty() ? listed : basis(), found);
   return found;
 }
@@ -688,16 +705,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
   for (std::size_t entry = 0; entry < chart.entries.size(); ++entry) found.shown.insert(record_of(entry));
   for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) found.current_medicines.insert(record_of(line.entry));
   for (const std::size_t entry : agent::outdated_entries(chart, basis)) found.outdated.insert(record_of(entry));
-  for (const auto& [hospital, known] : basis.hospitals) {
-    if (known.is_behind) found.silent_hospitals.insert(people().number_of(hospital));
-    if (known.unreadable > 0) found.hospitals_with_unreadable.insert(people().number_of(hospital));
-    if (known.hold_gaps.omits_confidential) found.hospitals_without_confidential.insert(people().number_of(hospital));
-    if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
-  }
-  for (const auto& [hospital, note] : basis.notes) {
-    if (note.death.holds()) found.hospitals_with_death.insert(people().number_of(hospital));
-    if (basis.suspended.contains(hospital)) found.suspended_hospitals.insert(people().number_of(hospital));
-  }
+  read_hospitals(basis, found);
   found.waits_for_urgent = basis.waiting.is_urgent;
   found.lacks_records = !basis.ended.empty() || basis.lacks_gone || !basis.suspended.empty();
 }

@@ -12,6 +12,7 @@
 #include "core/roles/doctor/chart_looks.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/doctor/record_catalogue.h"
 
 namespace caduceus {
 namespace {
@@ -23,7 +24,8 @@ struct MetPatient {
   std::uint64_t records = 0;  // that the doctor wrote
   bool changed = false;  // the chart, since the last look
   std::optional<Time> team_until{};  // the end of the patient's grant to the care team
-  CADUCEUS_KEYS(MetPatient, patient, name, birth_date, records, changed, team_until);
+  bool deceased = false;
+  CADUCEUS_KEYS(MetPatient, patient, name, birth_date, records, changed, team_until, deceased);
 };
 struct MetPatients {
   std::vector<MetPatient> patients;
@@ -37,10 +39,21 @@ MetPatient met_patient(const roles::WriteSet& view, const Identity& patient) {
           roles::agent::has_changed_since_look(view, patient)};
 }
 
+// Only a right in force counts, since no other learns that a death was withdrawn.
+bool is_listed_as_dead(const roles::WriteSet& view, const Identity& patient, Time now) {
+  std::map<Identity, std::pair<Time, bool>> newest;
+  for (const roles::agent::Right& right : roles::agent::rights_of(view, patient)) {
+    auto& known = newest[right.key.hospital];
+    if (right.is_in_force(now) && right.listing.noted > known.first) known = {right.listing.noted, right.listing.note.death.holds()};
+  }
+  return std::ranges::any_of(newest, [](const auto& one) { return one.second.second; });
+}
+
 std::vector<std::string> patient_columns(const Session& session, const MetPatient& one) {
-  const std::string marks = clinical::Formatter(session.language())
-                                .clauses({one.changed ? session.say(Phrase::chart_changed) : "",
-                                          one.team_until ? session.say(Phrase::team_patient_until, {to_text(*one.team_until)}) : ""});
+  const std::string marks =
+      clinical::Formatter(session.language())
+          .clauses({one.deceased ? session.say(Failure("death recorded")) : "", one.changed ? session.say(Phrase::chart_changed) : "",
+                    one.team_until ? session.say(Phrase::team_patient_until, {to_text(*one.team_until)}) : ""});
   return {one_line(one.name.value_or(session.say(Phrase::nameless_patient))), one.patient,
           session.say(Phrase::records_written) + ": " + std::to_string(one.records) + (marks.empty() ? "" : "  " + marks)};
 }
@@ -57,6 +70,7 @@ Result<Reported<MetPatients>> list_patients(DoctorSession& session, const Offlin
     if (is_former_entry(view, patient, session.now())) continue;
     MetPatient& row = report.output.patients.emplace_back(met_patient(view, patient));
     if (until != Time(0)) row.team_until = until;
+    row.deceased = is_listed_as_dead(view, patient, session.now());
     rows.push_back(patient_columns(session, row));
   }
   report.say_in_columns(rows);

@@ -160,6 +160,7 @@ function PatientRow({ of }: { of: MetPatient }) {
   return (
     <a class="row" href={addressOf("patients", of.patient)}>
       <strong dir="auto">{patientName(of.name)}</strong>
+      {of.deceased && <span class="label warning">{say("death_recorded")}</span>}
       {of.changed && <span class="label warning">{sayChart("has_changed")}</span>}
       {of.team_until && <span class="label">{say("care_team_until", { time: formatTime(of.team_until) })}</span>}
       {hasDraft && <span class="label warning">{sayChart("has_draft")}</span>}

@@ -55,6 +55,7 @@ export const { say, tell, table } = wordsOf({
   in_force: ["Until {time}. You may retrieve them {left} more {left|time|times}.", "至 {time}。还可调取 {left} 次。"],
   in_force_freely: ["Until {time}.", "至 {time}。"],
   keeps_up_to_date: ["New records are added as they are written.", "新病历写入后会自动加入。"],
+  death_recorded: ["Death recorded", "已登记去世"],
   care_team_until: ["care team, until {time}", "诊疗团队，至 {time}"],
   given_to_team: ["Shared with your hospital's care team. The patient sees who reads.", "已向本院诊疗团队共享。患者能看到谁查阅过。"],
   not_yet: ["It has not begun yet.", "尚未开始。"],

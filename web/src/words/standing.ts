@@ -12,7 +12,7 @@ export const { say, tell, table } = wordsOf({
   close_done: ["This patient’s account was closed on {time}", "该患者的账户已于 {time} 注销"],
   comes_back: [
     "The patient can undo this in the app. A re-admission or a new paper card undoes it, too.",
-    "患者可在应用中撤销；为其恢复访问权限或换发纸质卡也会一并撤销。",
+    "患者可在应用中撤销；为其恢复访问权限或换发纸质急救卡也会一并撤销。",
   ],
   date_of_death: ["Date of death", "去世日期"],
 
