@@ -1,5 +1,6 @@
 // Consent between release 3e897c2 and today's program, with h1 upgraded and h2 not. A grant follows only where wallet, doctor and
 // hospital are all new. Every other pair shares the chosen records, and learns of a withdrawal. An outage loses nobody's mail.
+// Death and leaving stop released readers, and a released hospital takes a leave after its upgrade.
 //   node consent_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
@@ -43,6 +44,26 @@ async function outages() {
   });
 }
 
+async function deathAndLeaving() {
+  const app = (...args) => today.of('ida', 'patient', ...args);
+  const unread = (await consent(released, oldReader, 'ida', { wallet: today })).filter((one) => one.hospital.includes('h1'));
+  const { patient } = await today.of(newReader, 'doctor', 'meet', ...card);
+  await today.of('h1', 'hospital', 'record-death', '--patient', patient);
+  await assert.rejects(fetchAll(released, oldReader, unread), /patient_deceased/);
+  await today.of('h1', 'hospital', 'record-death', '--patient', patient, '--undo');
+  await fetchAll(released, oldReader, unread);
+
+  await fetchAll(today, newReader, await consent(today, newReader, 'ida'));
+  await expectAllergies(today, newReader, ['Aspirin', 'Codeine', 'Penicillin']);
+  const [waiting] = (await app('leave', '--hospital', 'h2', '--yes')).standings;
+  assert.deepEqual([waiting.unsupported, waiting.wants_leave, waiting.leave], [true, true, 'none']);
+  await expectAllergies(today, newReader, ['Codeine', 'Penicillin']);
+  await today.daemon('h2').stop();
+  await today.start('h2');
+  await waitUntilCaughtUp(today, 'h2');
+  await until('the upgraded hospital has the leave', async () => (await app('sync')).standings[0].leave === 'pending');
+}
+
 await runAndReset(released, async () => {
   await released.up();
   await today.daemon('h1').stop();
@@ -77,4 +98,5 @@ await runAndReset(released, async () => {
   const { accesses } = await today.of('ida', 'patient', 'accesses');
   assert(accesses.length >= 5 && accesses.every((one) => !one.concern), JSON.stringify(accesses));
   await outages();
+  await deathAndLeaving();
 });
