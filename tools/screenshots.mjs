@@ -19,10 +19,9 @@ const storyTimeout = 300_000; // ms
 const stepTimeout = 60_000; // ms
 const defaultPort = 7700;
 
-const phone = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 1.5 };
-const desktop = { viewport: { width: 1200, height: 800 } };
-// In the order of the printed links.
-const screens = { "patient's app": phone, "doctor's app": desktop, 'admin console': desktop, 'chain explorer': phone };
+const phone = { width: 390, height: 780 };
+const desktop = { width: 1200, height: 800 };
+const screens = { 'start page': desktop, 'phone app': phone, "doctor's app": desktop, 'admin console': desktop, 'chain explorer': phone };
 
 const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
@@ -31,23 +30,24 @@ class Reader {
   #pages = new Map();
   #page;
   #download;
-  #emergencyDirectory;
+  #subject; // what was last seen or chosen, which a picture shows
 
-  constructor(emergencyDirectory) {
-    this.#emergencyDirectory = emergencyDirectory;
-  }
-
-  async open(browser, links) {
-    assert.equal(links.length, Object.keys(screens).length, 'the number of printed links');
-    for (const [index, [app, screen]] of Object.entries(screens).entries()) {
-      const page = await browser.newPage({ locale: 'en-GB', ...screen });
-      page.setDefaultTimeout(stepTimeout);
+  async open(browser, link) {
+    const context = await browser.newContext({ locale: 'en-GB', viewport: desktop, permissions: ['clipboard-read', 'clipboard-write'] });
+    context.setDefaultTimeout(stepTimeout);
+    context.on('page', (page) => {
       page.on('download', (download) => {
         this.#download = download;
       });
-      await page.goto(links[index]);
-      this.#pages.set(app, page);
-    }
+    });
+    this.#pages.set('start page', await context.newPage());
+    await this.#pages.get('start page').goto(link);
+  }
+
+  async openApp(app) {
+    const [page] = await Promise.all([this.#page.context().waitForEvent('page'), this.choose(`Open the ${app}`)]);
+    await page.setViewportSize(screens[app]);
+    this.#pages.set(app, page);
   }
 
   switchTo(app) {
@@ -58,15 +58,20 @@ class Reader {
     const name = new RegExp(`^${escaped(label)}(?!\\w)`);
     const controls = ['link', 'button', 'checkbox', 'radio'].map((role) => this.#page.getByRole(role, { name }));
     const anyControl = controls.reduce((all, one) => all.or(one), this.#page.locator('summary', { hasText: name }));
-    await anyControl.first().click();
+    this.#subject = anyControl.first();
+    await this.#subject.click();
   }
 
   async type(text, label) {
     await this.#page.getByLabel(label).fill(text);
   }
 
-  async paste(file, label) {
-    await this.type(readFileSync(join(this.#emergencyDirectory, file), 'utf8'), label);
+  async paste(label) {
+    await this.#page.getByLabel(label).press('Control+V');
+  }
+
+  async dropFile(file, label) {
+    await this.#page.getByLabel(label).setInputFiles(join(root, file));
   }
 
   async dropSavedFile(label) {
@@ -75,7 +80,8 @@ class Reader {
   }
 
   async see(text) {
-    await this.#page.getByText(text).filter({ visible: true }).first().waitFor();
+    this.#subject = this.#page.getByText(text).filter({ visible: true }).first();
+    await this.#subject.waitFor();
   }
 
   async takePicture(file) {
@@ -83,6 +89,8 @@ class Reader {
     await this.#page.mouse.move(0, 0);
     await sleep(3000); // lets the page finish refreshing
     await this.#page.evaluate(() => scrollTo(0, 0));
+    const isPhone = this.#page.viewportSize().width === phone.width;
+    if (isPhone && (await this.#subject.isVisible())) await this.#subject.evaluate((one) => one.scrollIntoView({ block: 'center' }));
     const png = await this.#page.screenshot({ animations: 'disabled' });
     writeFileSync(join(root, 'docs', file), await this.#page.evaluate(toWebp, png.toString('base64')), 'base64');
   }
@@ -92,11 +100,13 @@ class Reader {
   }
 }
 
-// The phrases that count in a numbered step or a picture's line, and the Reader's method for each.
+// The phrases that count in a numbered step, and the Reader's method for each.
 const phrases = [
-  [new RegExp(`^In the (${Object.keys(screens).join('|')})`), 'switchTo'],
+  [new RegExp(`^[IO]n the (${Object.keys(screens).join('|')})`), 'switchTo'],
   [/^Type `(.+?)` into \*\*(.+?)\*\*/, 'type'],
-  [/^Paste the text of `(.+?)` into \*\*(.+?)\*\*/, 'paste'],
+  [new RegExp(`^\\*\\*Open the (${Object.keys(screens).join('|')})\\*\\*`), 'openApp'],
+  [/^Paste into \*\*(.+?)\*\*/, 'paste'],
+  [/^drop a file of your own, or `(.+?)`, on \*\*(.+?)\*\*/, 'dropFile'],
   [/^drop the saved file on \*\*(.+?)\*\*/, 'dropSavedFile'],
   [/^\*\*(.+?)\*\*/, 'choose'],
   [/^“(.+?)”/, 'see'],
@@ -111,7 +121,8 @@ function actionsOf(step) {
     if (method) actions.push({ method, args });
     rest = rest.slice(matched.length);
   }
-  assert(actions.length > 0, `nothing to do or see in: ${step}`);
+  assert(actions.length > 1, `nothing to do or see in: ${step}`);
+  assert.equal(actions.at(-1).method, 'takePicture', `no picture for: ${step}`);
   return actions;
 }
 
@@ -139,7 +150,7 @@ function checkReadme(output, port) {
 }
 
 async function follow(tour, reader) {
-  for (const step of tour.match(/^(\d+\. |<img ).*(\n +\S.*)*/gm)) {
+  for (const step of tour.match(/^\d+\. .*(\n +\S.*)*/gm)) {
     try {
       for (const { method, args } of actionsOf(step)) await reader[method](...args);
     } catch (cause) {
@@ -160,14 +171,15 @@ network.stdout.setEncoding('utf8').on('data', (text) => {
 });
 let browser;
 try {
-  const [, emergencyDirectory] = await until('the end of the story', storyTimeout, () => {
+  // Like a newcomer, the reader does not wait for the story.
+  await until('the links', storyTimeout, () => {
     assert.equal(network.exitCode ?? network.signalCode, null, `caduceus try ended:\n${output}`);
-    return / (\/.*\/emergency)\n/.exec(output);
+    return output.includes('Ctrl-C');
   });
   checkReadme(output, port);
   browser = await openBrowser();
-  const reader = new Reader(emergencyDirectory);
-  await reader.open(browser, output.match(/http:\S+/g));
+  const reader = new Reader();
+  await reader.open(browser, output.match(/http:\S+/g).at(-1));
   await follow(tour, reader);
 } finally {
   network.kill('SIGINT');
