@@ -61,13 +61,13 @@ struct Listing {
   Many<std::pair<RecordPlace, TransactionHash>> missing{};  // the undecided ones first, and then the lost ones
   std::uint64_t undecided = 0;
   Many<std::uint16_t> outdated_tags{};  // ascending
-  std::uint32_t unreadable = 0;
   std::uint64_t items = 0;  // that have arrived
   std::uint64_t waiting = 0;  // the records of later pages
   bool waits_for_urgent = false;
-  std::uint16_t settled_names = 0;
-  CatalogueStamp stamp = 0;
   bool is_suspended = false;  // the patient has died or is leaving; no copy is shown until a page comes again
+  std::uint16_t settled_names = 0;
+  std::uint32_t unreadable = 0;
+  CatalogueStamp stamp = 0;
   RegisterNote note{};
   Time noted{};  // when that last changed
   HoldGaps hold_gaps{};
