@@ -2,8 +2,10 @@
 
 #include "client/patient/patient_operations.h"
 #include "core/roles/patient/author_reads.h"
+#include "core/roles/patient/card_details.h"
 #include "core/roles/patient/consents.h"
 #include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/own_links.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_error_reports.h"
