@@ -12,6 +12,7 @@ import { look } from './wallet/first_run.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
 import { Tab, TownWithWallets } from './wallet/town.mjs';
 
+process.argv[3] ??= process.env.SCREENSHOTS;
 const net = new TownWithWallets(forTest('held'));
 const [biopsy, pregnancy] = ['biopsy-not-for-patient', 'teen-confidential'].map((name) =>
   readFileSync(new URL(`held/${name}.json`, import.meta.url), 'utf8'),
