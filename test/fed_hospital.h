@@ -12,6 +12,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_numbers.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/number_table.h"
 #include "host/formats/current_reading.h"
 #include "test/hospital_tables.h"
