@@ -163,7 +163,7 @@ test_checks() { test_slice secrets core-asan servers-asan servers-tsan; }
 test_secrets() { if built release secret_flow; then ctests secrets release './dev test' -L '^slice\.secrets$' "$@"; fi; }
 test_ceph() {
   step 'install Ceph' install_missing "${ceph_packages[@]}"
-  if built release ceph_test; then ctests ceph release './dev test' -L '^slice\.ceph$' "$@"; fi
+  if built release ceph_test caduceus caduceus-demo; then ctests ceph release './dev test' -L '^slice\.ceph$' "$@"; fi
 }
 test_sanitize() {
   if built asan all; then sanitized asan asan "$@"; fi
