@@ -51,7 +51,7 @@ std::string lab_message(const DemoSession& demo, const ExampleResult& result, Ti
   const std::string id = std::to_string(now.value()), test = result.loinc + ("^" + demo.say(result.name)) + "^LN";
   std::string message = "MSH|^~\\&|LAB|H1|CADUCEUS|H1|" + time + "||ORU^R01|" + id + "|P|2.5.1||||||UNICODE UTF-8\r";
   message += "PID|1||" + facts.patient_number + "^^^H1^MR||" + name + "||" + born + "\r";
-  message += "OBR|1||A" + id + "|" + test + "|||" + time + "\r";
+  message += "OBR|1||A" + id + "|" + test + "|||" + time + std::string(18, '|') + "F\r";
   return message + "OBX|1|NM|" + test + "||" + result.value + "|||F\r";
 }
 

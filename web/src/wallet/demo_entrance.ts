@@ -1,5 +1,6 @@
 // Opens the fictional patient of `caduceus try`, whose start page links here with the recovery code.
 import { demoPassword } from "../demo/password.ts";
+import { go } from "../route.ts";
 import { addPerson, enter, family, hasBegun, type Standing, shownPerson, unlockAll } from "./family.ts";
 import { ask } from "./program.ts";
 import { updateStanding } from "./shut_out.ts";
@@ -18,4 +19,5 @@ export async function enterDemo(): Promise<void> {
   }
   await enter(unlock, [], (passphrase) => ask<Standing>("recover", code, passphrase));
   await updateStanding(shownPerson(), "keep-devices");
+  go("health", "records"); // where a new result appears at the top
 }

@@ -15,7 +15,7 @@ export const { say, tell, table } = wordsOf({
   lab_title: ["2. Be the laboratory", "2. 扮演检验科"],
   lab_why: ["Send an HL7 v2 message to {hospital}, and watch the phone.", "向{hospital}发送一条 HL7 v2 消息，然后留意手机。"],
   lab: ["Send a lab result", "发送化验结果"],
-  lab_sent: ["{test} was sent. It appears on the phone's Home, under New records.", "已发送{test}结果，可在手机首页的新病历中看到。"],
+  lab_sent: ["{test} was sent. It appears on the phone in a few seconds.", "已发送{test}结果，几秒后即可在手机上看到。"],
   lab_message: ["The message and the answer", "消息与应答"],
   file_title: ["3. See a file as a chart", "3. 把文件变成病历摘要"],
   file: ["Drop your own file", "拖入您自己的文件"],
