@@ -2,7 +2,8 @@
 // and a carer then takes over.
 //   node paper_patient_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -117,6 +118,12 @@ async function recordsAreKept(sheet) {
 
 async function lostCard(old) {
   const order = ['--order', (await operator('enrol-on-paper', '--patient', old.patient, '--reason', 'card lost')).order.order];
+  const killed = spawn(net.program, ['hospital', 'paper-card', ...order, '--dir', net.path('h2'), ...net.words], { stdio: 'ignore' });
+  const ended = once(killed, 'exit');
+  await until('the attempt has keys', () => existsSync(net.path('h2', 'paper', 'wallet', 'member.keystore'))).finally(() =>
+    killed.kill('SIGKILL'),
+  );
+  await ended;
   const [unprinted, sheet] = [await operator('paper-card', ...order), await operator('paper-card', ...order)];
   await assert.rejects(operator('paper-done', ...order, '--patient', unprinted.patient), /card_cancelled/);
   await operator('paper-done', ...order, '--patient', sheet.patient);
@@ -143,7 +150,7 @@ async function aYearLater(sheet) {
 
 await runAndReset(net, async () => {
   await net.up();
-  await operator('identifiers', '--system', 'http://h2.example/mrn|H2');
+  await operator('identifiers', '--system', 'http://northgate.example/mrn|H2');
   await operator('invite', '--role', 'patient', '--known-as', 'Nora Vik', '--born', '1941-05-14', '--number', '8008');
   const browser = await openBrowser();
   let sheet;

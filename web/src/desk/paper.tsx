@@ -108,7 +108,7 @@ export function PaperSheetPage({ order, of: sheet }: { order: string; of: PaperS
         </Notice>
       </div>
       {code && (
-        <div class="sheet-part cut-out">
+        <div class="sheet-part paper-card">
           <Qr text={code} label={say("card")} />
           <div>
             <h2>{say("card")}</h2>

@@ -26,8 +26,8 @@ export const { say, table } = wordsOf({
     "请确认患者在场、打印机可用。申请人或批准人均可制卡。重新制卡后，之前的卡即失效。",
   ],
   shown_once: [
-    "This card is shown only once. Print it before you leave this page, and keep no copy.",
-    "急救卡仅显示这一次。请在离开本页前打印，不要留存副本。",
+    "This card is shown only once. Print it before you leave this page, and keep no copy. It starts working in a few minutes.",
+    "急救卡仅显示这一次。请在离开本页前打印，不要留存副本。卡片将在几分钟后生效。",
   ],
   handed_over: ["The patient has the card", "已交给患者"],
   no_cards_yet: [
