@@ -66,7 +66,7 @@ async function fedDeath() {
   const suspended = await chart();
   assert.deepEqual(suspended.allergies, []);
   assert.equal(await isListedAsDead(), true);
-  assert.match(suspended.patient.line, /deceased/);
+  assert.match(suspended.patient.line, /died aged 72/);
   assert.match(suspended.patient.warnings.join(' '), /has recorded that the patient has died.*consent is paused/);
   const urgent = await emergency('dr-chen');
   assert.deepEqual(namesOf(urgent.allergies), ['Penicillin']);
