@@ -136,7 +136,7 @@ async function theSummaryOnAPhone(newPhone, wrong) {
 
 // Encrypts a document as another wallet might, whose narrative has markup.
 function manifestWithMarkup(link) {
-  const [text, iv] = [{ div: `<div><p>Somebody${markup}</p></div>` }, randomBytes(12)];
+  const [text, iv] = [{ div: `<div><p>INR &lt; 2${markup}</p></div>` }, randomBytes(12)];
   const cipher = createCipheriv('aes-256-gcm', Buffer.from(viewerOf(link).shl.key, 'base64url'), iv).setAAD(Buffer.from('e30'));
   const document = JSON.stringify({ entry: [{ resource: { text, section: [{ title: markup, text }] } }] });
   const parts = [iv, Buffer.concat([cipher.update(document), cipher.final()]), cipher.getAuthTag()];
@@ -176,7 +176,7 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   assert.ok(!net.seen.some((one) => `${one.url}${one.body}`.includes(viewerOf(link).shl.key)));
   await reader.page.route(viewerOf(link).shl.url, (route) => route.fulfill({ json: manifestWithMarkup(link) }), { times: 1 });
   await open(link.passcode);
-  await reader.sees('Somebody');
+  await reader.sees('INR < 2');
   await reader.look();
 
   await write(tab.card, 'stop', '--entry', 'Warfarin', '--reason', 'bleeding');
@@ -213,7 +213,9 @@ async function theCardHasAllergiesAndAContact() {
   await look(tab, 'card');
   if (screenshots) {
     copyFileSync(picture.path, join(screenshots, 'lock-screen.png'));
-    await tab.page.pdf({ path: join(screenshots, 'card.pdf') });
+    await tab.page.emulateMedia({ media: 'print' });
+    await tab.page.screenshot({ path: join(screenshots, 'card-on-paper.png') });
+    await tab.page.emulateMedia({ media: null });
   }
   const { meta, subject } = JSON.parse(readFileSync(restricted, 'utf8'));
   const allergy = { resourceType: 'AllergyIntolerance', meta, patient: subject, code: { text: 'Abacavir' } };
@@ -266,6 +268,7 @@ async function anOutageAndTwoHours() {
 
 await runWithPhones(net, async (newPhone, wrong) => {
   if (screenshots) mkdirSync(screenshots, { recursive: true });
+  await net.waitForNames('dr-lee', 'doctor');
   const byCommand = [thePatientChooses, anotherLibraryOpensALink, aLinkEndsByItself, everythingInOneFile];
   const onAPhone = [theSummaryOnAPhone, aDoctorOpensThePhonesLink, theCardHasAllergiesAndAContact, thePhoneDownloadsEverything];
   for (const step of process.env.LOCALE ? onAPhone : [...byCommand, ...onAPhone, anOutageAndTwoHours]) {

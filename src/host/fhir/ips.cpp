@@ -129,7 +129,8 @@ class Document {
     for (const IpsSection& section : ips_sections) add_section(section);
     std::vector<std::string> others;
     for (const clinical::Source& one : input_.chart.sources) {
-      if (one.is_left_out()) others.push_back(clinical::joined({one.date, one.title, "(" + one.name + ")"}, " "));
+      if (one.is_left_out())
+        others.push_back(clinical::joined({one.date, one.title, "(" + clinical::first_of({one.hospital_name, one.name}) + ")"}, " "));
     }
     if (!others.empty()) {
       Json section{{"title", presenter_.format().say("Not in this summary, and to be read by themselves"_t)},
@@ -177,7 +178,8 @@ class Document {
       const clinical::Entry& entry = input_.chart.entries[line.entry];
       const IpsRecord from = record_behind(entry.source);
       const std::string when = presenter_.when_of(entry);
-      said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, from.name}, ", ") + ")");
+      const std::string where = clinical::first_of({input_.chart.sources[entry.source].hospital_name, from.name});
+      said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, where}, ", ") + ")");
       if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
       if (!refer_to(entry, references)) in_words_.push_back(&entry);
       // A second dose, a stop or another blood group is a resource of its own.

@@ -41,8 +41,9 @@ async function decrypt(jwe: string, key: string): Promise<string> {
 
 // Takes only a narrative's text. This origin also has patients' wallets, so no markup from a link may reach the page.
 function linesOf({ text }: Narrated): string[] {
-  const parsed = new DOMParser().parseFromString(text.div, "text/html");
-  return [...parsed.querySelectorAll("li, p")].map((one) => one.textContent ?? "");
+  const entities: Record<string, string> = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"' };
+  const lines = text.div.split(/<[^<>]*>/).filter((line) => line.trim());
+  return lines.map((line) => line.replace(/&\w+;/g, (entity) => entities[entity] ?? entity));
 }
 
 export async function openLink({ url, key }: Link, recipient: string, passcode: string): Promise<Summary> {
