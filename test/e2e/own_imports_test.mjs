@@ -138,9 +138,9 @@ async function aPhotoOpensUprightAndOffline() {
   await add(sample('rash-with-gps.jpg'), 'Rash');
   await stored();
   const noise = await tab.page.evaluate(() => {
-    const canvas = Object.assign(document.createElement('canvas'), { width: 1200, height: 900 });
-    const pixels = new Uint8ClampedArray(4 * 1200 * 900).map((_, i) => (i % 4 === 3 ? 255 : Math.random() * 256));
-    canvas.getContext('2d').putImageData(new ImageData(pixels, 1200), 0, 0);
+    const canvas = Object.assign(document.createElement('canvas'), { width: 1400, height: 900 });
+    const pixels = new Uint8ClampedArray(4 * 1400 * 900).map((_, i) => (i % 4 === 3 ? 255 : Math.random() * 256));
+    canvas.getContext('2d').putImageData(new ImageData(pixels, 1400), 0, 0);
     return canvas.toDataURL('image/jpeg', 0.99).split(',')[1];
   });
   const onItsSide = Buffer.from('ffd8ffe1002245786966000049492a0008000000010012010300010000000600000000000000', 'hex');
@@ -162,6 +162,7 @@ async function inAnEmergency() {
   await net.of('dr-lee', 'doctor', 'prescribe', '--patient', tab.card, '--medicine', 'Warfarin 5 mg', '--dosage', 'daily');
   await tab.reopen();
   await tab.follow('Warfarin');
+  await tab.seesNoMore('dr-lee.h1'); // the doctor's name follows the record
   await tab.unfold('More actions');
   await tab.press('Report an error');
   await tab.fill('What is wrong?', 'I take 2.5 mg');
@@ -169,7 +170,7 @@ async function inAnEmergency() {
   await tab.confirm('Send the report');
   await tab.page.locator('blockquote').waitFor();
   await tab.to('Emergency');
-  const card = net.file('card', await tab.page.locator('.paper-card code').innerText());
+  const card = net.file('card', await tab.page.getByText(/^sos:/).innerText());
   const emergency = (...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
   const opened = await emergency('open', '--card', card, '--reason', 'unconscious');
   const first = opened.entries.filter((one) => one.for_summary).map((one) => `h1:${one.place}`);
