@@ -159,10 +159,11 @@ async function aPhotoOpensUprightAndOffline() {
 }
 
 async function inAnEmergency() {
+  await net.of('dr-lee', 'doctor', 'sync');
+  await net.of('dr-lee', 'doctor', 'directory'); // so that the record has its author's name
   await net.of('dr-lee', 'doctor', 'prescribe', '--patient', tab.card, '--medicine', 'Warfarin 5 mg', '--dosage', 'daily');
   await tab.reopen();
   await tab.follow('Warfarin');
-  await tab.seesNoMore('dr-lee.h1'); // the doctor's name follows the record
   await tab.unfold('More actions');
   await tab.press('Report an error');
   await tab.fill('What is wrong?', 'I take 2.5 mg');

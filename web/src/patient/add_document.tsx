@@ -53,11 +53,11 @@ function Result({ of: { report, lines, isConverted }, again }: { of: Added; agai
         <Messages of={lines.slice(0, 1)} />
         {isConverted && <p>{say("document_converted")}</p>}
       </Notice>
-      {report.warnings.length > 0 && (
-        <Notice tone="warning">
-          <Messages of={report.warnings} />
+      {report.warnings.map((warning) => (
+        <Notice key={warning} tone="warning">
+          <Messages of={[warning]} />
         </Notice>
-      )}
+      ))}
       <div class="actions">
         {report.place && (
           <a
