@@ -32,8 +32,8 @@ export const causes = {
     "it does not have that, or is withholding it",
     "none of its nodes has that, or they are withholding it",
   ],
+  no_gateway: ["the hospital is unavailable, or this phone is offline"],
   unreachable: [
-    "the hospital is unavailable, or this phone is offline",
     "the hospital that serves this page does not know this address",
     "it is unavailable at the moment",
     "it is not accepting data",
@@ -135,7 +135,6 @@ function worded(message: string, found: Found, hospital?: string): string {
 
 function nextStep(cause: Cause): string {
   if (cause !== "unreachable") return say(`${cause}_step`);
-  if (globalThis.navigator?.onLine === false) return say("offline_step");
   return say(isForPatient() ? "unreachable_step" : "unreachable_staff_step");
 }
 
@@ -151,6 +150,8 @@ export function explain(message: string): Problem {
     cause,
     step: cause && nextStep(cause),
     isUnworded: found.has("technical"),
-    isOnlyOutage: [...found].every((one) => one === "unreachable") && (!!cause || messageParts.get(message)?.code === "mail_by_fallback"),
+    isOnlyOutage:
+      [...found].every((one) => one === "unreachable" || one === "no_gateway") &&
+      (!!cause || messageParts.get(message)?.code === "mail_by_fallback"),
   };
 }

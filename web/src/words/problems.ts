@@ -23,7 +23,11 @@ export const table = {
     "Try again in a few minutes. If it cannot wait, phone that hospital or your IT department.",
     "请过几分钟再试。如情况紧急，请致电该医院或本院信息科。",
   ],
-  offline_step: ["This device is offline. Connect it to the internet, then try again.", "此设备未联网。请连接网络后重试。"],
+  no_gateway: ["{0} cannot be reached", "暂时无法连接{0}"],
+  no_gateway_step: [
+    "Check your internet connection. Try again later, or phone the hospital if it cannot wait.",
+    "请检查网络连接，稍后再试。如有急事，请致电医院。",
+  ],
   technical: ["there is a technical problem", "出现了技术问题"],
   technical_step: [
     "The technical details say what to do. Show them to the hospital's IT staff if you need help.",
