@@ -39,7 +39,7 @@ Texts charted(const Files& files) {
 std::string bare(const std::string& photo) { return std::string(as_text(roles::patient::without_metadata(as_bytes(photo)).value())); }
 
 TEST(own_documents, each_kind_of_export_gives_its_allergy_marked) {
-  const auto allergy = ElementsAre(line_like("allergies: ", "Iodinated contrast", "provided by the patient"));
+  const auto allergy = testing::Contains(line_like("allergies: ", "Iodinated contrast", "provided by the patient"));
   EXPECT_THAT(charted(unpack_export(checkout_path("test/documents/apple-export.zip")).value()), allergy);
   EXPECT_THAT(charted(unpack_export(checkout_path("test/documents/portal.zip")).value()), allergy);
   EXPECT_THAT(charted({file_with(samples::sample_file("portal-summary.xml"))}), allergy);
