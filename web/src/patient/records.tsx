@@ -10,6 +10,7 @@ import { say, tell } from "../words/health.ts";
 import { Section } from "./menu.tsx";
 import { described, type HeldRecord, useReport } from "./operations.ts";
 import { RecordList } from "./record_list.tsx";
+import { ConfidentialHint } from "./representative.tsx";
 
 const pageSize = 40;
 
@@ -30,9 +31,8 @@ export function RecordsPage() {
     <Page title={say("all_records")} up={["health"]}>
       <TextField label={say("search")} type="search" value={text} onValue={setText} />
       <RecordsByYear key={search} search={search} />
-      <p class="hint">
-        {sayLater("later")} {sayLater("confidential")}
-      </p>
+      <p class="hint">{sayLater("later")}</p>
+      <ConfidentialHint />
     </Page>
   );
 }

@@ -7,6 +7,13 @@ import { say as sayLater } from "../words/later_records.ts";
 import { useReport } from "./operations.ts";
 
 const warningTime = 90 * 86_400_000;
+const ageOf = (born?: string | null) => (Date.now() - Date.parse(born ?? "")) / (365.25 * 86_400_000);
+
+/** Young adults see it, too: their records stay held until they ask. */
+export function ConfidentialHint() {
+  const status = useReport("status", { offline: true }).report;
+  return !status || ageOf(status.born) >= 30 ? null : <p class="hint">{sayLater("confidential")}</p>;
+}
 
 // Returns the name of the person for whom the user acts, or nothing if the records are the user's own.
 export function useRepresented(): string {
@@ -16,8 +23,7 @@ export function useRepresented(): string {
 
 export function RepresentativeNotice() {
   const status = useReport("status", { offline: true }).report;
-  const age = (Date.now() - Date.parse(status?.born ?? "")) / (365.25 * 86_400_000);
-  if (!status?.representative) return status?.earlier_keys && age < 19 ? <Notice>{sayLater("took_over")}</Notice> : null;
+  if (!status?.representative) return status?.earlier_keys && ageOf(status.born) < 19 ? <Notice>{sayLater("took_over")}</Notice> : null;
   const { until, ended, at_majority: isMajority, recorded_by: recorder } = status.representative;
   const names = { patient: status.name || say("this_person"), hospital: hospitalName(recorder) };
   const isSoon = !ended && until !== null && Date.parse(until) - Date.now() < warningTime;
