@@ -79,6 +79,13 @@ async function oneCodeAndOneConfirmation({ wrong, keep }) {
   await tab.page.close();
   tab = await tab.another();
   await tab.unlock();
+  await tab
+    .heading('Your other devices are signed out')
+    .waitFor({ timeout: 180_000 })
+    .finally(async () => {
+      const steps = await tab.page.evaluate(() => calls.filter((one) => one.name === 'shut-out-step'));
+      for (const { ms, error, report, troubles } of steps) console.log(Math.round(ms), error ?? report?.shut_out?.stage, troubles);
+    });
   await tab.sees(`${child}: the other devices are signed out`);
   await tab.sees(`Not protected yet: ${adult}`);
   await look(tab, 'done');

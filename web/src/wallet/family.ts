@@ -38,6 +38,7 @@ export interface Person {
   state: "locked" | "opening" | "open";
   fault?: FaultKind;
   status?: PatientStatusOutput; // has the name, which is stored only in the encrypted tables
+  formerName?: string; // new keys have no name until a hospital has moved the records
   waiting?: { requests: number; emergencies: number; answers: number };
   troubles: string[]; // of the last round, or of opening
 }
@@ -58,7 +59,7 @@ export function shownPerson(): Person {
 export const hasBegun = ({ standing, fault }: Person) => standing.has_keys || !!standing.invitation || !!fault;
 
 // Returns the name that a hospital has registered, or else the one that the patient has typed, if any.
-export const knownName = ({ status }: Person) => status?.name || status?.own_name || "";
+export const knownName = ({ status, formerName }: Person) => status?.name || formerName || status?.own_name || "";
 
 export function nameOf(person: Person, ifAlone = ""): string {
   return knownName(person) || (family.people.length === 1 && ifAlone) || say("person_number", { n: family.people.indexOf(person) + 1 });
@@ -142,6 +143,7 @@ export function show(person: Person): void {
 
 export async function readStatus(person: Person): Promise<PatientStatusOutput> {
   person.status = (await person.worker.ask<PatientStatusOutput>("status", '{"offline":true}')).report;
+  person.formerName = person.status.name || person.formerName;
   return person.status;
 }
 

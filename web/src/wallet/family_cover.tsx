@@ -2,7 +2,7 @@
 
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Notice } from "../parts/index.ts";
+import { Button, Messages, Notice } from "../parts/index.ts";
 import { say } from "../words/keys.ts";
 import { family, nameOf, type Person } from "./family.ts";
 import {
@@ -16,7 +16,7 @@ import {
   unchecked,
 } from "./family_codes.ts";
 import { hasCodeOf, mayCarry } from "./family_plan.ts";
-import { isUnderWay } from "./shut_out.ts";
+import { attemptOf, isUnderWay } from "./shut_out.ts";
 import { unlockAgain } from "./unlock_again.tsx";
 
 export function FamilyCover({ person }: { person: Person }) {
@@ -75,6 +75,7 @@ export function FamilyProgress({ person }: { person: Person }) {
     return (
       <Notice key={one.worker.folder} tone={state === "member_done" ? "good" : "warning"}>
         <p>{say(state, { name: nameOf(one) })}</p>
+        {isUnderWay(one) && <Messages of={attemptOf(one).troubles} />}
         {one.standing.shut_out?.had_fingers && <p>{say("ends_fingers")}</p>}
         {unread.length > 0 && <p>{say("history_gap", { names: formatList(unread.map(hospitalName)) })}</p>}
       </Notice>

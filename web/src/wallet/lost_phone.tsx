@@ -149,12 +149,13 @@ function ProgressPage({ person }: Input) {
   const stage = person.standing.shut_out?.stage;
   const isWorking = stage !== "done" && attempt.troubles.length === 0;
   const progress = useExplain()(useProgress(isWorking)).text;
+  const isAllDone = !family.people.some(isUnderWay);
   const leave = () => {
     attempt.isPageLeft = true;
     redraw();
   };
   return (
-    <Page key={stage === "done"} title={say(stage === "done" ? "all_out" : "signing_out")}>
+    <Page key={isAllDone} title={say(isAllDone ? "all_out" : "signing_out")}>
       {isWorking ? (
         <Progress text={progress || say("takes_a_moment")} />
       ) : (
