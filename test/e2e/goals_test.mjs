@@ -95,7 +95,7 @@ async function publishNotice() {
   for (const content of ['%PDF-1.7', ' \n', Buffer.of(0xff, 0xfe, 65, 0)]) await assert.rejects(publish(content), /not plain text/);
   await assert.rejects(publish('x'.repeat(32_769)), /32,?768/);
   assert.equal((await publish('x'.repeat(32_768))).paragraphs[0].length, 32_768);
-  const operator = await staff(desk);
+  const operator = await staff('h1');
   await operator.go('doctors');
   await operator.press('Upload a notice');
   await operator.field(inLanguage('In English', '中文版')).setInputFiles(net.file('privacy.txt', `Invented.\r\n\r\n${notice}\n`));
@@ -378,6 +378,7 @@ async function offline() {
   const noNetwork = () => Promise.reject(new Error('no network'));
   await net.whileMeddling(noNetwork, async () => {
     await app.page.goto(`${net.origin}/wallet/`);
+    await app.field('Your password').waitFor();
     await readHelp('help-offline');
     await app.unlock();
     await main().locator('.app-news .notice').first().waitFor();
@@ -417,6 +418,7 @@ async function attempt(step) {
     await step();
   } catch (error) {
     wrong.push(`${step.name}: ${error.stack}\n${(await app.page.innerText('body')).slice(0, 2000)}`);
+    console.log(`FAILED  ${step.name}: ${error.message.slice(0, 300)}`);
     await app.page.keyboard.press('Escape');
     if (step !== welcome) await app.reopen();
   }

@@ -77,7 +77,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
-  const message = request.words && <blockquote dir="auto">{request.words}</blockquote>;
+  const message = request.words && <blockquote>{tellConsent("doctor_wrote", { words: request.words })}</blockquote>;
   // The button that had the focus is gone.
   useEffect(() => {
     if (wantsChoice) document.querySelector<HTMLElement>(".picker")?.focus({ preventScroll: true });

@@ -1,13 +1,13 @@
 // Help opens above the page, so that nothing typed or chosen there is lost. Any link to #/help opens it.
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Dialog } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/common.ts";
 
 export function HelpDialog({ children }: { children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const open = (event: MouseEvent) => {
       if (!(event.target instanceof Element) || event.target.closest("a")?.hash !== addressOf("help")) return;
       event.preventDefault();

@@ -66,14 +66,18 @@ export function ResultsPage({ chosen }: { chosen?: string }) {
   const { results, all, error, chart } = useResults();
   const series = chosen && all?.find((one) => keyOf(one, all) === chosen);
   if (series) return <OverTime of={series} />;
+  const kindOf = (one: ResultSeries) => (one.is_vital_sign ? "measurements" : "laboratory");
+  const kinds = [...new Set(newestFirst(all?.filter((one) => !isRecentlyFlagged(one)) ?? []).map(kindOf))];
   return (
     <Page title={say("results")} up={["health"]}>
       <Troubles of={{ error }} />
       {!all && !error && <Loading />}
       {all?.length === 0 && <Empty title={say("none_recorded")} />}
       {all && <Latest title={say("flagged_lately")} all={all} shows={(one) => isRecentlyFlagged(one)} />}
-      {all && <Latest title={say("laboratory")} all={all} shows={(one) => !isRecentlyFlagged(one) && !one.is_vital_sign} />}
-      {all && <Latest title={say("measurements")} all={all} shows={(one) => !isRecentlyFlagged(one) && one.is_vital_sign} />}
+      {all &&
+        kinds.map((kind) => (
+          <Latest key={kind} title={say(kind)} all={all} shows={(one) => !isRecentlyFlagged(one) && kindOf(one) === kind} />
+        ))}
       {results && results.panels.length > 0 && (
         <Details summary={sayRecords("by_date")}>
           <Panels

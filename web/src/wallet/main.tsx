@@ -62,13 +62,15 @@ function App() {
   if (useIdleLock(!!family.unlock)) return <Frame><ClosingPage /></Frame>;
   // The key discards every component's state with the person.
   return (
-    <Fragment key={family.shown?.worker.folder}>
-      <Screen newer={newer} />
-      <UnlockAgainDialog />
+    <>
+      <Fragment key={family.shown?.worker.folder}>
+        <Screen newer={newer} />
+        <UnlockAgainDialog />
+      </Fragment>
       <HelpDialog>
-        <Later draw={(pages) => <pages.Help isUnlocked={!!family.unlock && family.shown?.state === "open"} />} />
+        <Later draw={(pages) => <pages.Help key={family.shown?.worker.folder} isUnlocked={!!family.unlock && family.shown?.state === "open"} />} />
       </HelpDialog>
-    </Fragment>
+    </>
   );
 }
 

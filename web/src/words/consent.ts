@@ -3,7 +3,7 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   doctor_at: ["{doctor} of {hospital}", "{hospital}的{doctor}"],
-  everywhere: ["{scope} from all your hospitals", "您在所有医院的{scope}"],
+  everywhere: ["records ({scope}) from all your hospitals", "您在所有医院的{scope}"],
   records_at: ["records at {hospital}", "{hospital}的病历"],
   request: ["Share {what} with {who} for {duration}, without later records?", "是否向{who}共享{what}，为期 {duration}，不含今后的新病历？"],
   request_following: [
@@ -11,8 +11,9 @@ export const { say, tell, table } = wordsOf({
     "是否向{who}共享{what}，为期 {duration}，包括今后的新病历？",
   ],
   choose_records: ["Choose records", "选择病历"],
-  conditions_named: ["They name {names}.", "其中写有{names}。"],
-  conditions_below: ["They name {n} {n|condition|conditions}, listed below.", "其中写有 {n} 项健康问题，详见下方。"],
+  doctor_wrote: ["The doctor wrote: {words}", "医生留言：{words}"],
+  conditions_named: ["The records name {names}.", "其中写有{names}。"],
+  conditions_below: ["The records name {n} {n|condition|conditions}, listed below.", "其中写有 {n} 项健康问题，详见下方。"],
   omitted: ["{n} {n|record is|records are} left out unless you choose {n|it|them}.", "另有 {n} 份病历，须由您选择后才会共享。"],
   discloses_conditions: ["The reader will learn of these conditions: {names}.", "对方将得知以下健康问题：{names}。"],
   shared_whole: [

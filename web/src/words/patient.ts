@@ -347,7 +347,7 @@ export const { say, tell, table } = wordsOf({
   recovery_ready: ["Backed up on {time}.", "已于 {time} 备份。"],
   recovery_keep: ["Secret: this Caduceus recovery code opens all your records. Keep it at home, and do not show it to anyone.", "请保密：凭此 Caduceus 恢复码可打开您的全部病历。请放在家中，不要向任何人出示。"],
   recovery_head: ["Caduceus recovery code", "Caduceus 恢复码"],
-  recovery_use_at: ["On the new phone: {link}, and on its page “I have a recovery code”.", "在新手机上打开 {link}，并在页面上选择“我有恢复码”。"],
+  recovery_use_at: ["On a new phone, open {link} and choose “I have a recovery code”.", "在新手机上打开 {link}，选择“我有恢复码”。"],
   recovery_use: ["On the new computer, start the Caduceus patient app and choose “I have a recovery code”.", "在新电脑上启动 Caduceus 患者应用，选择“我有恢复码”。"],
   recovery_command: ["This command starts the app: caduceus patient serve --dir my-records", "启动应用的命令：caduceus patient serve --dir my-records"],
   recovery_addresses: ["Only if a computer asks for a hospital's address: {addresses}", "仅在电脑程序要求填写医院地址时使用：{addresses}"],
