@@ -67,7 +67,7 @@ async function fedDeath() {
   assert.deepEqual(suspended.allergies, []);
   assert.equal(await isListedAsDead(), true);
   assert.match(suspended.patient.line, /died aged 72/);
-  assert.match(suspended.patient.warnings.join(' '), /has recorded that the patient has died.*consent is paused/);
+  assert.match(suspended.patient.warnings.join(' '), /has recorded that the patient died on 2025-06-11.*consent is paused/);
   const urgent = await emergency('dr-chen');
   assert.deepEqual(namesOf(urgent.allergies), ['Penicillin']);
   assert.match(urgent.patient.line, /died aged 72/);
@@ -93,7 +93,7 @@ async function deathOnScreens({ phone, clerk, reader }, identity) {
   await phone.sees(notice);
   await look(phone, 'death');
   await reader.go('patients', identity);
-  await reader.sees(/has recorded that the patient has died|已登记患者去世/);
+  await reader.sees(/has recorded that the patient (has )?died|已登记患者.*去世/);
   await look(reader, 'doctor-death');
   await order(clerk, 'Withdraw a death');
   await phone.seesNoMore(notice);
