@@ -98,7 +98,9 @@ void warn_of_sources(clinical::Chart& chart, Phrase warning, OrderedSources sour
     names.push_back(format.labelled(chart.sources.at(i).hospital_name, shown_text(chart.sources[i].title, 80)));
   if (sources.size() > most_named) names.emplace_back("…");
   chart.coverage.push_back({say(chart.language, warning, {std::to_string(sources.size()), format.clauses(names)}), is_gap});
-  chart.patient_warnings.push_back(chart.coverage.back().text);
+  // The banner stays on the screen, where a patient or a parent could read a held record's title.
+  const std::string which = is_gap ? format.clauses(names) : in_words(chart.language, Failure("marked below"));
+  chart.patient_warnings.push_back(say(chart.language, warning, {std::to_string(sources.size()), which}));
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { HoldRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
-import { Button, Card, Dialog, List, Tick } from "../parts/index.ts";
+import { Button, Card, Details, Dialog, List, Tick } from "../parts/index.ts";
 import { say } from "../words/held.ts";
 import { patientName } from "./names.tsx";
 import { call } from "./operations.ts";
@@ -31,21 +31,29 @@ export function HeldRecords({ patient, version }: { patient?: string; version?: 
     setAll(all.filter((one) => one !== row));
     choose(undefined);
   };
+  const list = (rows: HoldRow[]) => (
+    <List
+      name="held"
+      of={rows}
+      keyOf={(one) => one.patient + one.place}
+      each={(one) => (
+        <div class="offer">
+          <Described of={one} />
+          <Button onPress={() => choose(one)}>{say("release")}</Button>
+        </div>
+      )}
+    />
+  );
+  // Confidential records stay for years, and are no task.
+  const [waiting, confidential] = [all.filter((one) => !one.confidential), all.filter((one) => one.confidential)];
   return (
     <div class="no-print">
-      <Card tone="warning" title={say("title")}>
-        <List
-          name="held"
-          of={all}
-          keyOf={(one) => one.patient + one.place}
-          each={(one) => (
-            <div class="offer">
-              <Described of={one} />
-              <Button onPress={() => choose(one)}>{say("release")}</Button>
-            </div>
-          )}
-        />
-      </Card>
+      {waiting.length > 0 && (
+        <Card tone="warning" title={say("title")}>
+          {list(waiting)}
+        </Card>
+      )}
+      {confidential.length > 0 && <Details summary={say("confidential")}>{list(confidential)}</Details>}
       {chosen && (
         <Dialog title={say("ask")} onClose={() => choose(undefined)}>
           <Confirmation of={chosen} onSure={() => release(chosen)} />
