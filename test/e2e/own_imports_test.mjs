@@ -191,7 +191,7 @@ async function inAnEmergency() {
     ['Seaview', 'Iodinated contrast'],
     ['Warfarin', 'I take 2.5 mg'],
   ]) {
-    await reader.go('emergency', opened.case, 'record', `h1:${opened.entries.find((one) => one.title.includes(page)).place}`);
+    await reader.go('emergency', opened.case, 'record', `h1:${opened.entries.find((one) => one.keywords.join().includes(page)).place}`);
     await reader.page.locator('.pane').getByText(text).first().waitFor();
     await look(reader, `doctor-${page}`);
   }
