@@ -136,7 +136,7 @@ TEST_F(EmrImport, words_that_do_not_fit_are_refused) {
     EXPECT_EQ(outcome.status, 1) << arguments;
     return outcome.output;
   };
-  for (const char* date : {"17.05.2023", "2023/05/17", "2023-13", "today"}) {
+  for (const char* date : {"17.05.2023", "05/06/2023", "2023-13", "today"}) {
     EXPECT_NE(refusal(note + " --date " + date).find("is not a date"), std::string::npos) << date;
   }
   EXPECT_NE(refusal(note + " --keyword " + std::string(65, 'x')).find("too long"), std::string::npos);

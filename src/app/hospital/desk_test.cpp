@@ -299,7 +299,7 @@ TEST_F(InvitationsWithoutNode, a_doctor_has_his_licence_and_can_be_revoked_at_on
 
 TEST_F(InvitationsWithoutNode, what_is_wrong_is_said_in_words) {
   expect_failure(invite("--role doctor --name dr-kim --known-as Kim"), "apply only to patients");
-  expect_failure(invite("--role patient --known-as Ann --born 1950-02-30"), "(patient_name)");
+  expect_failure(invite("--role patient --known-as Ann --born 1950-02-30"), "--born cannot be 1950-02-30");
   const std::string text = nlohmann::json::parse(invite("--role patient --json").output).at("invitation");
   expect_failure(start("patient", text.substr(0, 100), "cut"), "copy all of it");
   expect_failure(start("patient", text.substr(0, 100), "cut", "zh"), "请从头到尾完整复制");

@@ -48,7 +48,8 @@ TEST_F(WalletAlone, is_made_again_and_stays_the_same) {
   EXPECT_TRUE(verify(genesis_.authority.parameters.signing, card));
   EXPECT_EQ(make().output, made.output);
   EXPECT_EQ(encode(*load<roles::Card>(path("ann/card"), "a card")), encode(card));
-  EXPECT_EQ(patient("records", " --json --offline").output, "{\"as_of\":null,\"not_searched\":0,\"records\":[]}\n");
+  EXPECT_EQ(patient("records", " --json --offline").output,
+            "{\"as_of\":null,\"is_approximate\":false,\"not_searched\":0,\"records\":[]}\n");
   EXPECT_EQ(patient("grants", " --json --offline").output, "{\"as_of\":null,\"grants\":[]}\n");
   EXPECT_NE(patient("requests", " --lang zh --offline").output.find("没有医生"), std::string::npos);
   // A hospital that does not answer is named, and what is here is shown.
@@ -78,7 +79,7 @@ TEST_F(WalletAlone, says_what_is_wrong) {
   expect_failure(patient("records", "", "dr-lee"), "run caduceus doctor init first");
   // No hospital's log could be read, but there is none that keeps anything of hers.
   const Outcome accesses = patient("accesses", " --json");
-  EXPECT_EQ(accesses.output, "{\"accesses\":[],\"complete\":true,\"disputes\":[],\"emergencies\":[]}\n");
+  EXPECT_EQ(accesses.output, "{\"accesses\":[],\"complete\":true,\"disputes\":[],\"emergencies\":[],\"link_uses\":[]}\n");
 }
 
 TEST_F(WalletAlone, a_doctors_words_make_no_line_and_stop_no_json) {
@@ -191,7 +192,8 @@ TEST_F(WalletAlone, is_restored_from_its_backup_on_another_machine) {
   expect_failure(restore("ann.backup", "ann"), "somebody has enrolled in");
   const Outcome restored = restore("ann.backup", "ann-again");
   ASSERT_EQ(restored.status, 0) << restored.output;
-  EXPECT_EQ(patient("records", " --json --offline", "ann-again").output, "{\"as_of\":null,\"not_searched\":0,\"records\":[]}\n");
+  EXPECT_EQ(patient("records", " --json --offline", "ann-again").output,
+            "{\"as_of\":null,\"is_approximate\":false,\"not_searched\":0,\"records\":[]}\n");
   const auto again = [&](const std::string& folder) {
     return nlohmann::json::parse(patient("backup", " --json --out " + path(folder + "2"), folder).output);
   };
