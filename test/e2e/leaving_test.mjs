@@ -102,6 +102,13 @@ async function deathOnScreens({ phone, clerk, reader }, identity) {
   assert.doesNotMatch((await chart('dr-chen')).patient.line, /died|deceased/);
 }
 
+async function undo(phone, button) {
+  await phone.press(button);
+  await until('no hospital has the choice', async () => (await standings()).length === 0);
+  await phone.seesNoMore('One moment…');
+  await phone.seesNoMore(button);
+}
+
 async function leavingOnScreens({ phone }) {
   await phone.account('hospitals');
   await look(phone, 'hospitals');
@@ -116,8 +123,7 @@ async function leavingOnScreens({ phone }) {
   await look(phone, 'removing');
   assert.equal((await standings())[0].leave, 'pending');
   assert.equal(await allergies(), '');
-  await phone.press('Keep this hospital');
-  await phone.seesNoMore('Keep this hospital');
+  await undo(phone, 'Keep this hospital');
   assert.equal(await allergies(), 'Penicillin');
 
   await phone.account('close');
@@ -128,9 +134,7 @@ async function leavingOnScreens({ phone }) {
   await phone.heading('Home').waitFor();
   await phone.sees('Keep my account');
   await look(phone, 'closing');
-  await phone.press('Keep my account');
-  await phone.seesNoMore('Keep my account');
-  assert.deepEqual(await standings(), []);
+  await undo(phone, 'Keep my account');
 }
 
 async function sevenDays() {
@@ -144,7 +148,7 @@ async function sevenDays() {
   assert.deepEqual(namesOf((await emergency('dr-garcia')).allergies), ['Latex', 'Penicillin']);
 
   await net.waitForSup(await goToDay(net, 8));
-  await until('the account is closed', async () => (await standings()).every((one) => one.closure === 'done'));
+  await until('the account is closed', async () => (await standings()).filter((one) => one.closure === 'done').length === 4);
   assert.equal(await feedAllergy('Iodine'), 'AA not_member');
   await assert.rejects(writeNote(net, 'dr-lee', patient, 'Letter'), /patient_left/);
   await assert.rejects(emergency('dr-chen'), /patient_left/);
