@@ -7,6 +7,7 @@
 #include "client/patient/record_readings.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/dates.h"
+#include "core/clinical/names.h"
 #include "core/clinical/presentation.h"
 #include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/patient_history.h"
@@ -152,7 +153,6 @@ class DocumentSender {
   [[nodiscard]] bool concerns_one_part() const {
     return clinical::is_among(reason_, {name(Reject::document_damaged), name(Reject::document_size), name(Reject::document_archive)});
   }
-  [[nodiscard]] std::size_t stored() const { return added_.records; }
   void warn(std::string text) { added_.warnings.push_back(std::move(text)); }
 
   Reported<AddedDocument> finish() && {
@@ -259,17 +259,21 @@ Result<Reported<AddedDocument>> add_own_document(Wallet& wallet, const AddDocume
 
   const clinical::Formatter format(wallet.language());
   DocumentSender sender(wallet, hospital, input.choices, parts->size());
+  clinical::Texts stored;
   for (const pat::ExportPart& part : *parts) {
     const std::string what =
         shown_text(part.topic ? format.say(heading_of(*part.topic).title) : base_name(chosen.files[part.files.front()]), longest_name);
     const auto sent =
         sender.send(packed_part(chosen.files, part), parts->size() == 1 ? title : format.labelled(shown_text(title, longest_title), what));
-    if (sent) continue;
-    if (sender.stored() == 0 && (!sender.concerns_one_part() || &part == &parts->back())) return tl::unexpected(sent.error());
+    if (sent) {
+      stored.push_back(what);
+      continue;
+    }
+    if (stored.empty() && (!sender.concerns_one_part() || &part == &parts->back())) return tl::unexpected(sent.error());
     if (!sender.concerns_one_part()) {
       const AddedDocument added = std::move(sender).finish().output;
-      return wallet.fail(Phrase::export_interrupted, {std::to_string(added.records), std::to_string(parts->size()),
-                                                      clinical::joined(added.warnings, " "), wallet.say(sent.error())});
+      return wallet.fail(Phrase::export_interrupted,
+                         {clinical::excerpt(format.list(stored)), what, clinical::joined(added.warnings, " "), wallet.say(sent.error())});
     }
     sender.warn(wallet.say(Phrase::export_part_refused, {what}));
   }
