@@ -86,7 +86,7 @@ function Leaving({ scope, of, isPartial, onUndo }: LeavingInput) {
           title={tell(`${scope}_${state}`, { hospital, time: formatTime(Math.min(...taken.map((one) => one.due ?? 0))) })}
         >
           {isPartial && <p>{tell("only_at", { hospital })}</p>}
-          <p>{say(state === "done" ? `${scope}_done_why` : "pending_why")}</p>
+          <p>{say(`${scope}_${state}_why`)}</p>
           {undo}
         </Notice>
       )}

@@ -46,7 +46,11 @@ export const { say, tell, table } = wordsOf({
   close_pending: ["Your account will close on {time}", "您的账户将于 {time} 注销"],
   close_done: ["Your account is closed", "您的账户已注销"],
   only_at: ["So far this applies at: {hospital}.", "目前已在以下医院生效：{hospital}。"],
-  pending_why: [
+  leave_pending_why: [
+    "Sharing of its records has stopped. New records and emergency access go on until then. If you did not ask for this, undo it and go to the front desk.",
+    "这家医院的病历已停止共享。在此之前，新病历和急救调阅照常。如非您本人的意愿，请撤销并到服务台核实。",
+  ],
+  close_pending_why: [
     "Sharing has stopped. New records and emergency access go on until then. If you did not ask for this, undo it and go to the front desk.",
     "共享已暂停。在此之前，新病历和急救调阅照常。如非您本人的意愿，请撤销并到服务台核实。",
   ],
