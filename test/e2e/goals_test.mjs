@@ -363,6 +363,18 @@ async function receipt() {
   await look('more-actions');
 }
 
+async function replaceCard() {
+  await app.to('Emergency');
+  const printed = main().locator('.paper-card').getByText(/^sos:/);
+  const before = await printed.innerText();
+  await app.press('Replace the card');
+  await look('replace-card');
+  await app.confirm('Replace the card');
+  await printed.filter({ hasNotText: before }).waitFor();
+  await look('new-card');
+  await app.sees('Emergency access is set up.');
+}
+
 async function openPdf() {
   await net.write(card, 'Discharge letter.pdf', '%PDF-1.4\n%%EOF\n');
   await app.to('Home');
@@ -452,7 +464,7 @@ await runAndReset(net, async () => {
   await net.settle();
   try {
     for (const step of [welcome, begin, writeRecords, read, share, emergency, addHospital, receipt, openPdf]) await attempt(step);
-    for (const step of [otherScreens, offline, comeBack, shareMedicinesForAYear]) await attempt(step);
+    for (const step of [otherScreens, replaceCard, offline, comeBack, shareMedicinesForAYear]) await attempt(step);
     assert.equal(wrong.length, 0);
   } catch (error) {
     for (const page of phones.flatMap((one) => one.pages())) console.error(await page.innerText('body'));
