@@ -118,6 +118,12 @@ async function aChildTakesOver() {
   await learnsNothing('parent');
   assert.ok((await calmHistory('parent')).accesses.some((one) => one.kind === 'read'));
 
+  for (const list of ['records', 'log']) {
+    const shown = JSON.stringify(await net.of('h1', 'hospital', list, '--patient', identity));
+    assert.match(shown, /Confidential: do not mention/);
+    assert.doesNotMatch(shown, secret);
+  }
+
   await net.of('h1', 'hospital', 'represent', '--patient', identity, '--end');
   await app('jo', 'start', (await invite('--patient', identity, '--reason', 'passport shown')).invitation);
   await until('the patient has the test', async () => secret.test(await summaryOf('jo')), 30_000);

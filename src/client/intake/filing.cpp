@@ -174,7 +174,7 @@ IntakeOutcome Filing::write(Version version, bool is_repeat) {
   IntakeOutcome outcome = version.subject == nullptr ? IntakeOutcome{} : version.subject->verdict;
   const Bytes32 medicines = medicines_of(version, outcome);
   if (outcome.code.empty() && is_restricted_for_child(version)) {
-    const Failure why("a child's representative gets neither this nor the rest of its message or visit: send what they need separately");
+    const Failure why("parents get none of this message or visit: send the rest separately");
     outcome = explained(Status::written, "kept_confidential", why, source_.language);
   }
   if (is_moving(row.record)) return wait_for_move();

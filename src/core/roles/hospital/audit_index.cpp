@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/logged_entry.h"
 #include "core/roles/lookup.h"
 
@@ -73,7 +74,7 @@ AuditEntry without_proofs(const SkimmedEntry& logged) {
 void describe_records(const WriteSet& step, const Identity& patient, AuditedRecords& records) {
   for (AuditedRecord& one : records.items) {
     const auto held = record_at(step, patient, one.place);
-    if (held) one.title = held->second.title;
+    if (held) one.title = title_for_staff(step, held->first, held->second);
     one.is_erased = !held && held.error() == Reject::record_erased;
   }
 }

@@ -68,8 +68,8 @@ RecordList list_records(const WriteSet& step, const AskRecordList& ask) {
   for (const auto& [place, htxm] : found) {
     auto held = step.get(held_records, htxm);
     CHECK(held.has_value());
-    list.records.items.push_back(
-        {place.first, place.second, htxm, held->terms.doctor, held->terms.written, std::move(held->title), held->size, held->is_erased});
+    list.records.items.push_back({place.first, place.second, htxm, held->terms.doctor, held->terms.written,
+                                  title_for_staff(step, htxm, *held), held->size, held->is_erased});
   }
   return list;
 }

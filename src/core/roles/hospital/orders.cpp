@@ -354,7 +354,8 @@ OrderPage list_orders(WriteSet& step, const OrderContext& context, const ListOrd
     settle_order(step, context, order);
     if (request.list && list_of_order(order) != *request.list) continue;
     const auto record = is_erasure_order(order) ? step.get(held_records, std::get<EraseRecord>(order.change).htxm) : std::nullopt;
-    page.orders.items.emplace_back(std::move(order), record ? record->title : Text<0, 256>{});
+    page.orders.items.emplace_back(std::move(order),
+                                   record ? title_for_staff(step, std::get<EraseRecord>(order.change).htxm, *record) : Text<0, 256>{});
   }
   return page;
 }

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -73,7 +74,8 @@ std::vector<ListTag> record_lists_for(const WriteSet& step, const SearchRecords&
 
 void add_if_found(const WriteSet& step, const SearchRecords& search, const TransactionHash& htxm, const HeldRecord& held,
                   std::vector<FoundRecord>& rows) {
-  FoundRecord found{{held.patient, held.place, htxm, held.terms.doctor, held.terms.written, held.title, held.size, held.is_erased}};
+  FoundRecord found{{held.patient, held.place, htxm, held.terms.doctor, held.terms.written, title_for_staff(step, htxm, held), held.size,
+                     held.is_erased}};
   if (!search.finds(found.record)) return;
   if (const auto receipt = held.is_erased ? step.get(erasure_receipts, htxm) : std::nullopt) {
     found.erasure.emplace(receipt->time, Text<0, 256>{receipt->reason.value});
