@@ -31,7 +31,7 @@ async function linkAddsChild({ wrong, keep }) {
   await tab.press('Get started');
   await isShown(child);
   await tab.page.locator('.paper-card').getByText(child.name).waitFor();
-  child.code = await tab.writeCodeDown('Make my emergency card');
+  child.code = await tab.writeCodeDown(/^Make .* emergency card/);
   child.emergencyCard = net.file('sos', await tab.page.getByText('sos:').innerText());
   await tab.sees(`Emergency card of ${child.name}`);
   await tab.sees('Never carry it as your own');

@@ -72,7 +72,7 @@ async function object(she) {
   await she.to('Home');
   await she.unfold('See what happened');
   await she.sees('asked for emergency access by the right index finger');
-  await she.sees('you were unconscious');
+  await she.sees('unconscious');
   await she.look();
   await she.press('Report it');
   await she.press('Send to the hospital');

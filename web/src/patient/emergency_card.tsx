@@ -29,12 +29,13 @@ function ReplaceCard({ status, onChange }: Setup) {
 }
 
 export function MakeCard({ status, onChange }: Setup) {
+  const label = say(useRepresented() ? "make_their_card" : "make_card");
   const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
   if (status.locks.includes("card")) return <ReplaceCard status={status} onChange={onChange} />;
-  if (status.enrol_again) return <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />;
+  if (status.enrol_again) return <ConfirmedChange label={label} effect={say("replaces_scan")} change={make} />;
   return (
     <Button kind="main" onPress={make}>
-      {say("make_card")}
+      {label}
     </Button>
   );
 }
@@ -79,6 +80,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
 
 function PaperCard({ code, made }: { code: string; made?: number }) {
   const name = useOwnName();
+  const isForOther = !!useRepresented();
   const { details, lines } = useCardDetails();
   const [isOnPicture, setOnPicture] = useState(false);
   const notePrinted = () => details && details.choice !== "off" && call("emergency-set-details", { printed: true });
@@ -119,7 +121,7 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
           {say("print_card")}
         </Button>
         <Button icon="download" onPress={savePicture}>
-          {say("save_picture")}
+          {say(isForOther ? "save_their_picture" : "save_picture")}
         </Button>
       </div>
     </>

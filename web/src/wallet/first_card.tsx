@@ -32,7 +32,7 @@ export function FirstCard({ onDone }: { onDone: () => Promise<void> }) {
       <p>{name ? say("their_card_is_key", { name }) : say("card_is_key")}</p>
       <div class="actions">
         <Button kind="main" onPress={make}>
-          {say("make_card")}
+          {say(name ? "make_their_card" : "make_card")}
         </Button>
         <Button kind="plain" onPress={onDone}>
           {say("card_later")}

@@ -73,14 +73,14 @@ export const { say, tell, table } = wordsOf({
   signed: ["signed by the reader", "查看者已签名"],
 
   // Why doctors read in emergencies: the numbers of the consortium's list.
-  reason_1: ["you were unconscious", "昏迷"],
+  reason_1: ["unconsciousness", "昏迷"],
   reason_2: ["severe injury", "严重外伤"],
   reason_3: ["heart attack or cardiac arrest", "心脏病发作或心搏骤停"],
   reason_4: ["stroke or seizure", "中风或癫痫发作"],
-  reason_5: ["you could not breathe", "呼吸困难"],
+  reason_5: ["difficulty breathing", "呼吸困难"],
   reason_6: ["severe allergic reaction", "严重过敏反应"],
   reason_7: ["poisoning or overdose", "中毒或用药过量"],
-  reason_8: ["you were confused and could not decide", "意识不清，无法作出决定"],
+  reason_8: ["confusion, unable to decide", "意识不清，无法作出决定"],
   reason_9: ["another emergency", "其他急诊"],
   reason_unknown: ["not known", "未知"],
 
@@ -254,6 +254,7 @@ export const { say, tell, table } = wordsOf({
   their_card_is_key: ["{name} should carry it. Never carry it as your own or put it on your lock screen: a doctor could treat you by the wrong records. It is a key, and a photo of it works as well.", "请让{name}随身携带。切勿当作您自己的卡或设为您的手机锁屏，以免医生按错误的病历救治您。它是一把钥匙，照片同样有效。"],
   card_is_key: ["Carry it on paper, or put it on your lock screen. It is a key: any doctor of these hospitals can open your records with it, and a photo of it works as well.", "请打印后随身携带，或设为手机锁屏。它是一把钥匙：联盟医院的任何医生都能凭它打开您的病历，照片同样有效。"],
   make_card: ["Make my emergency card", "生成我的急救卡"],
+  make_their_card: ["Make their emergency card", "为其生成急救卡"],
   new_card: ["Replace the card", "更换急救卡"],
   cancel_card: ["Cancel the card", "注销急救卡"],
   cancel_card_why: ["Your card stops working at once. Without a fingerprint, no doctor can then see your allergies in an emergency.", "急救卡将立即失效。如果没有登记指纹，急诊时医生将看不到您的过敏信息。"],
@@ -301,6 +302,7 @@ export const { say, tell, table } = wordsOf({
   ],
   print_card: ["Print the card", "打印卡片"],
   save_picture: ["Picture for the lock screen", "保存锁屏图片"],
+  save_their_picture: ["Picture for their own phone", "保存图片，供其本人的手机使用"],
   story: ["Past emergencies", "以往的紧急访问"],
 
   // Exclusions from emergency access.

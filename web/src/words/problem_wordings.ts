@@ -33,6 +33,7 @@ export const table: Record<string, Text> = {
     "ALARM: somebody has registered in your name with other keys: tell your hospital at once",
     "警报：有人用其他密钥冒用您的名义注册：请立即告知医院",
   ],
+  start_visits: ["Connecting to your hospital …", "正在连接您的医院……"],
   sup_refused_account: ["the hospitals refused the account", "各医院拒绝开立此账户"],
   sup_refused_it: ["the hospitals refused it", "各医院拒绝了此操作"],
   no_account_on_sup: ["{0} is not registered yet: try again in a minute", "{0}尚未注册：请过一分钟再试"],
