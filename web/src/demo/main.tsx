@@ -45,11 +45,18 @@ function Laboratory({ facts }: { facts: DemoFacts }) {
   );
 }
 
+async function chartOf(files: File[]): Promise<Answer<ChartOfFiles>> {
+  const answer = await call("chart", { files: await Promise.all(files.map((one) => upload(one))) });
+  const [failed] = answer.report.failed;
+  if (failed) throw new Error(say("file_failed", { name: failed.source.replace(/.*\//, ""), why: failed.text }));
+  return answer;
+}
+
 function OwnFile({ onChart }: { onChart: (chart: Answer<ChartOfFiles>) => void }) {
   const work = useWork();
   const read = async (files: File[]) => {
     if (files.length === 0) return;
-    await work.run(async () => onChart(await call("chart", { files: await Promise.all(files.map((one) => upload(one))) })));
+    await work.run(async () => onChart(await chartOf(files)));
   };
   // A file that misses the field would replace the page.
   useEffect(() => {

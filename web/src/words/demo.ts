@@ -20,9 +20,10 @@ export const { say, tell, table } = wordsOf({
   file_title: ["3. See a file as a chart", "3. 把文件变成病历摘要"],
   file: ["Drop your own file", "拖入您自己的文件"],
   file_why: [
-    "FHIR, CDA, HL7 v2 or a ZIP of them. It stays on this computer.",
-    "支持 FHIR、CDA、HL7 v2 及其 ZIP 压缩包。文件不会离开本机。",
+    "One person's FHIR, CDA or HL7 v2, or a ZIP of them. It stays on this computer.",
+    "支持同一个人的 FHIR、CDA、HL7 v2 及其 ZIP 压缩包。文件不会离开本机。",
   ],
+  file_failed: ["{name} cannot be read: {why}", "无法读取 {name}：{why}"],
   chart: ["Your file as a chart", "由您的文件生成的病历摘要"],
   chart_why: ["This is what a doctor would see. The demo has not kept the file.", "这就是医生会看到的内容。演示程序没有保留该文件。"],
   back: ["Back to the start page", "返回起始页"],
