@@ -3,6 +3,7 @@
 #include "client/intake/released_records.h"
 #include "client/intake/sent_documents.h"
 #include "core/clinical/base64.h"
+#include "core/clinical/security_labels.h"
 #include "test/fed_hospital.h"
 
 namespace caduceus::mllp {
@@ -99,6 +100,23 @@ TEST_F(MllpReceiverTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
   EXPECT_EQ(charted(), "Codeine");
   EXPECT_EQ(send("MDM^T11", "TXA|1|DS||||||||||D1"), "AA stored");
   EXPECT_EQ(charted(), "");
+}
+
+TEST_F(MllpReceiverTest, LaterMessagesAboutAnOrderInheritItsLabels) {
+  EXPECT_EQ(send("ORU^R01", "ARV|1|A|NOPAT\rARV|2|A|ALL\r" + potassium_of("5", "6.8", "P")), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5", "6.8")), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium_of("5", "4.6", "C")), "AA stored");
+  const auto count = [&](bool clinical::SecurityLabels::* label) {
+    return std::ranges::count_if(current(), [&](const std::string& one) { return clinical::security_labels(one).*label; });
+  };
+  EXPECT_EQ(send("ORM^O01", "ARV|1|A|ALL\rORC|NW|901^EHR\rRXO|6373^Levonorgestrel^RXNORM"), "AA stored");
+  EXPECT_EQ(send("ORM^O01", "ORC|DC|901^EHR\rRXO|6373^Levonorgestrel^RXNORM"), "AA stored");
+  EXPECT_EQ(send("MDM^T02", "ARV|1|A|NOPAT\r" + letter("D1", "TX|||Carcinoma")), "AA stored");
+  EXPECT_EQ(send("MDM^T06", letter("D2|D1", "TX|||Grade 3")), "AA stored");
+  EXPECT_EQ(send("ORU^R01", potassium_of("6", "4.1")), "AA stored");
+  EXPECT_EQ(current().size(), 8U);
+  EXPECT_EQ(count(&clinical::SecurityLabels::awaits_release), 5);
+  EXPECT_EQ(count(&clinical::SecurityLabels::is_restricted), 5);
 }
 
 TEST_F(MllpReceiverTest, AChangedResultCorrectsTheRecordThatHadIt) {

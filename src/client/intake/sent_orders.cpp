@@ -72,13 +72,31 @@ std::optional<SentOrder> sent_order(const v2::Translation& message, v2::Segments
   return document;
 }
 
+std::set<std::string> threads_in(const v2::Message& message) {
+  std::set<std::string> all;
+  const bool has_tests = !v2::first_named(message.segments, "OBR").text.empty();
+  const auto add = [&](const std::string& kind, const v2::Field& number) {
+    const std::string id = clinical::first_of({number.code(), number.code(3)});
+    if (!id.empty()) all.insert(clinical::joined({kind, id, clinical::first_of({number.code(2), message.header()[3].code()})}, "\r"));
+  };
+  for (const v2::Segment& one : message.segments) {
+    for (const std::size_t i : {0U, 1U}) {
+      if (one.name() == "TXA") add("document", one[12 + i]);
+      if (one.name() == "OBR") add("test " + one[4].code(), one[2 + i]);
+      if (one.name() == "ORC" && !has_tests && message.type() != "VXU") add("prescription", one[2 + i]);
+    }
+  }
+  return all;
+}
+
 }  // namespace
 
 SentOrders orders_in(std::string_view message) {
   const auto parsed = v2::parse_message(message);
-  if (!parsed || !is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return {};
+  if (!parsed) return {};
+  SentOrders orders{.threads = threads_in(*parsed)};
+  if (!is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return orders;
   const v2::Translation header(*parsed);
-  SentOrders orders;
   orders.sent = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, clinical::seconds_of(header.sent).value_or(0)));
   const v2::Segments all = parsed->segments;
   const v2::Segment none;
@@ -98,6 +116,7 @@ SentOrders orders_in(std::string_view message) {
       orders.has_more = true;
     }
   }
+  for (const auto& one : orders.reported) orders.threads.insert(one.first);
   return orders;
 }
 

@@ -11,6 +11,7 @@
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 #include "host/formats/current_reading.h"
+#include "host/formats/labelled_file.h"
 
 namespace caduceus::intake {
 namespace {
@@ -88,6 +89,32 @@ bool is_unwanted(Filing& filing, const Version& version) {
     return !name.empty() && filing.known(name).state == Known::State::current && filing.is_about(name, version.subject);
   };
   return version.action == IntakeAction::add || (!is_stored(version.name) && !is_stored(version.replaces));
+}
+
+// Returns an object with those labels of a record that can hold it.
+std::string holding_labels(std::string_view record) {
+  const clinical::SecurityLabels labels = clinical::security_labels(record);
+  std::string all = fhir::wrapper_labels("{}");
+  if (labels.is_restricted)
+    all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"})");
+  if (labels.awaits_release)
+    all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
+  return all;
+}
+
+// A final result, a stop or an addendum is a record of its own, and its sender may not repeat the first message's label.
+void inherit_labels(Filing& filing, const IntakeDocument& document, const std::string& name, const Subject& subject) {
+  if (document.orders.threads.empty()) return;
+  const std::string own = holding_labels(derived_text(document.record));
+  std::string inherited = holding_labels({});
+  for (const std::string& thread : document.orders.threads) {
+    const std::string earlier = filing.labels_for(thread, subject);
+    inherited = fhir::with_labels_of(earlier, inherited);
+    if (clinical::has_security_label(own)) filing.keep_labels(thread, subject, fhir::with_labels_of(earlier, own));
+  }
+  if (!clinical::has_security_label(inherited)) return;
+  filing.keep_labels(name, subject, inherited);
+  static_cast<void>(filing.label(name, subject));  // A message that was just written can be corrected.
 }
 
 std::string number_key(const std::string& number) { return "number " + number; }
@@ -366,7 +393,10 @@ void Versions::correct_results(const SentOrders& orders, const std::string& name
                          [&](const std::string& one) { return with_namespaces(filing_.read_whole(one).value_or(fhir::Emr{})); });
   auto corrections = with_newest_results(records, changes_result);
   for (std::size_t i = 0; i < names.size(); ++i) {
-    if (auto& record = corrections[i]) filing_.correct_whole(names[i], *std::move(record));
+    auto& record = corrections[i];
+    if (!record) continue;
+    formats::label_record(filing_.labels_for(name, subject), *record);
+    filing_.correct_whole(names[i], *std::move(record));
   }
 }
 
@@ -379,6 +409,7 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   const Bytes32 person = rows_.key_of(document.patient.name() + document.patient.birth_date);
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
+    inherit_labels(filing_, document, outcome.location, subject);
     correct_results(document.orders, outcome.location, subject);
     index_orders(rows_, document.orders, outcome.location, person);
   }
@@ -396,6 +427,7 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     const std::string key = document.key + released_key(document.number);
     keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(key)})));
     std::ranges::copy(order_keys(rows_, document.orders), std::back_inserter(keys));
+    for (const std::string& thread : document.orders.threads) keys.push_back(filing_.labels_key(thread, subjects[i]));
     if (document.number.empty()) continue;
     names.push_back(document_name(number_key(document.number)));
     names.push_back(document_name(released_key(document.number)));
