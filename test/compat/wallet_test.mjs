@@ -140,6 +140,7 @@ async function findEverything(card) {
   await until('the name is no longer unencrypted', () => tab.page.evaluate(() => localStorage.getItem('name') === null));
   await tab.to('Health');
   await tab.follow('To print or give to a doctor');
+  await tab.press('Show the summary');
   await tab.page.getByText('Change the printed name').click();
   await until('the name is kept', async () => (await tab.field('Your name').inputValue()) === 'Ida Brennholt');
   await tab.to('Sharing');
