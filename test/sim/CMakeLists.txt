@@ -194,7 +194,7 @@ injected_bug(consent never-leave 16)
 injected_bug(consent feed-overrules-desk 8)
 
 injected_bug(staff approve-own-order 1)
-injected_bug(staff shorten-wait 1)
+injected_bug(staff shorten-wait 2)
 injected_bug(staff lose-order-notice 1)
 injected_bug(staff ignore-objection 6)
 injected_bug(staff keep-removed-account 1)
