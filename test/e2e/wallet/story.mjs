@@ -120,6 +120,7 @@ export async function records(net, her) {
   expect(readFileSync((await she.saves(() => she.press('Download'))).path).equals(scan), 'another scan came');
   her.figures['70 MiB, ms'] = (await she.lastCall('content')).ms;
   await she.page.goto(`${net.origin}/wallet/#/records/summary`);
+  await she.press('Show the summary');
   await seesBanner(she);
   await openSource(she);
   await openRecord(she, 'A picture');
@@ -132,6 +133,7 @@ export async function records(net, her) {
 
   await until('all records are confirmed', async () => (await she.lastCall('sync')).report?.anchored === (await she.lastCall('status')).report.records);
   await openRecord(she, 'First check-up');
+  await she.unfold('More actions');
   const receipt = await she.saves(() => she.press('receipt'));
   const checked = await run(net.program, ['verify', receipt.path, '--genesis', net.path('genesis'), '--json']);
   expect(checked.json?.standing === 'confirmed', JSON.stringify(checked));
