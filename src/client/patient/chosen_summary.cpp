@@ -1,5 +1,6 @@
 #include "client/patient/chosen_summary.h"
 
+#include "client/patient/own_entry.h"
 #include "client/patient/record_pages.h"
 #include "core/clinical/patient_statements.h"
 #include "core/clinical/plain_names.h"
@@ -7,7 +8,6 @@
 #include "core/clinical/updates.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
-#include "src/client/patient/own_entry.h"
 
 namespace caduceus {
 namespace {

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "client/operation/chart_report.h"
+#include "client/patient/chosen_summary.h"
 #include "core/roles/patient/patient_history.h"
-#include "src/client/patient/chosen_summary.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
