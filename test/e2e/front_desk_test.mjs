@@ -74,7 +74,7 @@ async function addHospitals(phone) {
   await paste(await codeOf('h2', 'Tom Lee'));
   await phone.confirm('Use the code');
   await phone.confirm('Done');
-  await phone.page.waitForFunction(() => document.querySelectorAll('.addable-hospital').length === 1);
+  await phone.page.waitForFunction(() => document.querySelectorAll('.addable-hospital button').length === 1);
   const { patients } = await net.of('h2', 'hospital', 'patients');
   assert.deepEqual(
     patients.map((one) => [one.known_as, one.representative.name]),

@@ -90,6 +90,7 @@ function named(word: string, role: string | undefined, id: string, place?: strin
 // Formats a value that is no message: an address, a path, an option, or a text with identities and times.
 function shownValue(value: string): string {
   if (address.test(value)) return say("the_hospital");
+  if (/^(?:SUP|MED): $/.test(value)) return ""; // a label before a cause
   if (/^\.{0,2}\/\S+\/|^--[a-z-]+$/.test(value)) return `“${value.replace(/^--|.*\//, "")}”`;
   return withPlainDates(value.replace(mayBeId, named));
 }
