@@ -114,9 +114,10 @@ TEST_F(MllpReceiverTest, LaterMessagesAboutAnOrderInheritItsLabels) {
   EXPECT_EQ(send("MDM^T02", "ARV|1|A|NOPAT\r" + letter("D1", "TX|||Carcinoma")), "AA stored");
   EXPECT_EQ(send("MDM^T06", letter("D2|D1", "TX|||Grade 3")), "AA stored");
   EXPECT_EQ(send("ORU^R01", potassium_of("6", "4.1")), "AA stored");
-  EXPECT_EQ(current().size(), 8U);
+  EXPECT_EQ(send("ORU^R01", replaced(potassium_of("5", "4.2"), "20240305", "20240312")), "AA stored");
+  EXPECT_EQ(current().size(), 9U);
   EXPECT_EQ(count(&clinical::SecurityLabels::awaits_release), 5);
-  EXPECT_EQ(count(&clinical::SecurityLabels::is_restricted), 5);
+  EXPECT_EQ(count(&clinical::SecurityLabels::is_restricted), 6);
 }
 
 TEST_F(MllpReceiverTest, AChangedResultCorrectsTheRecordThatHadIt) {

@@ -92,24 +92,33 @@ bool is_unwanted(Filing& filing, const Version& version) {
 }
 
 // Returns an object with those labels of a record that can hold it.
-std::string holding_labels(std::string_view record) {
+std::string holding_labels(std::string_view record, bool may_delay = true) {
   const clinical::SecurityLabels labels = clinical::security_labels(record);
   std::string all = fhir::wrapper_labels("{}");
   if (labels.is_restricted)
     all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"})");
-  if (labels.awaits_release)
+  if (labels.awaits_release && may_delay)
     all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
   return all;
 }
 
+bool is_further_measurement(NodeRows& rows, const SentOrders& orders) {
+  return !orders.revises && !orders.reported.empty() && std::ranges::all_of(orders.reported, [&](const auto& one) {
+    const std::vector<ResultHolder> holders = result_holders(rows, one.first);
+    return !holders.empty() && std::ranges::count(holders, one.second, &ResultHolder::collected) == 0;
+  });
+}
+
 // A final result, a stop or an addendum is a record of its own, and its sender may not repeat the first message's label.
-void inherit_labels(Filing& filing, const IntakeDocument& document, const std::string& name, const Subject& subject) {
+// A stop, or the next value of a standing order, must not wait for a clinician.
+void inherit_labels(NodeRows& rows, Filing& filing, const IntakeDocument& document, const std::string& name, const Subject& subject) {
   if (document.orders.threads.empty()) return;
   const std::string own = holding_labels(derived_text(document.record));
+  const bool is_further = is_further_measurement(rows, document.orders);
   std::string inherited = holding_labels({});
   for (const std::string& thread : document.orders.threads) {
     const std::string earlier = filing.labels_for(thread, subject);
-    inherited = fhir::with_labels_of(earlier, inherited);
+    inherited = fhir::with_labels_of(holding_labels(earlier, !is_further && !thread.starts_with("prescription")), inherited);
     if (clinical::has_security_label(own)) filing.keep_labels(thread, subject, fhir::with_labels_of(earlier, own));
   }
   if (!clinical::has_security_label(inherited)) return;
@@ -409,7 +418,7 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   const Bytes32 person = rows_.key_of(document.patient.name() + document.patient.birth_date);
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
-    inherit_labels(filing_, document, outcome.location, subject);
+    inherit_labels(rows_, filing_, document, outcome.location, subject);
     correct_results(document.orders, outcome.location, subject);
     index_orders(rows_, document.orders, outcome.location, person);
   }
