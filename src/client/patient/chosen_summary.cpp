@@ -45,6 +45,8 @@ void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& w
                        {clinical::day_at(chart.now)});
   chart.coverage.clear();
   chart.coverage.push_back({in_words(chart.language, choice), true});
+  if (std::ranges::any_of(chart.sources, &clinical::Source::is_left_out))
+    chart.coverage.push_back({in_words(chart.language, Failure("Letters and pictures are only listed. The patient can open them.")), true});
   const Failure of_child("A child's confidential records are never in a representative's summary. Ask the patient in private.");
   if (own_representation(step).ends_at_majority) chart.coverage.push_back({in_words(chart.language, of_child), true});
   if (std::ranges::any_of(whole.chart.coverage, &clinical::Coverage::is_gap))
@@ -79,6 +81,9 @@ PatientSummary part_of_summary(const roles::WriteSet& step, const PatientSummary
   TRY_VOID(choose_records(wallet, scope, offered, input, {}, choice, troubles));
   if (choice.chosen.empty()) return failure("Choose at least one record.");
   const auto whole = shown_summary(wallet, std::move(long_records));
+  for (const clinical::Coverage& one : whole->chart.coverage) {
+    if (one.is_gap) troubles.push_back(one.text);  // The summary itself does not say what was unavailable.
+  }
   return std::make_shared<PatientSummary>(part_of_summary(wallet.step(), *whole, choice.chosen, &wallet));
 }
 

@@ -16,7 +16,9 @@ fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const Patient
   const auto record = [&](std::size_t source) -> fhir::IpsRecord {
     const roles::patient::HeldRecord& one = summary.records[source];
     const RecordTerms& terms = one.notice.terms;
-    return {to_string(one.name()), wallet.display_name(terms.doctor), wallet.display_name(terms.hospital), instant_of(terms.written)};
+    const bool has_author = summary.chart.sources[source].origin == clinical::RecordOrigin::doctor;
+    return {to_string(one.name()), has_author ? wallet.display_name(terms.doctor) : std::string(), wallet.display_name(terms.hospital),
+            instant_of(terms.written)};
   };
   return fhir::ips_of({summary.chart, bundle, record, instant_of(wall_clock())}, wallet.rng());
 }

@@ -57,16 +57,18 @@ function SummaryView({ of: summary }: { of: Summary }) {
         {patient}
       </p>
       {summary.hasNewerRecords && <Notice tone="bad">{say("newer")}</Notice>}
-      <Notice tone="warning" title={days > 0 ? say("age", { n: days, time }) : say("made", { time })}>
-        <p>{say("unverified")}</p>
-        <ul lang={summary.language}>{items(notes)}</ul>
-      </Notice>
+      <Notice tone="warning">{days > 0 ? say("age", { n: days, time }) : say("made", { time })}</Notice>
+      <p class="notes" lang={summary.language} dir="auto">
+        {notes.join(" ")}
+      </p>
+      {!summary.language.startsWith(language()) && <p class="hint">{say("untranslated")}</p>}
       {summary.sections.map(({ title, lines }) => (
         <section key={title} class="card" lang={summary.language}>
           <h2>{title}</h2>
           <ul>{items(ownLines(lines))}</ul>
         </section>
       ))}
+      <p>{say("unverified")}</p>
       <div class="actions">
         <Button icon="print" onPress={() => print()}>
           {sayCommon("print")}

@@ -16,6 +16,7 @@ export const { say, table } = wordsOf({
     "The hospital has newer records that are not shown here. Medicines or allergies may have changed: ask the patient for a new link.",
     "医院已有更新的病历，未包含在本摘要中。用药或过敏信息可能已改变，请向患者索取新链接。",
   ],
+  untranslated: ["The summary is in the language of the patient's app.", "摘要使用患者应用所设的语言。"],
   unverified: [
     "This comes from the patient's own app, and the hospital has not checked it. Confirm the patient's identity and current medicines.",
     "本摘要来自患者本人的应用，未经医院核实。请核对患者身份和当前用药。",
