@@ -121,6 +121,8 @@ async function leavingOnScreens({ phone }) {
   await phone.heading('Home').waitFor();
   await phone.sees('Keep this hospital');
   await look(phone, 'removing');
+  await phone.to('Sharing');
+  await phone.sees(/Paused for your records at|您在.*的病历已暂停共享/);
   assert.equal((await standings())[0].leave, 'pending');
   assert.equal(await allergies(), '');
   await undo(phone, 'Keep this hospital');

@@ -16,7 +16,7 @@ import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
-import { isClosed, Standings } from "./standings.tsx";
+import { isClosed, Standings, useIsPaused } from "./standings.tsx";
 
 const few = 3;
 const useNewRecords = () => useReport("records", { ...described, new: true, newest: 3 * few });
@@ -73,7 +73,8 @@ function DamagedRecords() {
 }
 
 function Offers() {
-  const offers = useReport("offers", { offline: true }).report?.offers ?? [];
+  const isPaused = useIsPaused();
+  const offers = useReport("offers", { offline: true }).report?.offers.filter((one) => !isPaused(one.hospital)) ?? [];
   return (
     <Menu>
       {offers.map((one) => (

@@ -5,6 +5,7 @@ import { Card, Form, Loading, Notice, Tick } from "../parts/index.ts";
 import { addressOf, go } from "../route.ts";
 import { say, tell } from "../words/leaving.ts";
 import { DownloadAll } from "./download_all.tsx";
+import { HealthLinks, useLinks } from "./health_links.tsx";
 import { call, useReport } from "./operations.ts";
 import { choiceOf, Standings } from "./standings.tsx";
 
@@ -32,6 +33,7 @@ export function LeaveForm({ hospital }: { hospital?: string }) {
   const hasChosen = useHasChosen(hospital);
   const [hasCopy, setHasCopy] = useState(false);
   const [skipsCopy, setSkipsCopy] = useState(false);
+  const hasLinks = useLinks().working.length > 0;
   if (!status) return <Loading />;
   if (hasChosen) return <Standings />;
   if (status.representative) return <Notice>{say("ask_desk")}</Notice>;
@@ -47,6 +49,12 @@ export function LeaveForm({ hospital }: { hospital?: string }) {
         <p>{say(`${scope}_later`)}</p>
         <p>{say("may_undo")}</p>
       </Card>
+      {hospital && hasLinks && (
+        <>
+          <Notice tone="warning">{say("links_stay")}</Notice>
+          <HealthLinks />
+        </>
+      )}
       <Card title={say("what_stays")}>
         <p>{say("records_stay")}</p>
         <p>{say("proofs_stay")}</p>

@@ -18,7 +18,7 @@ import { Menu, MenuLink } from "./menu.tsx";
 import { type Access, call, isRevocable, readerName, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 import { Requests } from "./requests.tsx";
-import { Standings } from "./standings.tsx";
+import { PausedGrants, Standings } from "./standings.tsx";
 
 // The grants of one answer: one doctor and one set of terms, at any number of hospitals. There is at least one.
 type Answer = readonly PatientGrantRow[];
@@ -149,6 +149,7 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
       }
     >
       <p class="quiet">{[doctorSpeciality(doctor), hospitalName(listedDoctor(doctor)?.hospital ?? "")].filter(Boolean).join(" · ")}</p>
+      <PausedGrants of={grants.filter(isRevocable)} />
       {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(grants))}</Notice>}
       {waiting.length > 0 && <Notice tone="warning">{tell("being_revoked", factsOf(waiting))}</Notice>}
       {lapsed.length > 0 && <Notice tone="warning">{sayFollowing("lapsed", factsOf(lapsed))}</Notice>}

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import type { OwnStanding } from "../api_types.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
-import { hospitalName } from "../names.ts";
+import { hospitalName, plainId } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/leaving.ts";
@@ -19,6 +19,18 @@ type Choice = ReturnType<typeof choiceOf>;
 
 export function isClosed({ hospitals, standings }: Status): boolean {
   return hospitals.length > 0 && hospitals.every((linked) => standings.some((one) => one.hospital === linked && one.closure === "done"));
+}
+
+// Returns a test of whether a hospital has paused the patient's grants.
+export function useIsPaused(): (hospital: string) => boolean {
+  const all = useReport("status", { offline: true }).report?.standings ?? [];
+  const paused = all.filter((one) => one.deceased || one.leave !== "none" || one.closure !== "none");
+  return (hospital) => paused.some((one) => plainId(one.hospital) === plainId(hospital));
+}
+
+export function PausedGrants({ of }: { of: readonly { hospital: string }[] }) {
+  const names = [...new Set(of.map((one) => one.hospital))].filter(useIsPaused()).map((one) => hospitalName(one));
+  return names.length > 0 ? <Notice tone="warning">{tell("paused_at", { hospital: formatList(names) })}</Notice> : null;
 }
 
 const namesOf = (all: readonly Choice[]) => formatList(all.map((one) => hospitalName(one.hospital)));

@@ -13,6 +13,11 @@ export const { say, tell, table } = wordsOf({
     "At once: sharing of your records at this hospital stops. What you share from other hospitals goes on.",
     "立即：您在这家医院的病历暂停共享，其他医院病历的共享不受影响。",
   ],
+  links_stay: [
+    "A link that you made is a copy, and may go on showing this hospital’s records. You can stop it here.",
+    "您创建的链接是一份副本，可能继续显示这家医院的病历。您可以在此停用。",
+  ],
+  paused_at: ["Paused for your records at {hospital}.", "您在{hospital}的病历已暂停共享。"],
   leave_later: [
     "After seven days: you get no new records from it, and doctors cannot get its records in an emergency, not even your allergies. They may see the titles until you next open this app.",
     "七天后：您不再收到该院的新病历；急救时医生也无法调阅该院病历，包括过敏信息。在您下次打开本应用之前，医生可能仍能看到病历标题。",
@@ -47,8 +52,8 @@ export const { say, tell, table } = wordsOf({
   close_done: ["Your account is closed", "您的账户已注销"],
   only_at: ["So far this applies at: {hospital}.", "目前已在以下医院生效：{hospital}。"],
   leave_pending_why: [
-    "Sharing of its records has stopped. New records and emergency access go on until then. If you did not ask for this, undo it and go to the front desk.",
-    "这家医院的病历已停止共享。在此之前，新病历和急救调阅照常。如非您本人的意愿，请撤销并到服务台核实。",
+    "Sharing of its records has stopped, but a link that you made may still show them. New records and emergency access go on until then. If you did not ask for this, undo it and go to the front desk.",
+    "这家医院的病历已暂停共享，但您此前创建的链接可能仍会显示这些病历。在此之前，新病历和急救调阅照常。如非您本人的意愿，请撤销并到服务台核实。",
   ],
   close_pending_why: [
     "Sharing has stopped. New records and emergency access go on until then. If you did not ask for this, undo it and go to the front desk.",
