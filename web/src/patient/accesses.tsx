@@ -13,11 +13,12 @@ import { NamedRecords } from "./record_list.tsx";
 
 type Asked = { at: number; isComplete: boolean; troubles: string[] };
 
-let last: Asked | undefined; // the hospitals are asked once each time that the pages are opened
+let last: Asked | undefined;
 onPersonChange(() => (last = undefined));
 
 // Asks all hospitals, and says who did not answer: an entry may be missing below.
-export function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
+// An earlier answer serves for `maxAge` ms.
+export function Completeness({ onAsked, maxAge = Infinity }: { onAsked: () => Promise<void>; maxAge?: number }) {
   const [asked, setAsked] = useState(last);
   const ask = async () => {
     setAsked(undefined);
@@ -30,7 +31,7 @@ export function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
     setAsked(answer);
   };
   useEffect(() => {
-    if (!last) void ask();
+    if (!last || Date.now() - last.at > maxAge) void ask();
   }, []);
   if (!asked)
     return (

@@ -30,7 +30,7 @@ export function HistoryPage() {
     .sort((a, b) => b.time - a.time);
   return (
     <Page title={say("accesses_title")} up={["sharing"]}>
-      <Completeness onAsked={again} />
+      <Completeness onAsked={again} maxAge={60_000} />
       <EarlierGaps />
       <StaffActivity />
       <Troubles of={{ error }} />
