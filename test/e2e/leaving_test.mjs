@@ -153,7 +153,7 @@ async function sevenDays() {
   await until('the account is closed', async () => (await standings()).filter((one) => one.closure === 'done').length === 4);
   assert.equal(await feedAllergy('Iodine'), 'AA not_member');
   await assert.rejects(writeNote(net, 'dr-lee', patient, 'Letter'), /patient_left/);
-  await assert.rejects(emergency('dr-chen'), /patient_left/);
+  await assert.rejects(emergency('dr-chen'), /has closed their account/);
   await assert.rejects(consent(net, doctor, patient, { topics: 'medicines' }), /patient_left/);
   assert.deepEqual(namesOf((await app('summary')).allergies), ['Latex', 'Penicillin']);
   console.log('ok      after seven days there are no new records and no emergency, and the patient still reads');

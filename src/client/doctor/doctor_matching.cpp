@@ -71,6 +71,12 @@ class Matching {
       std::this_thread::sleep_for(std::chrono::seconds(retry));
       if (ask_for_slot(again)) return true;
     }
+    const auto is_closed = [](const HolderTrouble& one) { return one.refusal.reason.value == name(Reject::patient_left); };
+    // One hospital's word must not make the doctor give up.
+    if (static_cast<std::size_t>(std::ranges::count_if(unhelpful_, is_closed)) >= custody_.threshold() && busy_.empty()) {
+      return failure(
+          "the patient has closed their account, so their card and fingerprints no longer work. Phone their hospital for the records");
+    }
     if (lacking_ > 0 && (busy_.empty() || fits_older_slot)) return false;
     return session_.fail(Phrase::slot_not_had, {in_words(unhelpful_)});
   }
