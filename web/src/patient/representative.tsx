@@ -15,10 +15,10 @@ export function ConfidentialHint() {
   return !status || ageOf(status.born) >= 30 ? null : <p class="hint">{sayLater("confidential")}</p>;
 }
 
-// Returns the name of the person for whom the user acts, or nothing if the records are the user's own.
+// Returns the name of the person for whom the user acts or has acted, or nothing if the records are the user's own.
 export function useRepresented(): string {
   const status = useReport("status", { offline: true }).report;
-  return status?.representative && !status.representative.ended ? status.name || say("this_person") : "";
+  return status?.representative ? status.name || say("this_person") : "";
 }
 
 export function RepresentativeNotice() {
