@@ -60,7 +60,7 @@ export const { say, tell, table } = wordsOf({
     "届时您的访问权限和全部授权都将终止。如需延长，请到{hospital}服务台办理。",
   ],
   after_end: [
-    "Nothing new arrives here, and sharing has ended. Doctors can still add records and use emergency access.",
+    "No new records arrive here, and sharing has ended. Doctors can still add records and use emergency access.",
     "这里不会再收到新病历，授权也已终止。医生仍可书写病历，急救访问不受影响。",
   ],
   after_majority: [
