@@ -79,6 +79,7 @@ async function aChild() {
   const later = await writeNote(net, 'dr-chen', 'mary', 'private');
   await assert.rejects(app('mary', 'sync'), /no longer acts for this patient/);
   await assert.rejects(app('mary', 'grant', '--doctor', 'dr-okafor'), /representation_ended/);
+  await assert.rejects(app('mary', 'emergency', 'remove', 'card'), /representation_ended/);
   assert.equal(await recordIn('mary', later), undefined);
   assert.equal((await app('mary', 'grants')).grants[0].state, 'ended');
   await untilPublished(net, 'h2');

@@ -4,6 +4,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/emergency_choices.h"
 #include "client/patient/emergency_index.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/recovery.h"
 #include "client/scan/lock_words.h"
@@ -23,6 +24,9 @@ struct LockChange {
   roles::WriteSet step;
 
   static Result<LockChange> begin(Wallet& wallet, ReplaceOption replace) {
+    // The patient may be carrying the card, and has no app that would tell of its end.
+    if (own_representation(wallet.step()).has_ended(wall_clock()))
+      return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
     TRY(const G1 key, key_for_locks(wallet));
     TRY_VOID(catch_up(wallet));
     TRY(auto locks, newest_locks(wallet));
