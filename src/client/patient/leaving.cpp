@@ -98,7 +98,9 @@ Result<Reported<OwnStandings>> choose_leaving(Wallet& wallet, std::span<const Id
   report.output.standings = say_standings(wallet, report);
   if (report.output.standings.empty()) report.say(std::string(("Your account stays open."_t).in(wallet.language())));
   if (report.output.needs_card)
-    report.say(std::string(("Make a new emergency card, and turn notifications on again."_t).in(wallet.language())));
+    report.say(std::string(
+        ("Your old emergency card and fingerprints may work again. Make a new card, which cancels the old one, and turn notifications on again."_t)
+            .in(wallet.language())));
   return report;
 }
 
