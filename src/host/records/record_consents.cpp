@@ -8,6 +8,7 @@
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hidden_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/opaque_log.h"
 #include "core/roles/hospital/record_mail.h"
 #include "core/roles/hospital/record_release.h"
@@ -87,6 +88,10 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::SetCase
   if (!ask.number.value.empty()) TRY_VOID(take_room(call));
   roles::WriteSet step = context_.step();
   const roles::CaseNumber number = roles::set_case_number(step, call.caller, ask, context_.now());
+  if (!step.writes().empty()) {
+    roles::prepare_number_table(step, context_.random());
+    roles::next_number_revision(step, context_.now());  // Open consoles redraw when a revision rises.
+  }
   answer(call, step, [number](Rng& /*random*/) { return encode(number); });
   return {};
 }
