@@ -94,7 +94,12 @@ export function RepresentativeCard({ of }: { of: HospitalPatientRow }) {
   return (
     <Card title={say("representative")} actions={mayChange && actions}>
       {of.representative ? <ManagedBy of={of.representative} /> : <p>{say("no_representative")}</p>}
-      {of.representative?.ended && <Notice tone="warning">{say("nobody_has_access")}</Notice>}
+      {of.representative?.ended && (
+        <Notice tone="warning">
+          <p>{say("nobody_has_access")}</p>
+          <p>{say("former_still_can")}</p>
+        </Notice>
+      )}
       {dialog === "record" && <RecordDialog of={of} close={close} />}
       {dialog === "end" && <EndDialog patient={of.patient} close={close} />}
     </Card>

@@ -20,6 +20,9 @@ interface Input {
   person: Person;
 }
 
+// New keys would end the card that this person carries, and make the former representative pass for them.
+const isFormerWard = ({ status }: Person) => !!status?.representative?.ended;
+
 const hospitalsIn = (all: string[]) => formatList(all.map(hospitalName));
 
 // For a person of whom needsKeysPage() holds.
@@ -31,6 +34,12 @@ export function KeysPage({ person }: Input) {
 function LostPhoneQuestion({ person }: Input) {
   const [reason, setReason] = useState<"lost" | "handed_over">();
   const representative = person.status?.representative;
+  if (reason === "lost" && isFormerWard(person))
+    return (
+      <Page title={say("sign_out")} lead={say("former_ward", { name: nameOf(person) })}>
+        <Button onPress={() => setReason(undefined)}>{say("go_back")}</Button>
+      </Page>
+    );
   if (reason)
     return (
       <Page
@@ -87,7 +96,7 @@ function Confirmation({ person }: Input) {
   const people = [...new Set([person, ...ticked].flatMap(inseparableFrom))];
   const isSafe = (one: Person) => person.standing.is_question_due && one.standing.shut_out;
   const left = family.people.filter((one) => one.standing.has_keys && !people.includes(one) && !isSafe(one));
-  const optional = [...endings.keys()].filter((one) => left.includes(one) || ticked.includes(one));
+  const optional = [...endings.keys()].filter((one) => !isFormerWard(one) && (left.includes(one) || ticked.includes(one)));
   const all = people.flatMap((one) => endings.get(one) ?? []);
   const ending: Ending = {
     doctors: [...new Set(all.flatMap((one) => one.doctors))],
@@ -205,6 +214,7 @@ export function ShutOutNotice({ person }: Input) {
 
 export function ShutOutOthers({ person }: Input) {
   const [isAsked, setAsked] = useState(false);
+  if (isFormerWard(person)) return <Card title={say("lost_card")}>{say("former_ward", { name: nameOf(person) })}</Card>;
   return (
     <Card title={say("lost_card")}>
       <p>{say(isUnderWay(person) ? "under_way" : "sign_out_why")}</p>

@@ -237,6 +237,7 @@ export const { say, tell, table } = wordsOf({
   withdraw_why: ["Whoever has the app keeps full access, and counts as the patient.", "持有应用的人将保留全部权限，并被视为患者本人。"],
   nobody_has_access: ["Nobody can give consent now. Choose “Invite again” for the patient or a new representative.", "目前没有人能给出授权。请为患者本人或新的代理人选择“重新邀请”。"],
   representation_stays: ["That continues on the new phone. If the patient is taking over, end the representation first.", "换到新手机后代管仍然有效。如改由患者本人管理，请先终止代管。"],
+  former_still_can: ["Until you re-admit the patient, the former representative's phone still has the emergency card, and sees emergency accesses. After a coming of age, it can also take over the records, which ends the card. Contact the patient now.", "为患者本人重新办理之前，原代理人的手机仍存有急救卡，并能看到急救调阅记录。如因成年而终止，对方还可能接管病历，使急救卡失效。请尽快联系患者。"],
   not_to_former: ["Do not give this code to the former representative.", "请勿把此邀请码交给原代理人。"],
 
   // A registered patient's invitation.

@@ -53,6 +53,10 @@ export const { say, table } = wordsOf({
     "如果那台设备上还有其他人的病历，请用其恢复码添加到这里，再为其停用该设备。",
   ],
   family_unchecked: ["Your hospital did not answer, so your family could not be included", "医院暂无响应，无法同时为家人办理"],
+  former_ward: [
+    "Only {name} can sign out devices now, by taking over on their own phone or at the front desk.",
+    "现在只有{name}本人可以停用设备：请在本人手机上接管病历，或到医院服务台办理。",
+  ],
   still_exposed: ["Not protected yet: {names}", "尚未受保护：{names}"],
   still_exposed_how: [
     "A lost phone can still open and share their records. They need to sign it out in their own app, or here with their own recovery code. Otherwise go to the hospital's front desk at once.",
