@@ -285,6 +285,15 @@ async function kills() {
   console.log(`        ${acknowledged.length} acknowledged; ${repeats} were stored before a kill and sent again`);
 }
 
+async function heldResults() {
+  const marker = (value, status, ...label) => [oru([nora, ...label, order('Marker'), result('Marker', value, status)]), 'AA stored'];
+  const open = [oru([nora, order('Copper'), result('Copper', 12)]), 'AA stored'];
+  await expectAnswers(marker(90, 'P', 'ARV|1|A|NOPAT'), marker(90, 'F'), marker(95, 'C'), open);
+  const seen = JSON.stringify([await wallet('pat-a', 'records'), await wallet('pat-a', 'summary')]);
+  assert.match(seen, /Copper/);
+  assert.doesNotMatch(seen, /Marker/);
+}
+
 await runAndReset(net, async () => {
   process.env.TZ = 'CET-1CEST,M3.5.0,M10.5.0/3';
   net.serveOptions.h2 = ['--mllp', String(at.port)];
@@ -306,6 +315,7 @@ await runAndReset(net, async () => {
     connections,
     certificates,
     kills,
+    heldResults,
   ]) {
     await step();
     console.log(`ok      ${step.name}`);
