@@ -287,10 +287,10 @@ async function kills() {
 
 async function heldResults() {
   const marker = (value, status, ...label) => [oru([nora, ...label, order('Marker'), result('Marker', value, status)]), 'AA stored'];
-  const open = [oru([nora, order('Copper'), result('Copper', 12)]), 'AA stored'];
+  const open = [oru([nora, order('Selenium'), result('Selenium', 12)]), 'AA stored'];
   await expectAnswers(marker(90, 'P', 'ARV|1|A|NOPAT'), marker(90, 'F'), marker(95, 'C'), open);
   const seen = JSON.stringify([await wallet('pat-a', 'records'), await wallet('pat-a', 'summary')]);
-  assert.match(seen, /Copper/);
+  assert.match(seen, /Selenium/);
   assert.doesNotMatch(seen, /Marker/);
 }
 
