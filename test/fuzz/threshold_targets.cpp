@@ -1,4 +1,5 @@
 // Fuzzes what passes to and between the holders of shared secrets (docs/protocol.md §12 and §13).
+#include "core/clinical/typed_date.h"
 #include "core/roles/newcomer.h"
 #include "core/roles/scan_codes.h"
 #include "core/roles/vault_request.h"
@@ -72,7 +73,7 @@ FUZZ_TARGET(scan_code) {
   const auto finger = roles::read_finger_code(input);
   if (card) CHECK(roles::read_card_code(roles::card_code(*card).expose()).value().patient == card->patient);
   if (finger) CHECK(roles::read_finger_code(roles::finger_code(*finger).expose()).value().lock == finger->lock);
-  static_cast<void>(roles::birth_date_in(as_text(input)));
+  static_cast<void>(clinical::typed_day(as_text(input)));
   accepted = card || finger;
 }
 
