@@ -175,12 +175,12 @@ struct Row {
   bool is_fhir = false;
   std::uint64_t size = 0;
   bool was_granted = false;
+  bool is_inherited = false;  // it was written at a hospital that has gone
   Many<Cover> covers{};
   Many<Copy> copies{};  // the newest first
   std::uint64_t change = 0;  // the Progress::version of its last news
   OpenReports reports{};
   HoldMark hold{};
-  bool is_inherited = false;  // it was written at a hospital that has gone
 
   [[nodiscard]] bool has_ended() const { return state && state != ItemState::current && state != ItemState::withdrawal; }
   // Takes a hospital's word. A record that has ended never becomes current again.
