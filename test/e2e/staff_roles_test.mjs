@@ -64,6 +64,7 @@ async function callOperation(session, role, { operationId: name, requestBody, 'x
   assert.equal(upload.status, role === 'privacy-officer' ? 403 : 200);
   const special = { rotate: { cancel: true }, invite: { role: 'patient' }, 'finger-touch': { picture: upload.file } };
   const input = special[name] ?? sampleOf(requestBody.content['application/json'].schema, upload.file ?? 'text');
+  if (input.born) input.born = '1950-03-02';
   const { status, detail } = await session.call(name, input);
   assert.ok((isAllowed(role, name) ? [200, 409] : [403]).includes(status), `${role}, ${name}: ${status} ${detail}`);
   return { name, status, mustBeLogged: status === 403 || writes };
