@@ -30,7 +30,7 @@ export function beginAsPatient(net, clerk, photo) {
     await she.fill('The invitation', 'half of it');
     await choosePassphrase(net, she, 'short');
     await she.press('Begin here');
-    await she.sees('invitation_damaged');
+    await she.sees('incomplete or was changed');
     await she.look();
     await she.field('Or a file or photo of it').setInputFiles(photo);
     await she.page.waitForFunction(() => document.querySelector('textarea').value.length > 100);
