@@ -110,7 +110,7 @@ await runAndReset(net, async () => {
     [misfiled, false],
     [allergy, false],
   ]);
-  await assert.rejects(hospital('reject-erasures', '--after', 'yesterday'), /give --after/);
+  await assert.rejects(hospital('reject-erasures', '--after', 'yesterday'), /give the moment as a date/);
   const chosen = [
     [misfiled, false],
     [allergy, true],
