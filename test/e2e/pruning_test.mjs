@@ -105,6 +105,7 @@ async function closeHospital() {
   await net.of('h1', 'hospital', 'take-over', '--hospital', 'h2');
   const close = ['h2', 'hospital', 'close', '--successor', 'h1', '--for-good'];
   const body = blobOfLongNote();
+  renameSync(net.path('backup'), net.path('unmounted')); // the node would repair the record from it
   renameSync(body, net.path('lost'));
   const partly = await until('h2 closes without a lost body', async () => {
     const outcome = await net.attemptOf(...close);
