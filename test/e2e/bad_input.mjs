@@ -29,7 +29,8 @@ async function commands(ask, words = []) {
   below.push(...(hidden[words.join(' ')] ?? []));
   if (below.length) return (await Promise.all(below.map((name) => commands(ask, [...words, name])))).flat();
   const rows = help.matchAll(/^ {2}(--[\w-]+)(?:,--[\w-]+)*(?: (?!REQUIRED)(\S+))?( REQUIRED)?/gm);
-  const options = [...rows].map(([, name, takes, required]) => ({ name, takes, required: Boolean(required) }));
+  // Without --dir, `hospital found` and `join` would set up the machine that runs the test.
+  const options = [...rows].map(([, name, takes, required]) => ({ name, takes, required: Boolean(required) || name === '--dir' }));
   return [{ words, options }];
 }
 
@@ -185,7 +186,8 @@ function usual(net, words, option) {
     '--reason': '1',
     '--purpose': 'care',
     '--words': 'words',
-    '--name': 'somebody',
+    '--name': words.at(-1) === 'found' ? 'not a name' : 'somebody',
+    '--host': '127.0.0.1',
     '--out': net.path('wrong', `out-${foldersMade}`),
     '--emr': net.path('no-emr'),
     '--place': '1.1',
