@@ -231,7 +231,7 @@ class Story {
   }
   void grant() {
     open_wallet();
-    if (!may_grant()) return;
+    if (!report_.why.empty() || !may_grant()) return;
     const Id holder = below(team_of(hospital_count)), before = model_.grants.size();
     const Permit terms{holder, 0,     model_.now, model_.now + (one_in(4) ? 20 : 3 * steps_per_day), holder < reader_count && one_in(6),
                        {},     known_};
@@ -260,6 +260,7 @@ class Story {
   // A choice about a record that was sent again would also be one about the lost original, so only the original is drawn.
   std::optional<Id> offered_record(const auto& fits) {
     open_wallet();
+    if (!report_.why.empty()) return std::nullopt;
     return pick(model_.records, [&](Id r) { return offered_.contains(r) && !model_.first(r).resends && fits(r); });
   }
   void take_back() {
