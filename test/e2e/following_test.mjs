@@ -63,7 +63,6 @@ async function prepare() {
   await net.of('h2', 'hospital', 'identifiers', '--system', system);
   const known = ['--known-as', 'Agnes Quennell', '--born', person.birthDate, '--number', '501'];
   await patient('start', (await net.of('h2', 'hospital', 'invite', '--role', 'patient', ...known)).invitation);
-  for (const keystore of ['member.keystore', 'account.keystore']) await net.weaken('agnes', keystore);
   await patient('visit', '--hospital', 'h4');
   await feed('first', visit, denial, order('Warfarin'), order('Ramipril'), potassium('1', 'final', 4.1));
   for (const who of [specialist, ward]) await fetchAll(net, who, await consent(net, who, 'agnes'));

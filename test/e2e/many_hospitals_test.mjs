@@ -74,8 +74,6 @@ async function allHoldShares(round) {
 async function enrolPatient() {
   const { invitation } = await net.of('h1', 'hospital', 'invite', '--role', 'patient');
   await net.of('pat-a', 'patient', 'start', invitation);
-  await net.weaken('pat-a', 'member.keystore');
-  await net.weaken('pat-a', 'account.keystore');
 }
 
 async function indexRecord() {

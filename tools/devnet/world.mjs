@@ -80,7 +80,15 @@ export class Devnet {
     return outcome.json ?? {};
   }
   // Of a member: in its folder, with the passphrase.
-  of(member, ...args) { return this.call(...args, '--dir', this.path(member), ...this.words); }
+  async of(member, ...args) {
+    const answer = await this.call(...args, '--dir', this.path(member), ...this.words);
+    if (this.hasWeakKeystores && /^(patient|doctor) (start|recover)$/.test(args.slice(0, 2).join(' '))) {
+      for (const keystore of ['member.keystore', 'account.keystore']) {
+        if (existsSync(this.path(member, keystore))) await this.weaken(member, keystore);
+      }
+    }
+    return answer;
+  }
   attemptOf(member, ...args) { return this.attempt(...args, '--dir', this.path(member), ...this.words); }
 
   async once(step, work) {
