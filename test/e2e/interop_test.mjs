@@ -1,7 +1,7 @@
 // A hospital's systems write to a doctor's agent and search it, and read at the staff portal. Inputs are in test/clinical.
 //   node interop_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -329,7 +329,6 @@ async function staffPortal() {
     for (const end = Date.now() + 90_000; !(await holds()); await sleep(500)) assert.ok(Date.now() < end, `in vain: ${holds}`);
   };
   const desk = (...args) => net.of('h2', 'hospital', ...args);
-  mkdirSync(net.path('doctors'));
   symlinkSync(net.path(doctor), net.path('doctors', doctor));
   await net.of(B.folder, 'patient', 'visit', '--hospital', 'h2');
   await desk('identifiers', '--system', 'urn:example:h2|H2');
