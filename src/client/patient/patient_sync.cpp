@@ -402,7 +402,7 @@ struct PatientSyncInput {
   void declare(const Command& command) {
     command.add_option("--device", device, "This device's name in the list of your devices");
     command.add_flag("--stats", has_statistics, "With --json, also count the rows that the round reads, and its commits");
-    command.add_option("--pages", pages, "Load at most this many batches of records from each hospital, the most important first")
+    command.add_option("--batches", pages, "Load at most this many batches of records from each hospital, the most important first")
         .positive();
   }
 };

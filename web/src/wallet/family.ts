@@ -234,7 +234,7 @@ export async function recoverBeside(code: string): Promise<Person | undefined> {
   try {
     await person.worker.ask("passkey", unlock.passkey);
     person.standing = (await person.worker.ask<Standing>("recover", await withHospital(code), unlock.passphrase)).report;
-    await person.worker.send("sync", '{"pages":1}'); // brings the name and the representative
+    await person.worker.send("sync", '{"batches":1}'); // brings the name and the representative
     await readStatus(person);
     person.state = "open";
     return person;

@@ -51,7 +51,7 @@ async function round(person: Person, state: Rounds): Promise<number> {
     if (!person.waiting) await countWaiting(person); // which needs no network
     await resumeShutOut(person);
     if (!state.report) await person.worker.ask("catch-up");
-    const input = JSON.stringify({ device: describeDevice(), pages: state.pages });
+    const input = JSON.stringify({ device: describeDevice(), batches: state.pages });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
     if (!state.report) keepPushCurrent(subscriberOf(person)).catch(() => {}); // the next unlock tries again
     const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report;
