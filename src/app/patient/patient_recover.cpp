@@ -25,7 +25,7 @@ struct RecoverOptions : SessionOptions<Wallet> {
     SessionOptions::declare(command);
     const auto from_file =
         command.add_option("--code-file", code_file, "Read the recovery code, or the whole text of its QR code, from this file");
-    command.add_option("--code-fd", code_descriptor, "Read the passphrase from this file descriptor, instead of prompting")
+    command.add_option("--code-fd", code_descriptor, "Read the recovery code from this file descriptor, instead of prompting")
         .not_negative()
         .excludes(from_file);
     command.add_option("--at", at, "The HOST:PORT of any hospital's records service; needed if you have only the code").one_each_time();
