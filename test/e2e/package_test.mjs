@@ -59,7 +59,7 @@ await step('it depends on neither libfprint nor GLib', `dpkg-deb --field ${deb} 
 // As somebody does who has the package and nothing else.
 copyFileSync(join(dirname(fileURLToPath(import.meta.url)), 'machines', 'try_it'), net.exchange('try_it'));
 await step('an ordinary user tries all of it: the pages answer, and nothing is left', 'useradd --create-home ann && runuser -u ann -- bash /srv/exchange/try_it',
-  (out) => /^(HTTP\/1\.1 200 OK\s+){4}nothing is left\s*$/.test(out));
+  (out) => /^(HTTP\/1\.1 200 OK\s+){5}nothing is left\s*$/.test(out));
 for (const kind of ['hospital', 'miner', 'pkg', 'backup']) {
   const unit = `caduceus-${kind}@h1.service`;
   await step(`systemd takes ${unit}`, `systemd-analyze verify --man=no ${unit}`, (out, err) => out + err === '');
