@@ -49,7 +49,7 @@ void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& w
     chart.coverage.push_back({in_words(chart.language, Failure("Letters and pictures are only listed. The patient can open them.")), true});
   const Failure of_child("A child's confidential records are never in a representative's summary. Ask the patient in private.");
   if (own_representation(step).ends_at_majority) chart.coverage.push_back({in_words(chart.language, of_child), true});
-  if (std::ranges::any_of(whole.chart.coverage, &clinical::Coverage::is_gap))
+  if (whole.lacks_records)
     chart.coverage.push_back({in_words(chart.language, Failure("Some records were not available to the patient.")), true});
 }
 

@@ -316,6 +316,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     if (std::ranges::count(summary.chart.sources, hospital.name.value, &clinical::Source::hospital) == 0) continue;
     add_register_note(summary.chart, hospital, names != nullptr ? names->display_name(hospital) : short_name(hospital), held.standing.note);
   }
+  summary.lacks_records = std::ranges::any_of(summary.chart.coverage, &clinical::Coverage::is_gap);
   warn_of_held_updates(step, summary);
   name_from_register(step, summary.chart.patient);
   for (std::string& notice : damage_notices(step, language, names)) summary.chart.patient_warnings.push_back(std::move(notice));

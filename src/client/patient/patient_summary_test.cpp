@@ -4,6 +4,7 @@
 
 #include "client/operation/chart_report.h"
 #include "client/patient/chosen_summary.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "test/patient_wallet.h"
 
@@ -94,6 +95,22 @@ TEST_F(SummaryOfWallet, a_choice_does_not_depend_on_the_other_records) {
     ASSERT_EQ(take(other), true);
     EXPECT_EQ(chart_of_first(), alone);
   }
+}
+
+TEST_F(SummaryOfWallet, a_choice_does_not_announce_a_held_record) {
+  visit();
+  ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);
+  ASSERT_EQ(take(fhir(2, allergy("Abacavir", "2024-05-06"))), true);
+  const auto says = [&](const char* text) { return chart_of_first().dump().find(text) != std::string::npos; };
+  for (const std::uint32_t updated : {2U, 1U}) {
+    HoldNews news;
+    news.outdated.items.emplace_back(RecordPlace{1, updated}, HoldNews::whole_record);
+    change([&](WriteSet& one) { one.put(hold_news, hospital_id, news); });
+    EXPECT_EQ(says("may no longer be current"), updated == 1);
+    EXPECT_FALSE(says("not available"));
+  }
+  change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now + 1, Sharing::now, {}}); });
+  EXPECT_TRUE(says("not available")) << "the hospital did not answer";
 }
 
 TEST_F(SummaryOfWallet, a_choice_never_vouches_for_no_known_allergy) {
