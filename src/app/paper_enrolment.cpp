@@ -19,7 +19,7 @@ namespace {
 
 struct PaperOrderInput {
   roles::PatientName person;
-  std::string patient, reason;
+  std::string patient, lost, reason;
   std::vector<std::string> numbers;
 
   void declare(const Command& command) {
@@ -27,6 +27,7 @@ struct PaperOrderInput {
     command.add_option("--born", person.born.value, "The patient's date of birth: 1950-03-02").is_date().needs(known_as);
     command.add_option("--patient", patient, "The full id of a registered patient, whose card or app then stops working")
         .excludes(known_as);
+    command.add_option("--lost", lost, "The id of this person's enrolment that a restore has lost").needs(known_as);
     command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").required();
     command.add_option("--number", numbers, "The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system");
   }
@@ -59,8 +60,9 @@ Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const Paper
     if (input.person.born.value.empty()) return failure("a new patient needs a name and a date of birth");
     if (const auto valid = roles::check(input.person, wall_clock()); !valid) return desk.refused(Phrase::the_patients_name, valid.error());
     change.name = input.person;
-  } else {
-    TRY(change.patient, paper_patient_in(desk, input.patient));
+  }
+  if (const std::string& id = input.patient.empty() ? input.lost : input.patient; !id.empty()) {
+    TRY(change.patient, paper_patient_in(desk, id));
   }
   if (input.numbers.size() > roles::most_record_numbers)
     return failure("this patient has too many medical record numbers: remove one first");
@@ -73,13 +75,24 @@ Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const Paper
 
 struct PaperPatientRow {
   std::string patient, known_as, born;
-  bool has_card = false, has_exclusions = false;
-  CADUCEUS_KEYS(PaperPatientRow, patient, known_as, born, has_card, has_exclusions);
+  bool has_card = false, has_exclusions = false, unconfirmed = false;
+  std::optional<Time> lost{};  // when the enrolment that a restore has lost was made
+  CADUCEUS_KEYS(PaperPatientRow, patient, known_as, born, has_card, has_exclusions, unconfirmed, lost);
 };
 
 PaperPatientRow paper_patient_row(const roles::PaperPatient& one) {
-  return {to_string(one.patient), one.name.known_as.value, one.name.born.value, one.state == roles::PaperState::has_card,
-          one.has_exclusions};
+  PaperPatientRow row{to_string(one.patient), one.known_as.value, one.born.value};
+  row.has_card = one.state == roles::PaperState::has_card;
+  row.has_exclusions = one.has_exclusions;
+  row.unconfirmed = one.state == roles::PaperState::unconfirmed;
+  if (one.state == roles::PaperState::lost) row.lost = one.since;
+  return row;
+}
+
+std::string paper_state_in_words(const roles::PaperPatient& one, Language language) {
+  constexpr std::array words{"needs a card"_t, "has a card"_t, "the card of {0} is still not active: check that MED makes blocks"_t,
+                             "enrolled on {0}, and lost in a restore: enrol again"_t};
+  return fill_places(words.at(static_cast<std::size_t>(one.state)).in(language), std::array{to_text(one.since)});
 }
 
 struct PaperCardInput {
@@ -171,7 +184,7 @@ Result<Reported<PaperSheet>> make_paper_card(Desk& desk, const PaperCardInput& i
     report.say(desk.say(Phrase::lock_card), *report.output.code);
     line("The card is shown only once. Hand it over, then run caduceus hospital paper-done."_t);
   } else {
-    TRY_VOID(ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, invitation.newcomer, roles::PaperState::needs_card}));
+    TRY_VOID(ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, invitation.newcomer, false}));
     line("Records are now kept. This network has no emergency cards yet, so the patient is listed as needing one."_t);
   }
   if (row.has_exclusions) line("What the patient has hidden from emergencies stays hidden."_t);
@@ -190,7 +203,7 @@ struct PaperDoneInput : PaperCardInput {
 Result<Reported<PaperOrderOutput>> confirm_paper_card(Desk& desk, const PaperDoneInput& input) {
   TRY(const roles::OrderId id, order_id_in(input.order));
   TRY(const Identity patient, paper_patient_in(desk, input.patient));
-  TRY(const auto outcome, ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, patient, roles::PaperState::has_card}));
+  TRY(const auto outcome, ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, patient}));
   return report_paper_order(desk, outcome);
 }
 
@@ -210,12 +223,13 @@ struct PaperPatientsOutput {
 };
 
 Result<Reported<PaperPatientsOutput>> show_paper_patients(Desk& desk, const PaperPatientsInput& input) {
-  std::vector<roles::ListPaperPatients> questions{{roles::PaperState::needs_card}};
+  std::vector<roles::ListPaperPatients> questions{
+      {roles::PaperState::lost}, {roles::PaperState::needs_card}, {roles::PaperState::unconfirmed}};
   if (!input.patient.empty()) {
     TRY(const Identity patient, paper_patient_in(desk, input.patient));
-    questions.front() = {std::nullopt, patient};
+    questions.assign(1, {std::nullopt, patient});
   } else if (!input.without_card) {
-    questions.push_back({roles::PaperState::has_card});
+    questions.insert(questions.end() - 1, roles::ListPaperPatients{roles::PaperState::has_card});  // before the last list adds to it
   }
   Reported<PaperPatientsOutput> report;
   std::vector<std::vector<std::string>> lines;
@@ -224,9 +238,9 @@ Result<Reported<PaperPatientsOutput>> show_paper_patients(Desk& desk, const Pape
       TRY(const auto page, ask_orders(desk, question));
       question.first = page.next;
       for (const roles::PaperPatient& one : page.patients.items) {
+        if (input.without_card && one.state == roles::PaperState::has_card) continue;
         const PaperPatientRow& row = report.output.patients.emplace_back(paper_patient_row(one));
-        lines.push_back({plain_name(one.patient), one_line(row.known_as), row.born,
-                         std::string((row.has_card ? "has a card"_t : "needs a card"_t).in(desk.language()))});
+        lines.push_back({plain_name(one.patient), one_line(row.known_as), row.born, paper_state_in_words(one, desk.language())});
       }
     }
   }

@@ -36,7 +36,7 @@ struct InviteDoctor {
 
 // Gives a person's entry and records to keys that the desk makes and destroys. The node updates both identities at each attempt.
 struct EnrolOnPaper {
-  Identity patient;  // for a new person, a random one that is never registered
+  Identity patient;  // for a new person, a random one that is never registered, or that of a lost entry
   Text<1, 256> reason{};
   std::optional<PatientName> name{};  // of a new person
   MedicalRecordNumbers numbers{};
@@ -169,8 +169,9 @@ struct BeginPaperAttempt {
   static auto fields(auto& self, auto visit) { return visit(self.by, self.id, self.keys, self.code, self.expires); }
 };
 
-enum class PaperState : Byte { needs_card, has_card };
-constexpr bool is_known(PaperState state) { return state <= PaperState::has_card; }
+// A card is `unconfirmed` until a final block of MED names its keyslot. A restore has `lost` the whole entry.
+enum class PaperState : Byte { needs_card, has_card, unconfirmed, lost };
+constexpr bool is_known(PaperState state) { return state <= PaperState::lost; }
 
 struct FinishPaperOrder {
   using Answer = OrderOutcome;
@@ -178,18 +179,22 @@ struct FinishPaperOrder {
   StaffActor by;
   OrderId id = 0;
   Identity keys{};
-  PaperState state = PaperState::has_card;
+  bool has_card = true;
 
-  static auto fields(auto& self, auto visit) { return visit(self.by, self.id, self.keys, self.state); }
+  static auto fields(auto& self, auto visit) { return visit(self.by, self.id, self.keys, self.has_card); }
 };
 
 struct PaperPatient {
   Identity patient;
-  PatientName name{};
+  Text<0, 256> known_as{};
+  Text<0, 10> born{};
   PaperState state = PaperState::needs_card;
+  Time since{};  // of an unconfirmed card or a lost enrolment
   bool has_exclusions = false;  // from the time with an app
 
-  static auto fields(auto& self, auto visit) { return visit(self.patient, self.name, self.state, self.has_exclusions); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patient, self.known_as, self.born, self.state, self.since, self.has_exclusions);
+  }
 };
 
 struct PaperPage {

@@ -1,6 +1,7 @@
 #include "host/records/record_calls.h"
 
 #include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/sup/levels.h"
 
 namespace caduceus {
@@ -83,7 +84,8 @@ void RecordCalls::look_after_some() {
   // A clock that jumps ahead drops nothing.
   const Time now = std::min(context_.now(), context_.chains().heights().sup_time);
   for (const auto& [patient, kept] : some) {
-    if (now > kept.until || context_.chains().fate_of_number(kept.request.calls.items.back().call) == ChainAccess::Fate::final) {
+    const bool has_lapsed = now > kept.until && !roles::paper_state_of(step, patient);  // destroyed keys cannot sign again
+    if (has_lapsed || context_.chains().fate_of_number(kept.request.calls.items.back().call) == ChainAccess::Fate::final) {
       step.erase(roles::kept_calls, patient);
       if (!is_slot_named(context_.chains(), kept) && may_notify_of_cards(context_.chains()))
         roles::raise_notification(step, context_.self(), patient, roles::NotificationKind::card, context_.now());

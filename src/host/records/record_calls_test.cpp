@@ -2,6 +2,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/kept_calls.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/sup/levels.h"
 #include "test/node/vault_world.h"
 
@@ -53,6 +54,17 @@ TEST_F(RecordCallsTest, acknowledges_only_what_is_on_disk_and_keeps_it_for_a_wee
   holder(1).restart();
   EXPECT_EQ(hand_over(), "");
   EXPECT_EQ(submitted_after(7 * roles::day_length), 1U);
+  EXPECT_EQ(submitted_after(1000), 0U);
+  EXPECT_FALSE(has_calls());
+}
+
+TEST_F(RecordCallsTest, completes_a_paper_card_after_med_has_stalled_for_eight_days) {
+  EXPECT_EQ(hand_over(), "");
+  roles::WriteSet step = holder(1).context().step();
+  roles::set_paper_state(step, patient(), roles::PaperState::unconfirmed);
+  holder(1).context().write(step, [] {});
+  EXPECT_EQ(submitted_after(8 * roles::day_length), 1U);
+  chains_.fate = ChainAccess::Fate::final;
   EXPECT_EQ(submitted_after(1000), 0U);
   EXPECT_FALSE(has_calls());
 }

@@ -78,8 +78,10 @@ void RecordOrders::on(const RecordCall& call, roles::AskOrders ask) {
     return finish(call, step, attempt_paper_order(step, orders, *one));
   if (const auto* const one = std::get_if<roles::FinishPaperOrder>(&*request))
     return finish(call, step, finish_paper_order(step, orders, *one));
-  if (const auto* const one = std::get_if<roles::ListPaperPatients>(&*request))
-    return finish<roles::PaperPage>(call, step, list_paper_patients(step, *one));
+  if (const auto* const one = std::get_if<roles::ListPaperPatients>(&*request)) {
+    const auto is_final = std::bind_front(&ChainAccess::has_final_keyslot, &context_.chains());
+    return finish<roles::PaperPage>(call, step, list_paper_patients(step, *one, is_final, orders.now));
+  }
   finish<roles::OrderPage>(call, step, list_orders(step, orders, std::get<roles::ListOrders>(*request)));
 }
 

@@ -1,16 +1,17 @@
 // Enrols a patient without a smartphone, and prints the sheet with the emergency card.
 import { useState } from "preact/hooks";
 import type { NamesakeRow, PaperPatientRow, PaperSheet } from "../api_types.ts";
-import { formatDate, formatDay } from "../format.ts";
+import { formatDate, formatDay, formatTime } from "../format.ts";
 import { directory, hospitalName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
-import { Button, Facts, Form, List, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Button, Details, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
 import { Qr } from "../parts/qr.tsx";
 import { addressOf, go } from "../route.ts";
 import { say as sayDesk, tell as tellDesk } from "../words/desk.ts";
 import { say } from "../words/paper.ts";
 import { useMay } from "./account.ts";
 import { call, useReport } from "./operations.ts";
+import { ChangeForm } from "./order_status.tsx";
 import { nameAndBirth, nameIn, usePeople } from "./people.ts";
 import { useNumberFields } from "./record_numbers.tsx";
 import { Work } from "./work.tsx";
@@ -19,15 +20,24 @@ const personRow = (one: NamesakeRow | PaperPatientRow, address: string) => (
   <a class="row" href={address}>
     <strong dir="auto">{one.known_as || sayDesk("unnamed_patient")}</strong>
     <span class="quiet">{one.born && formatDay(one.born)}</span>
+    {"unconfirmed" in one && one.unconfirmed && <span class="label warning">{say("unconfirmed")}</span>}
   </a>
 );
 
+const lostTitle = (one: PaperPatientRow) => say("lost", { born: one.born ? formatDay(one.born) : "?", time: formatTime(one.lost ?? 0) });
+
 // Without `patient`, the person is new.
 export function EnrolOnPaper({ patient }: { patient?: string }) {
+  const live = useReport("paper-patients", patient ? { patient } : undefined);
+  const entry = live.report?.patients[0];
+  if (patient && !live.report) return live.error ? <Troubles of={live} /> : <Loading />;
+  return entry?.lost ? <EnrolmentForm lost={entry} /> : <EnrolmentForm patient={patient} isOnPaper={!!entry} />;
+}
+
+function EnrolmentForm({ patient, isOnPaper, lost }: { patient?: string; isOnPaper?: boolean; lost?: PaperPatientRow }) {
   const people = usePeople();
-  const isOnPaper = !!useReport("paper-patients", patient ? { patient } : undefined).report?.patients.length;
   const [name, setName] = useState("");
-  const [born, setBorn] = useState("");
+  const [born, setBorn] = useState(lost?.born ?? "");
   const [reason, setReason] = useState("");
   const [isSeen, setSeen] = useState(false);
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
@@ -39,11 +49,21 @@ export function EnrolOnPaper({ patient }: { patient?: string }) {
     const found = patient ? [] : (await call("namesakes", person)).report.namesakes;
     setNamesakes(found);
     if (found.length > 0 && !isOther) throw new Error(say("choose_entry"));
-    const { report } = await call("enrol-on-paper", { ...(patient ? { patient } : person), reason, number });
+    const { report } = await call("enrol-on-paper", { ...(patient ? { patient } : person), lost: lost?.patient, reason, number });
     go("today", "order", report.order.order);
   };
   return (
     <Page title={say(isOnPaper ? "new_card" : "enrol")} up={patient ? ["patients", patient] : ["patients"]} lead={say("enrol_why")}>
+      {lost && (
+        <Notice tone="warning" title={lostTitle(lost)}>
+          <p>{say("lost_why")}</p>
+          <Details summary={say("needs_no_card")}>
+            <ChangeForm send={say("remove_lost")} kind="danger" onSend={() => call("remove-patient", { patient: lost.patient })} onDone={() => go("today")}>
+              <p>{say("remove_lost_why")}</p>
+            </ChangeForm>
+          </Details>
+        </Notice>
+      )}
       <Form send={say("request")} onSend={send}>
         {patient ? (
           <>
@@ -154,8 +174,9 @@ export function PaperStatus({ patient }: { patient: string }) {
   );
   if (!entry) return live.report && !isReplaced ? link : <Troubles of={live} />;
   return (
-    <Notice tone={entry.has_card ? "info" : "warning"} title={say(entry.has_card ? "has_card" : "needs_card")}>
+    <Notice tone={entry.has_card ? "info" : "warning"} title={say(entry.has_card ? "has_card" : entry.unconfirmed ? "unconfirmed" : "needs_card")}>
       <p>{entry.has_card ? say("move_how", { button: sayDesk("readmit") }) : say("needs_card_why")}</p>
+      {entry.unconfirmed && <p>{say("unconfirmed_why")}</p>}
       {entry.has_exclusions && <p>{say("stays_hidden")}</p>}
       {link}
     </Notice>
@@ -166,10 +187,18 @@ export function CardsNeeded() {
   const live = useReport("paper-patients", { "without-card": true });
   const all = live.report?.patients ?? [];
   if (all.length === 0) return null;
+  const row = (one: PaperPatientRow) =>
+    one.lost ? (
+      <a class="row" href={addressOf("patients", "paper", one.patient)}>
+        <strong>{lostTitle(one)}</strong>
+      </a>
+    ) : (
+      personRow(one, addressOf("patients", one.patient))
+    );
   return (
     <Work title={say("waiting")} count={all.length} from={live}>
       <p>{say("needs_card_why")}</p>
-      <List of={all} step={8} keyOf={(one) => one.patient} each={(one) => personRow(one, addressOf("patients", one.patient))} />
+      <List of={all} step={8} keyOf={(one) => one.patient} each={row} />
     </Work>
   );
 }

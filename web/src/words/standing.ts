@@ -18,8 +18,8 @@ export const { say, tell, table } = wordsOf({
 
   death: ["Record a death", "登记去世"],
   death_why: [
-    "Check that this is the right person. Charts will show the death, consents pause at this hospital, and the patient’s app is told.",
-    "请先核对患者身份。登记后，病历概览将显示患者已去世，其在本院的授权暂停，患者的应用也会收到通知。",
+    "Check that this is the right person. Charts will show the death, consents pause at this hospital, and the patient’s app is told. A patient without the app gets no notice.",
+    "请先核对患者身份。登记后，病历概览将显示患者已去世，其在本院的授权暂停，患者的应用也会收到通知。没有应用的患者不会收到通知。",
   ],
   alive: ["Withdraw a death", "撤销死亡登记"],
   alive_why: [

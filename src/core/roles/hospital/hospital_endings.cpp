@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/paper_entries.h"
 #include "core/roles/hospital/repeated_erasures.h"
 #include "core/roles/hospital/retired_names.h"
 
@@ -46,6 +47,7 @@ struct EndingRepeater {
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
   void operator()(const StandingChanged& ending) const { restore_standing(step, ending.patient, ending.standing); }
+  void operator()(const PaperEnrolled& ending) const { restore_paper_entry(step, ending, now); }
   void operator()(const ProfessionSet& ending) const { restore_profession(step, ending); }
   void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const InvitationCancelled& ending) const { apply_cancellation(step, ending); }

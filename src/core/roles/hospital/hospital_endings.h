@@ -82,8 +82,17 @@ struct LinkEnded {
 
   static auto fields(auto& self, auto visit) { return visit(self.handle, self.is_locked); }
 };
-using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
-                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded>;
+// No app would link these keys again. The front desk can find the person by birth date and time, so SUP gets no name.
+struct PaperEnrolled {
+  Identity patient;
+  Time time;
+  Text<0, 10> born;
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.time, self.born); }
+};
+using Ending =
+    std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet, ChoiceMade,
+                 ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded, PaperEnrolled>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

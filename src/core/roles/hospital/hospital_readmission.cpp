@@ -370,6 +370,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     // After a restore, the order is only the journal's.
     record_move(step, {one, patient, is_own && !step.get(ended_agreements, one)}, now);
   }
+  if (!active_visit_of(step, patient)) journal_paper_entry(step, patient, now);
   step.put(visits, patient, visit);
   bind_reserved_numbers(step, patient, now);
   std::uint32_t batch = next_batch(step, patient);
@@ -405,6 +406,7 @@ void end_agreement(WriteSet& step, const Identity& patient) {
 void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now, bool is_own) {
   constexpr Time never(UINT64_MAX / 2);
   if (step.get(replaced_patients, before) == successor) return;
+  forget_lost_paper_entry(step, before);
   // The records that were on their way to the old name follow it.
   std::vector<Identity> owners = others_before(step, before, now);
   std::erase_if(owners, [&](const Identity& one) { return !step.get(ended_agreements, one); });

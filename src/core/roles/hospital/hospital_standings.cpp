@@ -15,6 +15,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/paper_entries.h"
 
 namespace caduceus::roles {
 namespace {
@@ -160,7 +161,8 @@ Checked<void> choose_leave(WriteSet& step, const Identity& patient, const LeaveC
 }
 
 Checked<void> remove_patient(WriteSet& step, const RemovePatient& order, Time now) {
-  if (!is_in_register(step, order.patient)) return reject(Reject::patient_unregistered);
+  if (!is_in_register(step, order.patient) && paper_state_of(step, order.patient) != PaperState::lost)
+    return reject(Reject::patient_unregistered);
   PatientStanding standing = patient_standing(step, order.patient);
   Leaving& leaving = standing.hospital;
   const bool is_leaving = leaving.state != LeaveState::none;

@@ -55,7 +55,7 @@ Checked<void> check_not_replaced(const WriteSet& step, const Identity& caller, c
     return reject(Reject::patient_on_paper);
   if (deposit != nullptr && caller.role == Role::doctor && patient_standing(step, deposit->envelope.to).is_closed())
     return reject(Reject::patient_left);
-  if (caller.role == Role::patient && paper_state_of(step, caller) == PaperState::has_card) return reject(Reject::patient_on_paper);
+  if (caller.role == Role::patient && paper_state_of(step, caller) > PaperState::needs_card) return reject(Reject::patient_on_paper);
   if (caller.role != Role::patient || std::holds_alternative<Readmit>(request)) return {};
   return is_shut_out(step, caller, now) && !is_part_of_own_order(step, caller, request) ? reject(Reject::name_replaced) : Checked<void>();
 }

@@ -334,7 +334,7 @@ Checked<OrderOutcome> finish_paper_order(WriteSet& step, const OrderContext& con
   if (std::get<EnrolOnPaper>(order.change).keys != request.keys || !active_visit_of(step, request.keys))
     return reject(Reject::card_cancelled);
   if (!order.is_open()) return OrderOutcome{order};
-  set_paper_state(step, request.keys, request.state);
+  set_paper_state(step, request.keys, request.has_card ? PaperState::unconfirmed : PaperState::needs_card, context.now);
   order.subject = request.keys;
   order.namesake.reset();
   log_order_end(step, order, OrderState::done, context.now);

@@ -1,6 +1,5 @@
 #include "core/roles/hospital/paper_entries.h"
 
-#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -11,7 +10,13 @@
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<std::pair<PaperState, Identity>, Byte> paper_entries{hospital_table::paper_entries};
+struct PaperEntry {
+  Time since{};
+  Text<0, 10> born{};  // of a lost entry
+
+  static auto fields(auto& self, auto visit) { return visit(self.since, self.born); }
+};
+constexpr Table<std::pair<PaperState, Identity>, PaperEntry> paper_entries{hospital_table::paper_entries};
 
 // After a restore, records may wait for keys that the backup does not know. Destroyed keys would never link again.
 bool is_stranded_on_paper(const WriteSet& step, const Identity& patient) {
@@ -32,46 +37,73 @@ std::optional<Identity> paper_entry_holder(const WriteSet& step, const EnrolOnPa
 
 bool is_for_new_person(const EnrolOnPaper& change) { return change.name && !change.keys; }
 
-PaperPatient paper_patient(const WriteSet& step, const Identity& patient, PaperState state) {
-  return {patient, step.get(names_of_patients, patient).value_or(PatientName{}), state,
-          std::ranges::any_of(exclusions_of(step, patient), &Exclusion::is_excluded)};
+PaperPatient paper_patient(WriteSet& step, const Identity& patient, PaperState state, const HasKeyslot& has_keyslot, Time now) {
+  constexpr std::uint64_t hour = 3'600'000;  // ms
+  const PaperEntry entry = step.get(paper_entries, {state, patient}).value();
+  if (state == PaperState::unconfirmed) {
+    const auto account = step.get(med_accounts, patient);
+    const bool is_final = account && has_keyslot(*account);
+    if (is_final) set_paper_state(step, patient, PaperState::has_card);
+    if (is_final || distance(entry.since, now) < hour) state = PaperState::has_card;
+  }
+  const PatientName name = step.get(names_of_patients, patient).value_or(PatientName{{}, entry.born});
+  const bool has_exclusions = std::ranges::any_of(exclusions_of(step, patient), &Exclusion::is_excluded);
+  return {patient, {name.known_as.value}, name.born, state, entry.since, has_exclusions};
 }
 
 }  // namespace
 
 std::optional<PaperState> paper_state_of(const WriteSet& step, const Identity& patient) {
-  for (const PaperState state : {PaperState::needs_card, PaperState::has_card}) {
+  for (const PaperState state : {PaperState::needs_card, PaperState::has_card, PaperState::unconfirmed, PaperState::lost}) {
     if (step.get(paper_entries, {state, patient})) return state;
   }
   return std::nullopt;
 }
 
-void set_paper_state(WriteSet& step, const Identity& patient, std::optional<PaperState> state) {
+void set_paper_state(WriteSet& step, const Identity& patient, std::optional<PaperState> state, Time since) {
   if (const auto before = paper_state_of(step, patient)) step.erase(paper_entries, {*before, patient});
-  if (state) step.put(paper_entries, {*state, patient}, Byte{0});
+  if (state) step.put(paper_entries, {*state, patient}, PaperEntry{since});
 }
 
-PaperPage list_paper_patients(const WriteSet& step, const ListPaperPatients& request) {
+PaperPage list_paper_patients(WriteSet& step, const ListPaperPatients& request, const HasKeyslot& has_keyslot, Time now) {
   PaperPage page;
   if (!request.state) {
     if (const auto state = request.first ? paper_state_of(step, *request.first) : std::nullopt)
-      page.patients.items.push_back(paper_patient(step, *request.first, *state));
+      page.patients.items.push_back(paper_patient(step, *request.first, *state, has_keyslot, now));
     return page;
   }
   std::vector<Identity> found;
   const Bytes list = encode(*request.state);
   step.for_each_from(paper_entries, list, request.first ? encode(std::pair(*request.state, *request.first)) : list,
-                     [&](const std::pair<PaperState, Identity>& key, Byte /*unused*/) {
+                     [&](const std::pair<PaperState, Identity>& key, const PaperEntry& /*entry*/) {
                        if (found.size() == PaperPage::most) page.next = key.second;
                        if (!page.next) found.push_back(key.second);
                        return !page.next;
                      });
   for (const Identity& one : found) {
+    PaperPatient row = paper_patient(step, one, *request.state, has_keyslot, now);
     // Nobody is to call in a person who has died or left.
-    if (request.state == PaperState::needs_card && patient_standing(step, one).suspends_grants()) continue;
-    if (holds_register_entry(step, one)) page.patients.items.push_back(paper_patient(step, one, *request.state));
+    if (row.state != PaperState::has_card && patient_standing(step, one).suspends_grants()) continue;
+    if (row.state == PaperState::lost || holds_register_entry(step, one)) page.patients.items.push_back(std::move(row));
   }
   return page;
+}
+
+void journal_paper_entry(WriteSet& step, const Identity& patient, Time now) {
+  if (paper_state_of(step, patient))
+    queue_ending(step, PaperEnrolled{patient, now, step.get(names_of_patients, patient).value_or(PatientName{}).born});
+}
+
+void restore_paper_entry(WriteSet& step, const PaperEnrolled& ending, Time now) {
+  if (is_in_register(step, ending.patient) || step.get(replaced_patients, ending.patient)) return;
+  const std::vector<Identity> earlier = others_before(step, ending.patient, now);
+  for (const Identity& one : earlier) set_paper_state(step, one, PaperState::needs_card);
+  set_paper_state(step, ending.patient, std::nullopt);
+  if (earlier.empty()) step.put(paper_entries, {PaperState::lost, ending.patient}, PaperEntry{ending.time, ending.born});
+}
+
+void forget_lost_paper_entry(WriteSet& step, const Identity& patient) {
+  if (paper_state_of(step, patient) == PaperState::lost) set_paper_state(step, patient, std::nullopt);
 }
 
 Checked<NumberChange> check_paper_order(const WriteSet& step, const OrderContext& context, EnrolOnPaper change) {
@@ -97,6 +129,7 @@ Checked<NumberChange> begin_paper_attempt(WriteSet& step, const OrderContext& co
   if (is_stranded) put_readmission(step, *holder, {keys, {change.reason.value}, request.expires, {}});
   if (!holder) TRY_VOID(name_patient(step, {keys, change.name.value()}, context.now));
   set_paper_state(step, keys, PaperState::needs_card);
+  forget_lost_paper_entry(step, change.patient);
   change.patient = holder.value_or(keys);
   change.keys = keys;
   if (change.numbers.items.empty()) return NumberChange{};

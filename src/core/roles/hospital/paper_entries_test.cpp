@@ -61,7 +61,20 @@ struct PaperOrders : testing::Test, HospitalTables {
     EXPECT_TRUE(finish(id, keys));
     return keys;
   }
-  [[nodiscard]] std::size_t cards_needed() const { return list_paper_patients(view, {PaperState::needs_card}).patients.items.size(); }
+  std::vector<PaperPatient> listed(WriteSet& in, PaperState state) const {
+    return list_paper_patients(in, {state}, [&](const Identity& /*account*/) { return is_final; }, context.now).patients.items;
+  }
+  std::size_t cards_needed() { return listed(view, PaperState::needs_card).size(); }
+  // Does something in a copy of the tables, of which only the journal of endings is left afterwards.
+  void lose(const std::function<void()>& work) {
+    tables.apply(view);
+    work();
+    const EndingsJournal journal(ppub, hospital.signing, SecretKey(Bytes32{1}));
+    const auto entries = journal.next_entries(view, rng).value().entries.items;
+    std::destroy_at(&view);
+    std::construct_at(&view, tables);
+    for (const sup::EncryptedEnding& entry : entries) journal.take(view, entry, now);
+  }
 
   WriteSet view{tables};
   OrderContext context{hospital.signing.identity, now, [](const StaffActor& /*one*/) { return true; },
@@ -71,6 +84,7 @@ struct PaperOrders : testing::Test, HospitalTables {
   const PatientName nora{{"Nora Vik"}, {"1901-05-14"}};
   const MedicalRecordNumber number{{"urn:example:mrn"}, {"8008"}};
   Identity keys;  // of the last attempt
+  bool is_final = false;
 };
 
 TEST_F(PaperOrders, NeedASecondAccountAndNeverMature) {
@@ -130,13 +144,58 @@ TEST_F(PaperOrders, ACardThatARestoreHasLostCanBeMadeAgain) {
   EXPECT_EQ(cards_needed(), 0U);
 }
 
+TEST_F(PaperOrders, ACardIsListedWhileMedStalls) {
+  view.put(med_accounts, enrol(new_person()), somebody());
+  EXPECT_EQ(listed(view, PaperState::unconfirmed).at(0).state, PaperState::has_card) << "a block takes minutes";
+  for (const std::uint64_t stall : {day_length / 24, 8 * day_length}) {
+    context.now = now + stall;
+    EXPECT_EQ(listed(view, PaperState::unconfirmed).at(0).state, PaperState::unconfirmed);
+  }
+  is_final = true;
+  EXPECT_EQ(listed(view, PaperState::unconfirmed).at(0).state, PaperState::has_card);
+  EXPECT_TRUE(listed(view, PaperState::unconfirmed).empty());
+  EXPECT_EQ(check_not_replaced(view, keys, AskAccesses{}, now), reject(Reject::patient_on_paper));
+}
+
+TEST_F(PaperOrders, ALostEnrolmentIsListedOnceUntilItIsRepeated) {
+  lose([&] { enrol({enrol(new_person()), {"card lost"}}); });
+  const auto lost = listed(view, PaperState::lost);
+  ASSERT_EQ(lost.size(), 1U);
+  EXPECT_EQ(std::tuple(lost[0].patient, lost[0].born, lost[0].since), std::tuple(keys, nora.born, now));
+  EXPECT_TRUE(decode<PaperPatient>(encode(lost[0])));
+  EXPECT_EQ(check_not_replaced(view, keys, AskAccesses{}, now), reject(Reject::patient_on_paper));
+  const OrderId id = approved({keys, {"passport"}, nora});
+  EXPECT_EQ(listed(view, PaperState::lost).size(), 1U);
+  EXPECT_TRUE(attempt(colin, id));
+  EXPECT_TRUE(listed(view, PaperState::lost).empty());
+  EXPECT_EQ(cards_needed(), 1U);
+}
+
+TEST_F(PaperOrders, ALostEnrolmentCanBeRemoved) {
+  lose([&] { enrol(new_person()); });
+  const OrderId id = place(RemovePatient{keys}).id;
+  EXPECT_EQ(listed(view, PaperState::lost).size(), 1U);
+  EXPECT_TRUE(approve_order(view, context, {mei, id}));
+  EXPECT_TRUE(listed(view, PaperState::lost).empty());
+}
+
+TEST_F(PaperOrders, ARestoreListsWhoHasMovedFromTheAppToPaperSince) {
+  const Identity backed_up = enrol(new_person());
+  lose([&] { enrol({enrol({ann, {"passport"}}), {"card lost"}}); });
+  EXPECT_EQ(paper_state_of(view, backed_up), PaperState::unconfirmed);
+  EXPECT_TRUE(listed(view, PaperState::lost).empty());
+  EXPECT_EQ(listed(view, PaperState::needs_card).at(0).patient, ann);
+  EXPECT_TRUE(view.has_under(records_by_place, encode(enrol({ann, {"passport"}}))));
+  EXPECT_EQ(cards_needed(), 0U);
+}
+
 TEST_F(PaperOrders, ASuccessorListsThePatientAsNeedingACard) {
   const HandedPatient handed = handed_patient(view, enrol(new_person()), false, now);
   WriteSet successor(tables);
   EXPECT_TRUE(take_handed_patient(successor, employer.signing.identity, handed, now, rng));
-  EXPECT_EQ(list_paper_patients(successor, {PaperState::needs_card}).patients.items.at(0).name, nora);
+  EXPECT_EQ(listed(successor, PaperState::needs_card).at(0).known_as.value, nora.known_as.value);
   EXPECT_TRUE(record_death(successor, {handed.patient, {std::string(Death::undated)}}, now));
-  EXPECT_TRUE(list_paper_patients(successor, {PaperState::needs_card}).patients.items.empty());
+  EXPECT_TRUE(listed(successor, PaperState::needs_card).empty());
 }
 
 TEST_F(PaperOrders, APageCostsTheSameAmongTenTimesAsMany) {
@@ -145,7 +204,8 @@ TEST_F(PaperOrders, APageCostsTheSameAmongTenTimesAsMany) {
       for (int i = 0; i < more; ++i) set_paper_state(writes, somebody(), i % 2 == 0 ? PaperState::has_card : PaperState::needs_card);
     });
     const CountingTables counted(tables);
-    EXPECT_TRUE(list_paper_patients(WriteSet(counted), {PaperState::needs_card}).next);
+    WriteSet reading(counted);
+    EXPECT_TRUE(list_paper_patients(reading, {PaperState::needs_card}, {}, now).next);
     return counted.reads();
   };
   const auto few = reads_after(200);
