@@ -57,6 +57,18 @@ function nodeOf(hospital) {
   return node.pid;
 }
 
+/** A dozen steps come before the links, and each has a deadline of its own. */
+async function untilLinks() {
+  const hasLinks = () => output.stdout.includes('\n');
+  const steps = () => readdirSync(path('done'));
+  while (!hasLinks()) {
+    const done = steps();
+    await until(`the step after ${done.join(', ')}`, () => hasLinks() || steps().length > done.length);
+    const added = steps().filter((step) => !done.includes(step));
+    console.log(`${Math.round(process.uptime())} s: ${added.join(', ') || 'links'}`);
+  }
+}
+
 /** Stands in for a very busy computer: three of the four hospitals get no processor time while people enrol. */
 async function survivesFrozenHospitals() {
   await until('the first person is invited', () => readdirSync(dir).some((name) => name.endsWith('.invitation')));
@@ -69,7 +81,7 @@ async function survivesFrozenHospitals() {
   } finally {
     for (const { pid } of processesInFolder()) if (frozen.includes(pid)) process.kill(pid, 'SIGCONT');
   }
-  await until('it prints its links', () => output.stdout.includes('\n'));
+  await untilLinks();
   return JSON.parse(output.stdout);
 }
 

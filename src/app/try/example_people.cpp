@@ -225,9 +225,9 @@ Result<void> ExamplePeople::consent() {
 // Her family doctor wants to know what another hospital did: this request waits for her answer.
 Result<void> ExamplePeople::ask_again() {
   const json& asked = all_->at("asked");
-  TRY_VOID(network_.run(
-      family_doctor, {"doctor", "ask", "--patient", card(heroine), "--hospital", "h2", "--purpose", asked.at("purpose").get<std::string>(),
-                      "--words", asked.at("words").get<std::string>(), "--hours", "48"}));
+  TRY_VOID(network_.run(family_doctor,
+                        {"doctor", "ask", "--patient", card(heroine), "--topics", "medicines,procedures", "--purpose",
+                         asked.at("purpose").get<std::string>(), "--words", asked.at("words").get<std::string>(), "--hours", "48"}));
   return exchange_letters([&] { return network_.run(family_doctor, {"doctor", "sync"}); });
 }
 

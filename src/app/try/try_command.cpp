@@ -112,6 +112,7 @@ void show_links(const TryOptions& options, const std::vector<Link>& links, const
 Result<void> run_try(const TryOptions& options) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int /*number*/) { ChildProcess::interrupt(); });
   const Folder folder(options.directory);
+  if (folder.path().empty()) return system_failure("cannot make the folder", std::filesystem::temp_directory_path() / "caduceus-try");
   if (!options.json) std::cout << options.say(Phrase::try_begins) << '\n' << std::flush;
   const auto say_busy = [&](const Failure& why) { std::cerr << "caduceus: " << options.say(Phrase::try_busy, {options.say(why)}) << '\n'; };
   TRY(ExampleNetwork network, ExampleNetwork::make(folder.path(), options.port, say_busy));

@@ -55,7 +55,7 @@ class FileCharter {
 
   void add_record(const std::string& file, const fhir::Emr& record) {
     const std::size_t number = input_.sources.size() + 1;
-    input_.sources.push_back({file + ":" + std::to_string(number), "files", record.title, record.date.substr(0, 10), input_.now, number});
+    input_.sources.push_back({file + ":" + std::to_string(number), "", record.title, record.date.substr(0, 10), input_.now, number});
     if (record.media_type == "application/fhir+json") {
       entries_.push_back(clinical::record_entries(as_text(std::get<Bytes>(record.content)), input_.language, input_.now));
     } else {

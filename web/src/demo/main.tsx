@@ -65,6 +65,10 @@ function OwnFile({ onChart }: { onChart: (chart: Answer<ChartOfFiles>) => void }
       event.preventDefault();
       void read([...(event.dataTransfer?.files ?? [])]);
     };
+    // The chart's page could not say why a file was refused, and would go on showing the earlier one.
+    return () => {
+      document.ondrop = document.ondragover;
+    };
   });
   return (
     <Card title={say("file_title")}>

@@ -220,7 +220,7 @@ function Stays({ of: chart, sourceAddress }: { of: Chart; sourceAddress: SourceA
           <a class="line" href={sourceAddress(stay.record)}>
             <span>
               <bdi class="headline">{stay.title}</bdi>
-              <span class="hint">{`${withPlainDates(stay.when)} · ${hospitalName(stay.hospital)}`}</span>
+              <span class="hint">{[withPlainDates(stay.when), hospitalName(stay.hospital)].filter(Boolean).join(" · ")}</span>
             </span>
             <Icon name="forward" />
           </a>
