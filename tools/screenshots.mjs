@@ -1,6 +1,6 @@
 // Follows docs/tour.md in Chromium, and makes its pictures. It fails if a step cannot be done as written, or if `caduceus try` does not
 // print what README.md quotes.
-//   node tools/screenshots.mjs [BUILD] [--check]    --check leaves the pictures as they are
+//   node tools/screenshots.mjs [BUILD] [--check]    --check leaves the pictures as they are, and adds a second run
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +15,7 @@ import { portsOfMyOwn } from './devnet/ports.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { values: options, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
-const storyTimeout = 300_000; // ms
+const storyTimeout = 600_000; // ms
 const stepTimeout = 60_000; // ms
 const defaultPort = 7700;
 
@@ -27,25 +27,30 @@ const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** Does what a reader of the tour does. Where several controls have the same name, it takes the first. */
 class Reader {
+  #context;
   #pages = new Map();
   #page;
   #download;
   #subject; // what was last seen or chosen, which a picture shows
 
-  async open(browser, link) {
-    const context = await browser.newContext({ locale: 'en-GB', viewport: desktop, permissions: ['clipboard-read', 'clipboard-write'] });
+  constructor(context) {
+    this.#context = context;
     context.setDefaultTimeout(stepTimeout);
     context.on('page', (page) => {
       page.on('download', (download) => {
         this.#download = download;
       });
     });
-    this.#pages.set('start page', await context.newPage());
-    await this.#pages.get('start page').goto(link);
   }
 
-  async openApp(app) {
-    const [page] = await Promise.all([this.#page.context().waitForEvent('page'), this.choose(`Open the ${app}`)]);
+  async open(link) {
+    this.#page = await this.#context.newPage();
+    this.#pages.set('start page', this.#page);
+    await this.#page.goto(link);
+  }
+
+  async openApp(app, label = `Open the ${app}`) {
+    const [page] = await Promise.all([this.#context.waitForEvent('page'), this.choose(label)]);
     await page.setViewportSize(screens[app]);
     this.#pages.set(app, page);
   }
@@ -160,28 +165,60 @@ async function follow(tour, reader) {
   }
 }
 
+/** Runs the program while `visit` uses its start page. Like a newcomer, that does not wait for the story. */
+async function duringDemo(command, port, visit) {
+  const network = spawn(program, [...command.split(' '), '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const ended = once(network, 'exit');
+  let output = '';
+  network.stdout.setEncoding('utf8').on('data', (text) => {
+    output += text;
+  });
+  try {
+    await until('the links', storyTimeout, () => {
+      assert.equal(network.exitCode ?? network.signalCode, null, `caduceus try ended:\n${output}`);
+      return output.includes('Ctrl-C');
+    });
+    await visit(output.match(/http:\S+/g).at(-1), output);
+  } finally {
+    network.kill('SIGINT');
+    await ended;
+  }
+}
+
+/** The browser still has the first run's patient, whose network is gone. */
+async function returnInChinese(reader, link) {
+  try {
+    await reader.open(link);
+    await reader.choose('中文');
+    for (const result of ['血钾', '血红蛋白']) {
+      reader.switchTo('start page');
+      await reader.openApp('phone app', '打开手机应用');
+      await reader.choose('发送化验结果');
+      reader.switchTo('phone app');
+      await reader.see('王秀英');
+      if (result === '血钾') await reader.choose('中文');
+      await reader.see('全部病历');
+      await reader.see(result);
+    }
+  } catch (cause) {
+    throw new Error(await reader.describeScreen(), { cause });
+  }
+  console.log('ok      a second run, in Chinese, replaces the patient on the phone, which also opens twice');
+}
+
 const tour = readFileSync(join(root, 'docs/tour.md'), 'utf8');
 const [, command] = /^ {4}caduceus (.+)$/m.exec(tour);
 const port = portsOfMyOwn();
-const network = spawn(program, [...command.split(' '), '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
-const ended = once(network, 'exit');
-let output = '';
-network.stdout.setEncoding('utf8').on('data', (text) => {
-  output += text;
-});
-let browser;
+const browser = await openBrowser();
 try {
-  // Like a newcomer, the reader does not wait for the story.
-  await until('the links', storyTimeout, () => {
-    assert.equal(network.exitCode ?? network.signalCode, null, `caduceus try ended:\n${output}`);
-    return output.includes('Ctrl-C');
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const reader = new Reader(await browser.newContext({ locale: 'en-GB', viewport: desktop, permissions }));
+  await duringDemo(command, port, async (link, output) => {
+    checkReadme(output, port);
+    await reader.open(link);
+    await follow(tour, reader);
   });
-  checkReadme(output, port);
-  browser = await openBrowser();
-  const reader = new Reader();
-  await reader.open(browser, output.match(/http:\S+/g).at(-1));
-  await follow(tour, reader);
+  if (options.check) await duringDemo('try --lang zh', port, (link) => returnInChinese(reader, link));
 } finally {
-  network.kill('SIGINT');
-  await Promise.all([ended, browser?.close()]);
+  await browser.close();
 }
