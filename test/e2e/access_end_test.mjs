@@ -135,7 +135,7 @@ async function dismissal() {
 
 await runAndReset(net, async () => {
   await net.up();
-  mkdirSync(net.path('doctors'));
+  mkdirSync(net.path('doctors'), { recursive: true });
   symlinkSync(net.path(doctor), net.path('doctors', doctor));
   try {
     agent = await Agent.start(net, doctor, net.port + 47);
