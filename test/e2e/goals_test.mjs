@@ -244,7 +244,10 @@ async function share() {
   await net.ask(card, 'a second opinion');
   await goal('grant all visits', 3, async () => {
     await app.follow('Answer');
+    await isOnFirstScreen(app.button('Choose records'));
     await box('Select all').check();
+    await app.sees(inLanguage('2 records are left out', '另有 2 份病历'));
+    await look('request-without-topics');
     all = await confirm('a second opinion');
   });
   assert.equal(all.records.length, (await app.lastCall('status')).report.records - 2, 'all but the two sensitive records');
@@ -397,8 +400,10 @@ async function offline() {
     await app.to('Health');
     await app.sees('Penicillin');
     await app.to('Emergency');
-    await main().locator('.paper-card .qr').waitFor();
+    await isOnFirstScreen(main().locator('.paper-card .qr'));
     await look('offline');
+    await app.unfold('The app cannot reach a hospital. Doctors may miss some records.');
+    await main().locator('.app-news details .notice').waitFor();
     assert.equal(await main().locator('.app-news .notice').count(), 1);
   });
 }

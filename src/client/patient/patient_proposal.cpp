@@ -297,7 +297,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
     row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
                                  content_note(language, partly_read.contains(i), one.has_text)},
                                 " ");
-    if (row.proposed && !caution.empty()) row.caution = caution;
+    if ((row.proposed || scope.hospital) && !caution.empty()) row.caution = caution;
     const std::string instant = record_instant(summary.records[i].notice.title.value, source.date, source.written, entries[i]);
     if (!instant.empty()) row.instant.emplace(instant);
     row.topics = clinical::topic_keys_of(one.topics);
@@ -386,7 +386,7 @@ Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, co
                             const RecordChoice& input, const std::set<std::string>& shared, pat::ConsentChoice& choice,
                             std::vector<std::string>& troubles) {
   const bool takes_proposal = input.records.empty();
-  const auto doubtful = std::ranges::find_if(offered, [](const ProposedRecord& one) { return one.caution.has_value(); });
+  const auto doubtful = std::ranges::find_if(offered, [](const ProposedRecord& one) { return one.proposed && one.caution.has_value(); });
   if (takes_proposal && input.seen.empty() && doubtful != offered.end())
     return failure("{0} Name the records with --records.", {*doubtful->caution});
   TRY(const pat::RecordNames unwanted, records_named(wallet, scope.hospital, input.without));

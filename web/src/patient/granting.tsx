@@ -29,6 +29,7 @@ import { useFollowing } from "./following.tsx";
 import { call, useReport } from "./operations.ts";
 import { useProposal, useSelection } from "./selection.tsx";
 import { GrantedPage } from "./sharing.tsx";
+import { isApart } from "./topic_choice.tsx";
 
 // Answers a doctor's request, by a grant or by no.
 export function AnswerPage({ question }: { question: string }) {
@@ -71,7 +72,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const records = report?.records ?? [];
   const { chosen, input, fields, brief } = useSelection(question, records, (one) => one.proposed);
   const [wantsChoice, setWantsChoice] = useHistoryState("choosing", false);
-  const isBrief = !wantsChoice && records.some((one) => one.proposed);
+  const isBrief = !wantsChoice && records.some((one) => (request.scope ? one.proposed : !isApart(one)));
   const following = useFollowing({ owner: question, reader: request.doctor, isScoped: !!request.scope, proposal: report, chosen, isBrief });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);

@@ -11,6 +11,7 @@ import { say } from "../words/patient.ts";
 import { BriefDisclosures, Disclosures } from "./disclosures.tsx";
 import { useReport } from "./operations.ts";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
+import { isApart } from "./topic_choice.tsx";
 
 // Returns the proposal at once, and again when long records have been fetched and the hospitals have named hidden ones.
 export function useProposal(input: PatientInputs["proposal"] | undefined) {
@@ -25,7 +26,7 @@ export function useProposal(input: PatientInputs["proposal"] | undefined) {
 }
 
 // Holds the choice of records. `fields` shows it with its consequences, and `input` returns it for an operation, or throws.
-// `brief` shows only the consequences. `owner` is the request or the patient, since a family shares the browser's history.
+// `brief` lists no records. `owner` is the request or the patient, since a family shares the browser's history.
 export function useSelection(owner: string, records: ProposedRecord[], isPreselected: (record: ProposedRecord) => boolean) {
   const [ownChoice, setChosen] = useHistoryState<Chosen | undefined>(`chosen for ${owner}`, undefined);
   const [waived, setWaived] = useState<readonly string[]>([]);
@@ -65,7 +66,23 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
       <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
     </>,
   );
-  return { chosen, isWaived, input, fields, brief: withWarnings(<BriefDisclosures of={records} chosen={chosen} />) };
+  const Brief = records.some((one) => one.proposed) ? BriefDisclosures : SelectAll;
+  return { chosen, isWaived, input, fields, brief: withWarnings(<Brief of={records} chosen={chosen} onChoose={setChosen} />) };
+}
+
+// Stands in for a proposal. Whoever selects all is told of every record that stays out.
+function SelectAll({ of: records, chosen, onChoose }: { of: ProposedRecord[]; chosen: Chosen; onChoose: (chosen: Chosen) => void }) {
+  const usual = records.filter((one) => !isApart(one)).map((one) => one.record);
+  return (
+    <>
+      <Tick
+        label={sayConsent("all_shown", { n: usual.length })}
+        isTicked={usual.every((name) => chosen.has(name))}
+        onTick={(isTicked) => onChoose(new Set(isTicked ? usual : []))}
+      />
+      {chosen.size > 0 && <BriefDisclosures of={records.map((one) => ({ ...one, fits: true }))} chosen={chosen} />}
+    </>
+  );
 }
 
 function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {
