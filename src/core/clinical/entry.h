@@ -135,6 +135,7 @@ struct Entry {
   bool has_unread_text = false;  // a letter or report that only a person can read
   bool is_denial = false;  // as in "No known allergy"
   bool is_unassessed = false;  // a denial that only says that nobody knows
+  bool is_deletion = false;  // a refutation that only says that its sender has deleted the entry
   bool has_recurred = false;
   bool has_clinical_time = false;  // a result's time is when it was taken, and not when it was issued
   bool is_measurement = false;  // its whole value is numbers that can be compared over time

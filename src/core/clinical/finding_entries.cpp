@@ -57,6 +57,8 @@ bool states_implant(const Entry& entry) {
 
 void EntryReader::read_certainty() {
   const Value& verification = resource_["verificationStatus"];
+  entry_.is_deletion = entry_.type == "Condition" && verification["text"].raw() == "deleted" && status_code(verification) == "refuted";
+  if (entry_.is_deletion) return become(Status::refuted, format_.say("deleted by its sender"_t));
   obey(verification, {"confirmed"},
        {{"unconfirmed", Status::current},
         {"provisional", Status::current},

@@ -378,6 +378,8 @@ class Versions {
       if (i != group.front() && !contradicts && !is_open_allergy) chart_.fates[i] = Fate::superseded;
       if (is_stub(newest) && !is_stub(at(i))) take_name(group.front(), at(i));
     }
+    const auto is_deleted = [&](std::size_t i) { return chart_.fates[i] == Fate::superseded && !at(i).is_deletion; };
+    if (newest.is_deletion && std::ranges::any_of(group, is_deleted)) chart_.entries[group.front()].status = Status::in_error;
     for (std::size_t k = group.size() - 1; k > 0; --k) keep_dose(chart_.entries[group[k - 1]], at(group[k]));
     if (newest.kind == Kind::medicine && at(group[1]).status <= Status::paused) chart_.entries[group.front()].ends_earlier_version = true;
   }

@@ -73,13 +73,16 @@ void translate_diagnosis(Translation& to, Segments from) {
   const bool is_deleted = dg1[21].code() == "D";
   if (described_concept(dg1).is_null() && !is_deleted) return;
   // A deletion without a number may miss the earlier entry. As a refutation, it is then shown beside it.
+  // Its text lets the chart withdraw the entry that it does find.
   const std::string deletion = dg1[20].empty() ? "refuted" : "entered-in-error";
   const std::string certainty = is_deleted ? deletion : translated(dg1[6].code(), {{"A W", "provisional"}, {"F", "confirmed"}});
   const std::string occasion = clinical::first_of({to.visit.number, dg1[5].code()});
+  Json verification = standard_concept("condition-ver-status", certainty);
+  if (certainty == "refuted") verification["text"] = "deleted";
   to.add(dg1, {{"resourceType", "Condition"},
                {"identifier", to.identifiers(dg1[20], occasion.empty() ? "" : wording_key(dg1[3], dg1[4].code() + "/" + occasion))},
                {"encounter", to.visit.reference},
-               {"verificationStatus", standard_concept("condition-ver-status", certainty)},
+               {"verificationStatus", verification},
                {"category", list_of(standard_concept("condition-category", "encounter-diagnosis"))},
                {"code", described_concept(dg1)},
                {"onsetDateTime", to.time(dg1[5])},

@@ -296,6 +296,9 @@ TEST(hl7v2, follows_diagnoses_and_problems) {
                             sent("ADT^A08", 11, "DG1|1||J18.9|Pneumonia|20250610" + std::string(16, '|') + "D");
   EXPECT_EQ(section_text(later, Section::problems), "");
   expect_all(section_text(later, Section::past_problems), {"Gout"});
+  EXPECT_EQ(section_text(later, Section::past_problems).find("Pneumonia"), std::string::npos);
+  const std::string missed = first + sent("ADT^A08", 11, "DG1|1||J18.9|Pneumonia" + std::string(17, '|') + "D");
+  expect_all(section_text(missed, Section::problems), {"Pneumonia", "deleted by its sender"});
 }
 
 TEST(hl7v2, follows_medicines) {
