@@ -123,10 +123,11 @@ caduceus_library(hospital_client
 caduceus_library(intake
   HEADERS intake/result_records.h intake/released_records.h intake/patient_merges.h intake/sent_documents.h intake/versions.h
           intake/entry_subjects.h intake/entry_writer.h intake/filing.h intake/intake.h intake/missed_updates.h intake/node_rows.h
-          intake/order_index.h intake/record_drafts.h intake/sent_entries.h intake/sent_orders.h intake/subject.h
+          intake/order_index.h intake/record_drafts.h intake/sent_entries.h intake/sent_orders.h intake/subject.h intake/inherited_labels.h
   SOURCES intake/result_records.cpp intake/released_records.cpp intake/patient_merges.cpp intake/sent_documents.cpp intake/versions.cpp
           intake/entry_subjects.cpp intake/entry_writer.cpp intake/filing.cpp intake/intake.cpp intake/missed_updates.cpp intake/node_rows.cpp
           intake/order_index.cpp intake/record_drafts.cpp intake/sent_entries.cpp intake/sent_orders.cpp intake/subject.cpp
+          intake/inherited_labels.cpp
   USES hospital_client fhir formats nlohmann_json::nlohmann_json)
 
 find_package(ZLIB REQUIRED)

@@ -157,6 +157,7 @@ Result<formats::Reading> as_one_record(const FeedCall& call, formats::Reading me
   formats::Heading& heading = whole.headings.emplace_back();
   if (!found.people.empty()) heading.patient = found.people.front();
   heading.enclosed = std::move(found.people);
+  heading.threads = std::move(found.threads);
   whole.unread = found.unread;
   return whole;
 }

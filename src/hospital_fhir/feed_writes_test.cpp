@@ -213,6 +213,99 @@ TEST_F(FeedWritesTest, AHeldReportTakesItsResultsAlongAndNothingElse) {
   EXPECT_THAT(current(), testing::UnorderedElementsAre(AllOf(HasSubstr("NOPAT"), Not(HasSubstr("sodium"))), Not(HasSubstr("grade"))));
 }
 
+struct InheritedLabelsTest : FeedWritesTest {
+  const std::string both = ",'meta':{'security':[{'code':'R'},{'code':'NOPAT'}]}";
+
+  [[nodiscard]] std::string newest_labels() const {
+    const auto labels = clinical::security_labels(current().back());
+    return clinical::joined({labels.is_restricted ? "R" : "", labels.awaits_release ? "NOPAT" : ""}, " ");
+  }
+  // Returns the labels of the record that this writes.
+  std::string put(const std::string& path, const std::string& json) {
+    EXPECT_THAT(send("PUT", path, json), testing::HasSubstr("written")) << path;
+    return newest_labels();
+  }
+  [[nodiscard]] std::string finding(const std::string& type, const std::string& more = {}) const {
+    return "{'resourceType':'" + type + "','status':'final','code':{'text':'hCG'},'subject':" + to_nora + more + "}";
+  }
+  static std::string naming(const std::string& member, const std::string& other) {
+    return ",'" + member + "':[{'reference':'" + other + "'}]";
+  }
+  [[nodiscard]] std::string addendum(const std::string& target) const {
+    return document("'data':'JVBERi0x'", ",'relatesTo':[{'code':'appends','target':{" + target + "}}]");
+  }
+  static std::string letter(const std::string& id, const std::string& header = {}) {
+    std::string xml(as_text(from_base64(noras_cda()).value()));
+    return to_base64(as_bytes(xml.replace(xml.find(R"("1"/>)"), 5, "'" + id + "'/>" + header)));
+  }
+  static std::string related(const std::string& how, const std::string& id) {
+    return "<relatedDocument typeCode='" + how + "'><parentDocument><id root='2.999.5' extension='" + id +
+           "'/></parentDocument></relatedDocument>";
+  }
+};
+
+TEST_F(InheritedLabelsTest, WhatNamesAHeldResourceIsHeld) {
+  put("Observation/first", finding("Observation", both + ",'identifier':[{'system':'urn:lab','value':'5'}]"));
+  EXPECT_EQ(put("Observation/again", finding("Observation", ",'identifier':[{'system':'urn:lab','value':'5'}]")), "R NOPAT");
+  EXPECT_EQ(put("Observation/second", finding("Observation", naming("derivedFrom", "Observation/first/_history/1"))), "R NOPAT");
+  EXPECT_EQ(put("DiagnosticReport/r", finding("DiagnosticReport", naming("result", "Observation/second"))), "R NOPAT");
+  put("DiagnosticReport/early", finding("DiagnosticReport", both + naming("result", "Observation/late")));
+  EXPECT_EQ(put("Observation/late", finding("Observation")), "R NOPAT");
+  EXPECT_EQ(send("PUT", "Observation/late", finding("Observation")), "200 repeat");
+  EXPECT_EQ(put("Observation/other", finding("Observation")), "");
+  EXPECT_EQ(put("Observation/first", finding("Observation")), "") << "a sender can drop its own label";
+}
+
+TEST_F(InheritedLabelsTest, NoMedicineWaitsAndTheStopOfADeliveredOneIsDelivered) {
+  const auto order = [&](const std::string& status) {
+    return "{'resourceType':'MedicationRequest','intent':'order','medicationCodeableConcept':{'text':'Isotretinoin'},'status':'" + status +
+           "','subject':" + to_nora + naming("reasonReference", "Observation/o") + "}";
+  };
+  EXPECT_EQ(put("MedicationRequest/old", order("active")), "");
+  put("Observation/o", finding("Observation", both));
+  EXPECT_EQ(put("MedicationRequest/old", order("stopped")), "");
+  for (const char* const status : {"active", "stopped"}) EXPECT_EQ(put("MedicationRequest/new", order(status)), "R");
+}
+
+TEST_F(InheritedLabelsTest, DocumentsInheritAcrossFormats) {
+  EXPECT_EQ(put("DocumentReference/a", document("'data':'" + letter("a", "<confidentialityCode code='NOPAT'/>") + "'")), "NOPAT");
+  EXPECT_EQ(put("Binary/b", binary(letter("b", related("APND", "a")))), "NOPAT");
+  EXPECT_EQ(put("DocumentReference/c", document("'data':'" + letter("c", related("XFRM", "b")) + "'")), "NOPAT");
+  EXPECT_EQ(put("DocumentReference/d", addendum("'identifier':{'system':'urn:oid:2.999.5','value':'c'}")), "NOPAT");
+  EXPECT_EQ(put("DocumentReference/e", addendum("'reference':'DocumentReference/d'")), "NOPAT");
+  EXPECT_EQ(put("Binary/f", binary(letter("f", related("APND", "other")))), "");
+}
+
+TEST_F(InheritedLabelsTest, APdfInThePlaceOfAHeldDocumentIsHeld) {
+  put("Binary/a", binary(letter("a", "<confidentialityCode code='R'/>")));
+  EXPECT_EQ(put("Binary/a", binary("JVBERi0x", ",'securityContext':" + to_nora)), "R");
+  put("DocumentReference/b", document("'data':'" + letter("b") + "'", both));
+  EXPECT_EQ(put("DocumentReference/b", document("'data':'JVBERi0y'")), "R NOPAT");
+}
+
+TEST_F(InheritedLabelsTest, ANoteThatIsHeldWithItsVisitPassesThatOn) {
+  const std::string visit = "{'reference':'Encounter/v'}";
+  EXPECT_EQ(transact({"{'resourceType':'Encounter','id':'v','status':'finished','class':{'code':'AMB'},'subject':" + to_nora + "}",
+                      finding("Observation", restricted + ",'encounter':" + visit),
+                      document("'data':'JVBERi0y'", ",'id':'note','context':{'encounter':[" + visit + "]}")}),
+            "200");
+  EXPECT_EQ(put("DocumentReference/later", addendum("'reference':'DocumentReference/note'")), "R");
+  EXPECT_EQ(put("Observation/later", finding("Observation", ",'encounter':" + visit)), "");
+}
+
+TEST_F(InheritedLabelsTest, TenTimesTheAddendaTakeNoMoreRoundTrips) {
+  put("Observation/o", finding("Observation", both));
+  const auto trips_for = [&](int count) {
+    clinical::Texts entries;
+    for (int i = count; i < 2 * count; ++i)
+      entries.push_back(finding("Observation", ",'id':'" + std::to_string(i) + "'" + naming("derivedFrom", "Observation/o")));
+    round_trips = 0;
+    EXPECT_EQ(transact(entries), "200");
+    return round_trips;
+  };
+  EXPECT_EQ(trips_for(5), trips_for(50));
+}
+
 TEST_F(FeedWritesTest, AWrappedDocumentIsCheckedReadAndWithdrawn) {
   for (const std::string& cda : others_cdas()) {
     EXPECT_EQ(put_inline(cda), "422 refused");

@@ -44,10 +44,14 @@ class EntryWriter {
     }
     rows_.prefetch(std::move(labels));
     std::vector<std::string> names;
+    std::vector<const Version*> stored;
     for (std::size_t i = 0; i < plans_.size(); ++i) {
       prepare(i, 0);
       if (!plans_[i].version.name.empty()) names.push_back(plans_[i].version.name);
+      if (is_stored(i)) stored.push_back(&plans_[i].version);
     }
+    for (const std::string& name : names) rows_.prefetch_later(rows_.key_of(name));
+    versions_.labels().expect(stored);
     filing_.prefetch(names);
     std::vector<IntakeOutcome> outcomes(plans_.size());
     for (const bool takes_shared : {true, false}) {
@@ -66,6 +70,11 @@ class EntryWriter {
       const std::string name = name_of(entry.resource());
       if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) Versions(rows_, filing).dispute(name, entry.stamp);
     }
+  }
+
+  void finish() {
+    filing_.finish();
+    versions_.labels().finish();
   }
 
  private:
@@ -142,6 +151,8 @@ class EntryWriter {
       return file && !entries_.all[*file].enclosed.people.empty();
     });
     version.aliases = entry.aliases;
+    version.threads.insert(entry.enclosed.threads.begin(), entry.enclosed.threads.end());
+    version.other_labels = entry.enclosed.labels;
     version.resource = entry.sent;
     fhir::Resource& resource = version.resource.resource;
     if (entry.whole) {
@@ -235,7 +246,7 @@ Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSou
   };
   if (atomicity == Intake::Atomicity::each || std::ranges::none_of(outcomes, has_failed)) {
     writer.dispute_patients(filing);
-    filing.finish();
+    writer.finish();
     return outcomes;
   }
   rows.roll_back();

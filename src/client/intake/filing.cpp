@@ -28,15 +28,17 @@ Bytes32 kept_key(const NodeRows& rows, const std::string& name) { return rows.ke
 using FileLabels = Blob<0, Known::most_text>;
 
 bool is_restricted_for_child(const Version& version) {
-  if (version.subject == nullptr) return false;
-  const auto* const whole = version.whole != nullptr ? std::get_if<Bytes>(&version.whole->content) : nullptr;
-  if (!clinical::security_labels(whole != nullptr ? as_text(*whole) : std::string_view(version.resource.resource.text)).is_restricted)
-    return false;
+  if (version.subject == nullptr || !version.labels().is_restricted) return false;
   const auto majority = roles::day_of_majority(clinical::Value::parse(version.subject->patient_json)["birthDate"].raw(), 18);
   return majority && wall_clock() < *majority;
 }
 
 }  // namespace
+
+clinical::SecurityLabels Version::labels() const {
+  const auto* const bytes = whole != nullptr ? std::get_if<Bytes>(&whole->content) : nullptr;
+  return other_labels | clinical::security_labels(bytes != nullptr ? as_text(*bytes) : std::string_view(resource.resource.text));
+}
 
 bool Stamp::is_before(const Stamp& other) const {
   if (updated != 0 && other.updated != 0 && updated != other.updated) return updated < other.updated;

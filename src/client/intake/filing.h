@@ -3,6 +3,7 @@
 
 #include "client/intake/record_drafts.h"
 #include "client/intake/subject.h"
+#include "core/clinical/security_labels.h"
 
 namespace caduceus::intake {
 
@@ -51,6 +52,11 @@ struct Version {
   std::string replaces{};              // the name of another document
   bool withdraws = false;  // it says that the document is cancelled or in error
   bool keeps_earlier = false;  // the record that it would correct stays beside it, until this one is corrected or withdrawn
+  std::set<std::string> threads{};  // the orders and documents that its original or its attachments begin or continue
+  clinical::SecurityLabels other_labels{};  // of its attachments, or inherited
+  bool is_further_measurement = false;  // under a standing order
+
+  [[nodiscard]] clinical::SecurityLabels labels() const;
 };
 
 class Filing {

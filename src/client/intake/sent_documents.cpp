@@ -30,6 +30,7 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
     if (i >= reading.headings.size()) continue;
     one.patient = reading.headings[i].patient;
     one.enclosed = reading.headings[i].enclosed;
+    one.orders.threads.insert(reading.headings[i].threads.begin(), reading.headings[i].threads.end());
     one.key = key_of(reading.headings[i].identity);
     one.replaces = key_of(reading.headings[i].replaces);
     const auto original = reading.format == formats::Format::cda ? std::nullopt : original_message(one.record);

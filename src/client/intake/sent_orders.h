@@ -31,7 +31,7 @@ struct SentOrders {
   std::uint64_t sent = 0;        // MSH-7 in seconds
   std::set<std::pair<std::string, Bytes32>> reported{};  // the number and a digest of the time of each OBR, even a cancelled one
   bool revises = false;  // a status says that something is corrected, deleted or cancelled
-  std::set<std::string> threads{};  // the results, prescriptions and documents that it begins or continues
+  std::set<std::string> threads{};  // the results, prescriptions and documents that it begins or continues; also of a CDA document
 };
 
 // A message without results or documents gives only threads.

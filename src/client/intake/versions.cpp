@@ -38,6 +38,7 @@ Version version_of(const IntakeDocument& document, const Bytes32& digest, const 
   Version version{document_name(document.key), &subject, digest, digest};
   version.whole = &document.record;
   version.action = document.action;
+  version.threads = document.orders.threads;
   version.withdraws = document.number.empty() && !document.replaced_number.empty();
   version.replaces = document_name(document.replaces);
   if (document.action == IntakeAction::add) version.name = binary_name(hash({subject.digest, as_bytes(document.key)}));
@@ -91,17 +92,6 @@ bool is_unwanted(Filing& filing, const Version& version) {
   return version.action == IntakeAction::add || (!is_stored(version.name) && !is_stored(version.replaces));
 }
 
-// Returns an object with those labels of a record that can hold it.
-std::string holding_labels(std::string_view record, bool may_delay = true) {
-  const clinical::SecurityLabels labels = clinical::security_labels(record);
-  std::string all = fhir::wrapper_labels("{}");
-  if (labels.is_restricted)
-    all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"})");
-  if (labels.awaits_release && may_delay)
-    all = fhir::with_meta_element(all, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
-  return all;
-}
-
 bool is_further_measurement(NodeRows& rows, const SentOrders& orders) {
   return !orders.revises && !orders.reported.empty() && std::ranges::all_of(orders.reported, [&](const auto& one) {
     const std::vector<ResultHolder> holders = result_holders(rows, one.first);
@@ -109,21 +99,22 @@ bool is_further_measurement(NodeRows& rows, const SentOrders& orders) {
   });
 }
 
-// A final result, a stop or an addendum is a record of its own, and its sender may not repeat the first message's label.
-// A stop, or the next value of a standing order, must not wait for a clinician.
-void inherit_labels(NodeRows& rows, Filing& filing, const IntakeDocument& document, const std::string& name, const Subject& subject) {
-  if (document.orders.threads.empty()) return;
-  const std::string own = holding_labels(derived_text(document.record));
-  const bool is_further = is_further_measurement(rows, document.orders);
-  std::string inherited = holding_labels({});
-  for (const std::string& thread : document.orders.threads) {
-    const std::string earlier = filing.labels_for(thread, subject);
-    inherited = fhir::with_labels_of(holding_labels(earlier, !is_further && !thread.starts_with("prescription")), inherited);
-    if (clinical::has_security_label(own)) filing.keep_labels(thread, subject, fhir::with_labels_of(earlier, own));
-  }
-  if (!clinical::has_security_label(inherited)) return;
-  filing.keep_labels(name, subject, inherited);
-  static_cast<void>(filing.label(name, subject));  // A message that was just written can be corrected.
+// Writes a version with the labels that it inherits.
+IntakeOutcome write_labelled(Filing& filing, InheritedLabels& inherited, Version version, bool is_repeat) {
+  const std::string labels = is_repeat ? "" : inherited.inherit(version);
+  if (labels.empty()) return filing.write(std::move(version), is_repeat);
+  const std::string name = version.name;
+  const Subject& subject = *version.subject;
+  const bool is_whole = version.whole != nullptr;
+  version.other_labels = version.other_labels | clinical::security_labels(labels);
+  if (!is_whole) version.resource.resource.text = fhir::with_labels_of(labels, version.resource.resource.text);
+  IntakeOutcome outcome = filing.write(std::move(version), false);
+  if (!is_whole || outcome.status != Status::written) return outcome;
+  filing.keep_labels(name, subject, fhir::with_labels_of(filing.labels_for(name, subject), labels));
+  if (filing.label(name, subject)) return outcome;
+  const IntakeOutcome warning = label_not_inherited(filing.source().language);
+  std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
+  return outcome;
 }
 
 std::string number_key(const std::string& number) { return "number " + number; }
@@ -261,8 +252,8 @@ IntakeOutcome Versions::take(Version version) {
   const bool moves = is_there && row.record && version.action == IntakeAction::write && !filing_.is_about(name, version.subject);
   const bool keeps_earlier = !is_repeat && would_hide_entries(version);
   version.keeps_earlier = keeps_earlier;
-  IntakeOutcome outcome = filing_.write(std::move(version), is_repeat);
-  if (keeps_earlier && outcome.status == Status::written) {
+  IntakeOutcome outcome = write_labelled(filing_, labels_, std::move(version), is_repeat);
+  if (keeps_earlier && outcome.status == Status::written && outcome.code != "label_not_inherited") {
     const Failure why(
         "this version gives no entries, so those of the earlier one stay in the chart: if they are wrong, withdraw the document first");
     outcome.code = "entries_kept";
@@ -301,6 +292,7 @@ bool Versions::would_hide_entries(const Version& version) {
 
 Version Versions::against_earlier(const IntakeDocument& document, Version version) {
   if (!version.subject->member) return version;
+  version.is_further_measurement = is_further_measurement(rows_, document.orders);
   const Known row = filing_.known(version.name);
   // Live messages count in the order in which they come, since their clocks go back in autumn. Only imported ones have a time,
   // so an import replaces no live one.
@@ -418,7 +410,6 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   const Bytes32 person = rows_.key_of(document.patient.name() + document.patient.birth_date);
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
-    inherit_labels(rows_, filing_, document, outcome.location, subject);
     correct_results(document.orders, outcome.location, subject);
     index_orders(rows_, document.orders, outcome.location, person);
   }
@@ -436,12 +427,14 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     const std::string key = document.key + released_key(document.number);
     keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(key)})));
     std::ranges::copy(order_keys(rows_, document.orders), std::back_inserter(keys));
-    for (const std::string& thread : document.orders.threads) keys.push_back(filing_.labels_key(thread, subjects[i]));
     if (document.number.empty()) continue;
     names.push_back(document_name(number_key(document.number)));
     names.push_back(document_name(released_key(document.number)));
   }
-  rows_.prefetch(std::move(keys));
+  for (const Bytes32& key : keys) rows_.prefetch_later(key);
+  std::vector<const Version*> expected;
+  std::ranges::transform(versions, std::back_inserter(expected), [](const Version& one) { return &one; });
+  labels_.expect(expected);
   filing_.prefetch(names);
   std::vector<IntakeOutcome> outcomes;
   outcomes.reserve(documents.size());

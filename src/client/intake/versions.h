@@ -2,6 +2,7 @@
 // (docs/hospital-fhir.md, "Versions"). Every resource, document and message of every way in passes Versions::take().
 #pragma once
 
+#include "client/intake/inherited_labels.h"
 #include "client/intake/order_index.h"
 #include "client/intake/sent_entries.h"
 
@@ -23,8 +24,9 @@ enum class Move : std::uint8_t { none, moved, reused, stays };
 // Serves one call.
 class Versions {
  public:
-  Versions(NodeRows& rows, Filing& filing) : rows_(rows), filing_(filing) {}
+  Versions(NodeRows& rows, Filing& filing) : rows_(rows), filing_(filing), labels_(rows, filing) {}
 
+  [[nodiscard]] InheritedLabels& labels() { return labels_; }
   // Gives a resource's version its digests, and a name unless the sender's is trusted.
   void identify(const SentEntry& entry, Version& version);
   [[nodiscard]] IntakeOutcome take(Version version);
@@ -53,6 +55,7 @@ class Versions {
 
   NodeRows& rows_;
   Filing& filing_;
+  InheritedLabels labels_;
   std::map<std::string, Bytes32> claimed_;
   std::map<std::string, std::optional<SentOrders>> stored_orders_;  // by the name of a message, if it has a record
 };

@@ -11,6 +11,9 @@ struct SecurityLabels {
   bool is_restricted = false;  // confidentiality R or V
 
   friend bool operator==(const SecurityLabels&, const SecurityLabels&) = default;
+  friend SecurityLabels operator|(const SecurityLabels& a, const SecurityLabels& b) {
+    return {a.awaits_release || b.awaits_release, a.is_sensitive || b.is_sensitive, a.is_restricted || b.is_restricted};
+  }
 };
 [[nodiscard]] SecurityLabels security_labels(std::string_view json);
 

@@ -74,6 +74,14 @@ Result<Heading> header_of(const Document& document) {
     heading.set = identifier_of(root.child("setId"));
     heading.version = attribute_of(root.child("versionNumber"), "value");
   }
+  const auto add_threads = [&](Node one) {
+    for (const char* const name : {"id", "setId"}) {
+      if (const auto id = identifier_of(one.child(name)); !id.value.empty())
+        heading.threads.push_back("document " + id.system + "|" + id.value);
+    }
+  };
+  add_threads(root);
+  for (const Node related : root.children("relatedDocument")) add_threads(related.child("parentDocument"));
   const Node patient = root.first_element_by_path("recordTarget/patientRole/patient");
   const std::string died = time_of(patient.child("deceasedTime")), is_dead = attribute_of(patient.child("deceasedInd"), "value");
   if (is_dead == "true" || (is_dead.empty() && !died.empty())) heading.death = died;

@@ -28,6 +28,7 @@ struct Heading {
   std::optional<std::string> death{};  // its time, or empty if only the fact is reported
   std::vector<clinical::Person> enclosed{};  // whom the documents inside it are about
   bool is_alive = false;  // as stated; it takes back a death that was reported by mistake
+  clinical::Texts threads{};  // "document system|value" for a CDA document, its set, and each that it relates to
 };
 
 // A part of the original as plain text for people, with line breaks.

@@ -143,7 +143,10 @@ class Unwrapper {
   Result<void> take_payload(const Wrapper& wrapper, std::string_view bytes) {
     TRY(const Reading reading, read_payload({as_bytes(bytes)}, {}, expansion_));
     const fhir::ImportedBundle& imported = reading.imported;
-    for (const Heading& heading : reading.headings) TRY_VOID(check(heading.patient));
+    for (const Heading& heading : reading.headings) {
+      TRY_VOID(check(heading.patient));
+      std::ranges::copy(heading.threads, std::back_inserter(found_.threads));
+    }
     bool is_whole = imported.refused.empty();
     // An import leaves out a second patient, but the attachment would still have that one.
     for (const fhir::RefusedResource& one : imported.refused) {
@@ -166,6 +169,7 @@ class Unwrapper {
       make_addresses_unique(payload, text);
     }
     const std::string labels = fhir::with_labels_of(text, wrapper.labels);
+    found_.labels = found_.labels | clinical::security_labels(text);
     const std::size_t first = entries_.size();
     for (const RecordEntry& entry : payload.entries) {
       const std::size_t holder = is_derived && entries_.size() > first ? first : wrapper.position;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/clinical/person.h"
+#include "core/clinical/security_labels.h"
 #include "host/fhir/bundle.h"
 
 namespace caduceus::formats {
@@ -15,6 +16,8 @@ struct Enclosed {
   std::vector<clinical::Person> people{};  // whom the documents are about; the caller checks each like the record's patient
   std::size_t unread = 0;                  // parts that the chart shows as unread
   clinical::Texts links{};                 // addresses of attachments whose content did not come
+  clinical::Texts threads{};               // as Heading has them
+  clinical::SecurityLabels labels{};
 };
 
 [[nodiscard]] inline Failure link_only_warning() {
