@@ -159,7 +159,8 @@ void warn_of_unserved(clinical::Chart& chart, const roles::agent::ChartBasis& ba
   warn_of_sources(chart, Phrase::chart_hidden, std::move(hidden));
   warn_of_sources(chart, Phrase::chart_damaged, std::move(damaged));
   warn_of_sources(chart, Phrase::chart_undiscussed, std::move(undiscussed), false);
-  warn_of_sources(chart, Phrase::chart_confidential, std::move(confidential), false);
+  warn_of_sources(chart, Phrase::chart_confidential, confidential, false);
+  if (!confidential.empty()) chart.coverage.push_back({say(chart.language, Phrase::hold_inference), false});
   for (clinical::Entry& entry : chart.entries) {
     const roles::HoldMark& hold = basis.records.at(entry.source).row.hold;
     if (hold.until) entry.labels.push_back(say(chart.language, Phrase::hold_undiscussed));

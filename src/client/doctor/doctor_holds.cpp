@@ -98,15 +98,36 @@ Result<Reported<HoldRows>> release_held(DoctorSession& session, const ReleaseInp
   return holds_report(session, {&*found, 1});
 }
 
+std::string fhir_in(const RecordSource& source) {
+  return source.media_type.starts_with("application/fhir+json") ? formats::file_part(source.file, 0, fhir::most_records_size).value_or("")
+                                                                : "";
+}
+
+void add_hold_warning(Chart& chart, const std::string& text) { chart.judged.warnings.push_back(chart.hold_warnings.emplace_back(text)); }
+
 }  // namespace
+
+void warn_of_unlabelled(DoctorSession& session, Chart& chart, const Sources& sources) {
+  const RecordsClient::Sparing sparing(session.hospitals());
+  const auto holds = ask_about_holds(session, roles::AskHolds{chart.patient()});
+  if (!holds || holds->items.empty()) return;
+  const auto is_unlabelled = [&](const RecordSource& source) {
+    const clinical::SecurityLabels labels = clinical::security_labels(fhir_in(source));
+    return std::ranges::any_of(holds->items, [&](const roles::ListedHold& one) {
+      return !(one.mark.is_confidential ? labels.is_restricted : labels.awaits_release);
+    });
+  };
+  const Failure text(
+      "This patient has a held record. A new file without its label reaches their app, or a parent's, even if it is about that record.");
+  if (std::ranges::any_of(sources.records, is_unlabelled)) add_hold_warning(chart, session.say(text));
+}
 
 void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources) {
   const auto born = session.step().get(roles::registered_births, chart.patient());
   const bool is_child = born && session.now() < roles::day_of_majority(born->value, 18).value_or(Time(0));
   bool is_delayed = false, is_confidential = false, is_urgent = false;
   for (const RecordSource& source : sources.records) {
-    if (!source.media_type.starts_with("application/fhir+json")) continue;
-    const std::string json = formats::file_part(source.file, 0, fhir::most_records_size).value_or("");
+    const std::string json = fhir_in(source);
     const clinical::SecurityLabels labels = clinical::security_labels(json);
     if (!labels.awaits_release && !(labels.is_restricted && is_child)) continue;
     (labels.is_restricted && is_child ? is_confidential : is_delayed) = true;
@@ -116,7 +137,7 @@ void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources)
         });
   }
   if (!is_delayed && !is_confidential) return;
-  const auto warn = [&](const Failure& text) { chart.judged.warnings.push_back(session.say(text)); };
+  const auto warn = [&](const Failure& text) { add_hold_warning(chart, session.say(text)); };
   if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true)) {
     warn(Failure("Your hospital's software cannot hold records back. The patient or their representative gets this at once."));
     if (chart.judged.refusal.empty()) chart.judged.refusal = chart.judged.warnings.back();
@@ -124,6 +145,7 @@ void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources)
   }
   if (is_delayed) warn(Failure("The patient gets this when a clinician releases it, or at your hospital's deadline."));
   if (is_confidential) warn(Failure("This is kept from a child's representative, and from doctors who have only their consent."));
+  if (is_confidential) add_hold_warning(chart, session.say(Phrase::hold_inference));
   if (is_urgent) warn(Failure("It has an allergy or a medicine that the patient's app will not show. Tell the patient yourself."));
 }
 

@@ -91,6 +91,7 @@ struct Chart {
   std::string given_name;  // by --patient-name
   Judgement judged{};
   bool is_old_card = false;
+  std::vector<std::string> hold_warnings{};  // those of the warnings that are not about whose the records are
 
   [[nodiscard]] const Identity& patient() const { return known.identity; }
 };
@@ -104,6 +105,8 @@ struct Chart {
 void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources);
 // Tells the writer what the labels of these records will do.
 void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources);
+// Asks the hospital for the patient's holds, and warns if one of these records lacks their label.
+void warn_of_unlabelled(DoctorSession& session, Chart& chart, const Sources& sources);
 // Judges the records, and meets the card's owner. Errors: something speaks against them, and nobody said --yes.
 [[nodiscard]] Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sources, bool is_sure);
 // "for Ann Lee (patient:d077…)"

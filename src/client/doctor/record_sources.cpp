@@ -161,7 +161,8 @@ struct CheckedFiles {
   std::vector<PlannedRow> records;
   std::vector<UnusedSource> refused;  // resources that are left out
   std::vector<UnusedSource> failed;  // files that give no record: nothing is written with one of them
-  CADUCEUS_KEYS(CheckedFiles, patient, name, names, person, fits, why, warnings, records, refused, failed);
+  std::vector<std::string> hold_warnings{};  // those of the warnings that are about held records
+  CADUCEUS_KEYS(CheckedFiles, patient, name, names, person, fits, why, warnings, records, refused, failed, hold_warnings);
 };
 
 void add_planned(const Session& session, const std::vector<PlannedRecord>& planned, Reported<CheckedFiles>& report) {
@@ -197,6 +198,7 @@ Result<Reported<CheckedFiles>> check_files(DoctorSession& session, const CheckIn
   TRY(const Sources sources, read_sources(session, input.sources, Purpose::check, recogniser(session, chart)));
   TRY(const auto planned, plan_records(session, chart.patient(), sources.records, Repeats::left_out));
   judge_sources(session, chart, sources);
+  warn_of_unlabelled(session, chart, sources);
   const Judgement& judged = chart.judged;
   Reported report(CheckedFiles{to_string(chart.patient()),
                                chart.name,
@@ -208,6 +210,7 @@ Result<Reported<CheckedFiles>> check_files(DoctorSession& session, const CheckIn
                                {},
                                {},
                                {}});
+  report.output.hold_warnings = chart.hold_warnings;
   report.say(whom(session, chart));
   report.say(judged.person.empty() ? session.say(Phrase::no_names_found) : session.say(Phrase::names_found, {judged.person}));
   if (!judged.refusal.empty()) report.say(session.say(Phrase::records_override, {judged.refusal}));

@@ -8,6 +8,7 @@
 #include "client/hospital/record_search.h"
 #include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus {
 namespace {
@@ -18,7 +19,7 @@ using roles::AuditKind;
 struct LogInput {
   std::uint64_t after = 0;
   PagingInput paging;
-  bool to_patients = false, is_csv = false;
+  bool to_patients = false, is_csv = false, has_confidential = false;
   AuditFilterInput filter;
   std::string kind;
 
@@ -31,6 +32,7 @@ struct LogInput {
         .one_of({"consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient", "listed", "authored"})
         .excludes(sent);
     command.add_flag("--csv", is_csv, "Print CSV for a spreadsheet");
+    command.add_flag("--confidential", has_confidential, "Keep reads of confidential records in one patient's CSV; not for a parent");
   }
 };
 
@@ -158,6 +160,18 @@ Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>&
   return report;
 }
 
+// One patient's log is what staff hand to a parent. An author's name alone can give a confidential record away.
+void omit_confidential_reads(const Desk& desk, std::vector<AuditEntry>& entries) {
+  bool has_omitted = false;
+  for (AuditEntry& entry : std::exchange(entries, {})) {
+    const bool had_any =
+        std::erase_if(entry.records.items, [](const auto& one) { return one.title.value == roles::confidential_title; }) > 0;
+    has_omitted = has_omitted || had_any;
+    if (!had_any || (!entry.records.items.empty() && entry.kind != AuditKind::authored)) entries.push_back(std::move(entry));
+  }
+  if (has_omitted) desk.tell(desk.say(Failure("Reads of confidential records are left out. For an audit, add --confidential.")));
+}
+
 Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
   TRY(const bool has_index, desk.records().has_protocol_3(desk.self()));
   const bool needs_index = !input.filter.is_empty() || !input.kind.empty() || input.is_csv || !input.paging.cursor.empty();
@@ -168,6 +182,7 @@ Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
     std::ranges::reverse(entries);
     if (entries.size() > *most) entries.resize(*most);
   }
+  if (input.is_csv && !input.filter.patient.empty() && !input.has_confidential) omit_confidential_reads(desk, entries);
   if (input.is_csv) return export_log(desk, entries);
   Reported<AuditLog> report;
   std::vector<std::vector<std::string>> lines;

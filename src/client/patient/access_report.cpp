@@ -12,6 +12,7 @@
 #include "client/patient/wallet.h"
 #include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/format.h"
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_access_list.h"
@@ -95,6 +96,7 @@ constexpr std::size_t shown_digits = 8;  // of a request's hash: enough for cadu
 
 struct AccessesInput : ListInput {
   std::optional<std::uint64_t> newest;
+  bool is_saved = false;  // for a download
 
   void declare(const Command& command) {
     ListInput::declare(command);
@@ -202,12 +204,18 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
 
 // An emergency reads held records together with others. Their numbers show once the records are here.
 void omit_unreleased(const WriteSet& step, pat::Access& access) {
-  if (access.emergency != EmergencyKind::read || access.concern != pat::AccessConcern::none) return;
-  const Time compared = pat::cursor_at(step, access.hospital).complete;
-  if (compared == Time(0) || pat::is_partly_loaded(step, access.hospital)) return;
-  if (compared < access.time && !own_representation(step).appointment()) return;
+  if (access.emergency != EmergencyKind::read) return;
+  const bool has_all = pat::cursor_at(step, access.hospital).complete >= access.time && !pat::is_partly_loaded(step, access.hospital);
+  if ((!has_all || access.concern != pat::AccessConcern::none) && !may_be_parents_wallet(step)) return;
   const auto is_unknown = [&](const pat::RecordName& name) { return !pat::record_at(step, name); };
   if (!std::ranges::all_of(access.records, is_unknown)) std::erase_if(access.records, is_unknown);
+}
+
+void leave_out_numbers(const WriteSet& step, const pat::Access& access, PatientAccessRow& row) {
+  const std::string numbered = accessed_in_words(step, access);
+  if (const std::size_t at = row.sentence.rfind(numbered); at != std::string::npos)
+    row.sentence.replace(at, numbered.size(), one_line(clinical::joined(row.titles, "; ")));
+  row.records.clear();
 }
 
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
@@ -226,6 +234,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   const Askers askers(step);
   Reported<PatientAccessesOutput> report;
   for (pat::Access& access : shown) omit_unreleased(step, access);
+  const bool has_numbers = !input.is_saved || !may_be_parents_wallet(step);
   report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
   if (input.newest) {
     std::ranges::reverse(shown);
@@ -233,7 +242,8 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   }
   report.output.complete = is_complete;
   for (const pat::Access& access : shown) {
-    const PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
+    PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
+    if (!has_numbers) leave_out_numbers(step, access, row);
     report.say(to_text(access.time), access_line(wallet, access, askers.of(access), row));
   }
   for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
@@ -245,7 +255,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
   report.output.link_uses = say_link_uses(wallet, report);
-  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !own_representation(step).appointment())
+  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !may_be_parents_wallet(step))
     report.output.opaque_entries = opaque;
   report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
@@ -306,7 +316,11 @@ std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Acces
   return titles;
 }
 
-Result<Report> access_history(Wallet& wallet) { return untyped(accesses(wallet, {})); }
+Result<Report> access_history(Wallet& wallet) {
+  AccessesInput input;
+  input.is_saved = true;
+  return untyped(accesses(wallet, input));
+}
 
 void add_accesses(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "accesses",

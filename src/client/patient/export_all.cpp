@@ -103,6 +103,7 @@ class RecordExport {
     TRY(const Report history, access_history(wallet_));
     nlohmann::json rows = to_json(history.shown);
     rows.erase("opaque_entries");  // The count would announce a held record.
+    rows.erase("emergencies");  // They only group the accesses.
     TRY_VOID(zip_.add("access-history.json", as_bytes(json_line(rows))));
     std::string items;
     for (const std::string& line : to_lines(history.shown)) items += index_item(line);
@@ -133,9 +134,10 @@ class RecordExport {
       return {};
     }
     // A successor numbers records anew, so the name has the hospital that keeps the record now.
-    const std::string file = (is_replaced ? "replaced/" : "records/") +
-                             record_file_name(day_of(record.notice), short_name(record.name().hospital), to_string(record.notice.place),
-                                              title_after_day(record.notice), record.notice.media_type.value);
+    const std::string file =
+        (is_replaced ? "replaced/" : "records/") + record_file_name(day_of(record.notice), short_name(record.name().hospital),
+                                                                    saved_number(wallet_.step(), record), title_after_day(record.notice),
+                                                                    record.notice.media_type.value);
     std::string& list = is_replaced ? replaced_ : current_;
     list += index_link(file, title);
     ++report_.output.records;

@@ -82,6 +82,12 @@ roles::Representation own_representation(const roles::WriteSet& step) {
   return statement ? statement->representation : roles::Representation{};
 }
 
+bool may_be_parents_wallet(const roles::WriteSet& step) {
+  return own_representation(step).ends_at_majority || std::ranges::any_of(registered_names(step), [](const roles::PatientName& one) {
+           return wall_clock() < roles::day_of_majority(one.born.value, 18).value_or(Time(0));
+         });
+}
+
 OwnEntryOutput say_own_entry(const Wallet& wallet, Report& report) {
   OwnEntryOutput output{{}, {}, representative_output(own_representation(wallet.step()), wall_clock())};
   if (const auto names = registered_names(wallet.step()); !names.empty()) {

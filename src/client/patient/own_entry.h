@@ -17,6 +17,8 @@ void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mai
 [[nodiscard]] std::vector<roles::PatientName> registered_names(const roles::WriteSet& step);
 // Returns the newest decision that the wallet has verified, which has no holders if nobody acts for the patient.
 [[nodiscard]] roles::Representation own_representation(const roles::WriteSet& step);
+// Says whether a hospital may keep confidential records from this wallet.
+[[nodiscard]] bool may_be_parents_wallet(const roles::WriteSet& step);
 
 struct OwnEntryOutput {
   std::string name, born;  // empty if no hospital has registered them

@@ -69,7 +69,9 @@ inline constexpr std::uint64_t longest_shown = std::uint64_t{64} << 20U;
 // does not answer, or refuses.
 [[nodiscard]] Result<RecordContent> content_of(Wallet& wallet, const std::string& what);
 
+// Returns a record's number for downloads. A parent gets the beginning of its hash, since a skipped number suggests a confidential record.
+[[nodiscard]] std::string saved_number(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
 // Returns the name of a record's file.
-[[nodiscard]] std::string file_name_of(const roles::patient::HeldRecord& record);
+[[nodiscard]] std::string file_name_of(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
 
 }  // namespace caduceus

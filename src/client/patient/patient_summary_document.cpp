@@ -1,3 +1,4 @@
+#include "client/patient/own_records.h"
 #include "client/patient/patient_summary.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/ips.h"
@@ -17,8 +18,8 @@ fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const Patient
     const roles::patient::HeldRecord& one = summary.records[source];
     const RecordTerms& terms = one.notice.terms;
     const bool has_author = summary.chart.sources[source].origin == clinical::RecordOrigin::doctor;
-    return {to_string(one.name()), has_author ? wallet.display_name(terms.doctor) : std::string(), wallet.display_name(terms.hospital),
-            instant_of(terms.written)};
+    return {short_name(one.name().hospital) + ":" + saved_number(step, one), has_author ? wallet.display_name(terms.doctor) : std::string(),
+            wallet.display_name(terms.hospital), instant_of(terms.written)};
   };
   return fhir::ips_of({summary.chart, bundle, record, instant_of(wall_clock())}, wallet.rng());
 }

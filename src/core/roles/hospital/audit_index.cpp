@@ -76,6 +76,8 @@ void describe_records(const WriteSet& step, const Identity& patient, AuditedReco
     const auto held = record_at(step, patient, one.place);
     if (held) one.title = title_for_staff(step, held->first, held->second);
     one.is_erased = !held && held.error() == Reject::record_erased;
+    if (one.is_erased && hold_of(step, step.get(records_by_place, {patient, one.place}).value()).mark.is_confidential)
+      one.title = {confidential_title};
   }
 }
 

@@ -157,7 +157,7 @@ RecordHold hold_for(const clinical::SecurityLabels& labels, Time now, std::uint6
 Text<0, 256> title_for_staff(const WriteSet& step, const TransactionHash& htxm, const HeldRecord& record) {
   const HoldMark mark = hold_of(step, htxm).mark;
   if (!mark.is_held() || record.is_erased) return record.title;
-  return {mark.is_confidential ? "Confidential: do not mention / 保密，请勿提及" : "Not yet released by a doctor / 医生尚未发布"};
+  return {mark.is_confidential ? confidential_title : "Not yet released by a doctor / 医生尚未发布"};
 }
 
 RecordHold backdated(RecordHold hold, std::string_view title, Time now) {

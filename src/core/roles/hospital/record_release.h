@@ -16,6 +16,7 @@ namespace caduceus::roles {
 // Errors: record_unknown, also for a held record; record_erased, record_hidden.
 [[nodiscard]] Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet& step, const Identity& patient,
                                                                                 const RecordPlace& place);
+inline constexpr const char* confidential_title = "Confidential: do not mention / 保密，请勿提及";
 // Returns a warning instead of a held record's title, since staff show their lists to patients and parents.
 [[nodiscard]] Text<0, 256> title_for_staff(const WriteSet& step, const TransactionHash& htxm, const HeldRecord& record);
 // Says whether a child's representative has, or may have, this patient's keys.

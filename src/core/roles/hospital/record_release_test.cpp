@@ -160,6 +160,29 @@ TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
   EXPECT_EQ(opaque_log_of(step, patient, {{70, {1}}}).entries.items.at(0).first.previous, LogHead{});
 }
 
+TEST_F(RecordReleaseTest, ARestoreKeepsHoldsAndRepeatsALostReleaseByTheFirstDeadline) {
+  represent();
+  const auto secret = write(result("Pregnancy test", label())), biopsy = write(result("Biopsy", nopat()));
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array{RecordPlace{2, 1}}, now));
+  WriteSet restored(tables);
+  for (const TableDeclaration& table : hospital_table::all) {
+    if (table.retention != Retention::backed_up) continue;
+    step.for_each_bytes(table.id, {}, {}, [&](ByteView key, ByteView value) {
+      restored.put_bytes(table.id, {key.begin(), key.end()}, SecretBytes(value));
+      return true;
+    });
+  }
+  ASSERT_TRUE(release_hold(step, author, {biopsy}, now + day));
+  EXPECT_TRUE(history_of(restored, patient, {}).records.items.empty());
+  EXPECT_EQ(list_holds(restored, author, {}).items.at(0).htxm, biopsy);
+  EXPECT_FALSE(opaque_log_of(restored, patient, {}).entries.items.at(0).second);
+  release_due_holds(restored, now + (14 * day));
+  EXPECT_EQ(history_of(restored, patient, {}).records.items.at(0).htxm, biopsy);
+  EXPECT_TRUE(opaque_log_of(restored, patient, {}).entries.items.at(0).second);
+  EXPECT_TRUE(is_held(restored, secret));
+  EXPECT_TRUE(is_childs_wallet(restored, patient, now));
+}
+
 TEST_F(RecordReleaseTest, ASuccessorKeepsTheDeadline) {
   const auto held = write(result("Biopsy", nopat()));
   const HandedPatient handed = handed_patient(step, patient, false, now);
