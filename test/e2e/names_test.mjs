@@ -83,7 +83,7 @@ async function onPages(browser) {
   await net.daemon('h3').stop();
   await reader.go('accesses');
   await reader.page.reload();
-  await reader.sees(`${profiles.h3.name}:`);
+  await reader.sees(`${profiles.h3.name} cannot be reached`);
   await reader.look();
   await net.start('h3');
   await reader.press('中文');
