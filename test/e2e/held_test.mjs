@@ -1,7 +1,8 @@
 // A biopsy waits for a clinician or its deadline, and a parent never gets a 16-year-old's confidential test.
 //   node held_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { doctor, forTest } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll } from './consents.mjs';
@@ -44,6 +45,24 @@ async function learnsNothing(folder) {
   }
 }
 
+// Neither a number nor a count may show that a record lies between the parent's two.
+async function downloadsShowNoGap(identity) {
+  const { records } = await app('parent', 'export', '--out', net.path('all.zip'));
+  assert.equal(records, (await app('parent', 'records')).records.length);
+  execFileSync('python3', ['-m', 'zipfile', '-e', net.path('all.zip'), net.path('all')]);
+  const texts = ['index.html', 'summary.json', 'access-history.json'].map((name) => readFileSync(net.path('all', name), 'utf8'));
+  for (const text of [...texts, ...readdirSync(net.path('all', 'records'))]) {
+    assert.doesNotMatch(text, /h1[: ]\d+\.\d|opaque/);
+    assert.doesNotMatch(text, secret);
+  }
+  assert.match(texts[2], /read in an emergency[^"]*check-up/);
+  const csv = async (...more) => (await net.of('h1', 'hospital', 'log', '--patient', identity, '--csv', ...more)).csv;
+  const [, number] = (await csv('--confidential')).match(/(h1:[\d.]+) Confidential/);
+  const handed = await csv();
+  assert.match(handed, /emergency_read/);
+  assert.ok(!handed.includes(number) && !handed.includes('Confidential'), handed);
+}
+
 async function onScreens(newPhone, wrong) {
   const phone = await newPhone();
   const tab = await Tab.enrol(net, phone, wrong, (await invite('--known-as', 'Kim Lee', ...asChild)).link);
@@ -72,6 +91,11 @@ async function onScreens(newPhone, wrong) {
   await author.follow('Kim Lee');
   for (const text of ['Not yet discussed with the patient', 'Confidential: kept from a parent']) await author.sees(text);
   await photograph('chart');
+  await author.press('Write a note');
+  for (const text of ['unless you tick Sensitive', 'still waits for release']) await author.sees(text);
+  await author.page.getByRole('checkbox', { name: /^Sensitive/ }).check();
+  await author.page.locator('.form-panel').getByText('A parent can still infer').waitFor();
+  await photograph('form');
   await author.press(/^Release$/);
   await photograph('release');
   await author.confirm('Release now');
@@ -102,7 +126,10 @@ async function aChildTakesOver() {
   await as('dr-lee', 'allergy', card, '--substance', 'Latex');
   // It is long enough to be uploaded in parts.
   const long = JSON.stringify({ ...JSON.parse(pregnancy), extension: [{ url: 'urn:example:padding', valueString: '0'.repeat(900_000) }] });
-  assert.match((await net.write(card, 'd.json', long)).warnings.join(), /kept from a child's representative/);
+  assert.match((await net.write(card, 'd.json', long)).warnings.join(), /kept from a child's representative.*can still infer/);
+  const checked = async (name) => (await as(name, 'check', card, net.file('Addendum.txt', 'Positive.'))).hold_warnings.join();
+  assert.match(await checked('dr-lee'), /without its label/);
+  assert.equal(await checked('dr-chen'), '');
   await writeNote(net, 'dr-lee', 'parent', 'check-up');
   await fetchAll(net, 'dr-chen', await consent(net, 'dr-chen', 'parent', { topics: 'allergies,results', options: ['--follow'] }));
   const consented = await chartOf('dr-chen', card);
@@ -115,8 +142,10 @@ async function aChildTakesOver() {
   const opened = await emergency('open', '--card', net.path('sos'), '--reason', 'unconscious');
   const read = await emergency('read', '--case', opened.case, '--all', '--out', net.path('seen'));
   assert.match(JSON.stringify(read.summary), /not for a parent or guardian \(1\)[^"]*Pregnancy test/);
+  assert.match(JSON.stringify(read.summary), /can still infer/);
   await learnsNothing('parent');
   assert.ok((await calmHistory('parent')).accesses.some((one) => one.kind === 'read'));
+  await downloadsShowNoGap(identity);
 
   for (const list of ['records', 'log']) {
     const shown = JSON.stringify(await net.of('h1', 'hospital', list, '--patient', identity));

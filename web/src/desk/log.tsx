@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import type { AuditLogRow, LogCheck } from "../api_types.ts";
 import { formatTime } from "../format.ts";
-import { Button, Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
+import { Button, Loading, Notice, Page, Select, Tick, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say } from "../words/audit.ts";
@@ -21,12 +21,13 @@ export function Log({ patient = "" }: { patient?: string }) {
   const [filter, setFilter] = useKept("filter", { ...noFilter, patient });
   const [kind, setKind] = useKept<(typeof kinds)[number]>("kind", "by_others");
   const [checked, setChecked] = useState<LogCheck>();
+  const [confidential, setConfidential] = useState(false);
   const input = { ...inputOf(filter), kind: kind === "by_others" ? undefined : kind };
   const paging = usePaging([filter, kind]);
   const { report, ...rest } = useReport("log", { ...input, newest: pageRows, quick: true, cursor: paging.cursors.at(-1) });
   const people = usePeople();
   const exportAll = async () => {
-    const { csv = "" } = (await call("log", { ...input, csv: true })).report;
+    const { csv = "" } = (await call("log", { ...input, csv: true, confidential })).report;
     save(new Blob([csv], { type: "text/csv" }), "audit-log.csv");
   };
   const actions = (
@@ -48,6 +49,7 @@ export function Log({ patient = "" }: { patient?: string }) {
       <Filters value={filter} onValue={setFilter} people={people}>
         <Select label={say("kind")} value={kind} options={kinds.map((one) => ({ value: one, label: say(one) }))} onValue={setKind} />
       </Filters>
+      {filter.patient && <Tick label={say("export_confidential")} isTicked={confidential} onTick={setConfidential} />}
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
       {report && !awaitsPatient(filter) && (report.entries.length > 0 || !report.next) && <Entries of={report.entries} people={people} />}

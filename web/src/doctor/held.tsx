@@ -2,8 +2,9 @@
 import { useEffect, useState } from "preact/hooks";
 import type { HoldRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
-import { Button, Card, Details, Dialog, List, Tick } from "../parts/index.ts";
+import { Button, Card, Details, Dialog, List, Notice, Tick } from "../parts/index.ts";
 import { say } from "../words/held.ts";
+import type { Draft } from "./chart/drafts.ts";
 import { patientName } from "./names.tsx";
 import { call } from "./operations.ts";
 
@@ -53,7 +54,12 @@ export function HeldRecords({ patient, version }: { patient?: string; version?: 
           {list(waiting)}
         </Card>
       )}
-      {confidential.length > 0 && <Details summary={say("confidential")}>{list(confidential)}</Details>}
+      {confidential.length > 0 && (
+        <Details summary={say("confidential")}>
+          <p>{say("inference")}</p>
+          {list(confidential)}
+        </Details>
+      )}
       {chosen && (
         <Dialog title={say("ask")} onClose={() => choose(undefined)}>
           <Confirmation of={chosen} onSure={() => release(chosen)} />
@@ -61,6 +67,27 @@ export function HeldRecords({ patient, version }: { patient?: string; version?: 
       )}
     </div>
   );
+}
+
+// Says, before a form is signed, what a parent or the patient will learn.
+export function HoldHints({ draft: { patient, form, fields }, born }: { draft: Draft; born?: string }) {
+  const [held, setHeld] = useState<HoldRow[]>([]);
+  useEffect(() => {
+    call("held", { known: patient }).then(
+      ({ report }) => setHeld(report.records),
+      () => undefined,
+    );
+  }, [patient]);
+  const hasConfidential = held.some((one) => one.confidential);
+  const isChild = hasConfidential || Date.now() - Date.parse(born ?? "") < 18 * 365.25 * 86_400_000;
+  const isEnding = form === "stop" || form === "resolve"; // It inherits its entry's labels.
+  const hints = [
+    fields.sensitive && isChild && say("inference"),
+    fields.sensitive && isChild && (form === "allergy" || form === "prescribe") && say("not_in_app"),
+    !fields.sensitive && !isEnding && hasConfidential && say("unlabelled"),
+    !fields.hold && !isEnding && held.some((one) => !one.confidential) && say("not_held"),
+  ].filter(Boolean);
+  return hints.length > 0 ? <Notice>{hints.join(" ")}</Notice> : null;
 }
 
 function Described({ of }: { of: HoldRow }) {

@@ -232,7 +232,8 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
   };
   return (
     <>
-      <Whose of={check} />
+      <Whose of={{ ...check, warnings: check.warnings.filter((one) => !check.hold_warnings.includes(one)) }} />
+      {check.hold_warnings.length > 0 && <Notice tone="warning">{check.hold_warnings.join(" ")}</Notice>}
       {before.length > 0 && (
         <Details summary={sayLater("written_before", { n: before.length })}>
           <Planned of={before} />

@@ -139,7 +139,7 @@ function Receipt({ of: record }: { of: HeldRecord }) {
   useEffect(() => saved && offerReceipt(saved.id, saved.receipt), [saved]);
   const make = async () => {
     const name = nameOfRecord(record);
-    const file = `record-${name.replace(":", "-")}-${Date.now()}.receipt`;
+    const file = `record-${record.hospital}-${Date.now()}.receipt`;
     const { report } = await call("receipt", { record: name, out: file });
     const receipt = await (await content(file)).blob();
     save(receipt, file);

@@ -29,6 +29,7 @@ export const { say, tell, table } = wordsOf({
   authored: ["Read by the author", "书写者查看"],
   nobody_found: ["Nobody found", "未找到患者"],
   export: ["Export CSV", "导出 CSV"],
+  export_confidential: ["Also export reads of confidential records (not for a parent)", "同时导出保密病历的查看记录（请勿交给家长）"],
 
   // Emergencies.
   emergencies: ["Emergencies", "急救访问"],

@@ -6,6 +6,19 @@ export const { say, tell, table } = wordsOf({
   untitled: ["Record {place} of {time}", "{time} 的病历 {place}"],
   until: ["The patient gets it on {time} at the latest.", "患者最迟于 {time} 收到。"],
   confidential: ["Confidential: kept from a parent or guardian.", "保密：家长或监护人看不到。"],
+  inference: [
+    "A parent can still infer that a confidential record exists: from a skipped record number, a medicine that it stops, or their app's data.",
+    "家长仍可能从病历编号不连续、某种药物被停用或应用的内部数据，推测出存在保密病历。",
+  ],
+  not_in_app: [
+    "A parent, and doctors with only their consent, will not know of this. Tell the patient yourself.",
+    "家长和仅获家长授权的医生都不会知道此项内容，请当面告知患者。",
+  ],
+  unlabelled: [
+    "This patient has a confidential record. A parent gets this one unless you tick Sensitive.",
+    "该患者有保密病历。如不勾选“敏感内容”，家长会收到本条记录。",
+  ],
+  not_held: ["Another record still waits for release. This one does not wait for it.", "另有病历尚未向患者发布，本条记录不会随之暂缓。"],
   release: ["Release", "发布"],
   ask: ["Release this record?", "发布这份病历？"],
   effect: [

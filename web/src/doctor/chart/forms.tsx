@@ -6,6 +6,7 @@ import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { say as sayDoctor } from "../../words/doctor.ts";
 import { CardButtons } from "../card.tsx";
+import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
 import { call } from "../operations.ts";
 import { closeForm, type Draft, editDraft, type Fields, type FormName, openForm, saveDrafts, usePanel } from "./drafts.ts";
@@ -119,6 +120,7 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
         {form === "note" && (
           <Tick label={say("hold")} isTicked={!!draft.fields.hold} onTick={(is) => change({ hold: is ? "yes" : undefined })} />
         )}
+        <Later quietly draw={({ HoldHints }) => <HoldHints key={patient} draft={draft} born={chart?.patient.birth_date} />} />
         <p class="hint">{tell("signing_means", { name: chart?.patient.name || name })}</p>
       </Form>
       {kept?.state === "failed" ? (
