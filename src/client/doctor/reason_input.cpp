@@ -18,7 +18,8 @@ std::string all_reasons() {
 }  // namespace
 
 void ReasonInput::declare(const Command& command) {
-  command.add_option("--reason", text, "The reason that the patient sees, as a number or name: " + all_reasons()).required();
+  command.add_option("--reason", text, "The reason, which the patient and any parent or carer see, as a number or name: " + all_reasons())
+      .required();
 }
 
 Result<std::uint16_t> ReasonInput::read(const Session& session) const {

@@ -81,6 +81,7 @@ struct RecordsInput {
 struct PatientsInput {
   std::string patient, name;
   std::vector<std::string> ids;
+  bool only_unconfirmed = false;
   PagingInput paging;
 
   void declare(const Command& command) {
@@ -88,7 +89,11 @@ struct PatientsInput {
     const Option by_name = command.add_option("--name", name, "The beginnings of a name's words or of a birth date: lee ann 1950-03");
     const Option limit = command.add_option("--most", paging.most, "Show at most this many patients").positive();
     paging.declare(command, limit);
-    command.add_option("--id", ids, "Only the patients with these whole ids").excludes(by_prefix).excludes(by_name).excludes(limit);
+    Option by_id = command.add_option("--id", ids, "Only the patients with these whole ids");
+    by_id.excludes(by_prefix).excludes(by_name).excludes(limit);
+    command.add_flag("--unconfirmed", only_unconfirmed, "Only those whose account a parent or former representative may still have")
+        .excludes(by_name)
+        .excludes(by_id);
   }
 };
 
@@ -198,6 +203,11 @@ struct HospitalPatients {
 };
 
 Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, const PatientsInput& input) {
+  if (input.only_unconfirmed) {
+    const auto patient = input.patient.empty() ? std::nullopt : patient_in(input.patient);
+    if (!patient && !input.patient.empty()) return desk.fail(Phrase::desk_bad_patient, {shown_text(input.patient, 100)});
+    return search_in_node(desk, roles::ListUnconfirmed{patient}, input.paging);
+  }
   if (input.ids.empty()) return find_patients(desk, {id_prefix(input.patient), {input.name}}, input.paging);
   std::set<Identity> wanted;
   for (const std::string& id : input.ids) {
@@ -225,7 +235,7 @@ Result<void> drop_former_entries(Desk& desk, std::vector<roles::FoundPatient>& r
 Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& input) {
   TRY(auto found, chosen_patients(desk, input));
   if (input.ids.empty() && input.patient.empty()) TRY_VOID(drop_former_entries(desk, found.rows.items));
-  std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
+  if (!input.only_unconfirmed) std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
   std::vector<Identity> listed;
   std::ranges::transform(found.rows.items, std::back_inserter(listed), &roles::FoundPatient::patient);
   TRY(const auto standings, notable_standings(desk, listed));
@@ -262,7 +272,8 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& inp
     report.output.patients.push_back(std::move(row));
   }
   report.say_in_columns(rows);
-  const bool is_search = !input.patient.empty() || !input.name.empty() || !input.ids.empty() || !input.paging.cursor.empty();
+  const bool is_search =
+      input.only_unconfirmed || !input.patient.empty() || !input.name.empty() || !input.ids.empty() || !input.paging.cursor.empty();
   if (rows.empty() && found.next.value.empty()) report.say(desk.say(is_search ? Phrase::desk_no_such_patient : Phrase::desk_no_patients));
   add_cursor(desk, found.next, report);
   return report;

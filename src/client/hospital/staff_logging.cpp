@@ -8,7 +8,8 @@ namespace caduceus {
 namespace {
 
 // These say nothing about what was done, or differ between the pages of one view.
-constexpr std::string_view unlogged_options = " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id ";
+constexpr std::string_view unlogged_options =
+    " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id unconfirmed ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
     " account action after before born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";

@@ -1,6 +1,7 @@
 #include "client/patient/own_entry.h"
 
 #include "core/base/shown_text.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_tables.h"
 
 namespace caduceus {
@@ -96,6 +97,15 @@ OwnEntryOutput say_own_entry(const Wallet& wallet, Report& report) {
     report.say(wallet.say(Phrase::registered_name), output.name);
   }
   if (output.representative) report.say(in_words(wallet.language(), *output.representative));
+  const roles::WriteSet step = wallet.step();
+  for (const Identity& hospital : roles::patient::visited(step)) {
+    if (output.representative || !step.get(roles::patient::hold_news, hospital).value_or(roles::HoldNews{}).is_unconfirmed) continue;
+    if (!output.unconfirmed_at) output.unconfirmed_at.emplace();
+    output.unconfirmed_at->push_back(short_name(hospital));
+    report.say(wallet.say(Failure(
+        "Show your ID at the front desk of {0}, and use its code. That confirms this account as yours, and brings any confidential records. If anybody else has had these keys, replace them first.",
+        {wallet.display_name(hospital)})));
+  }
   return output;
 }
 

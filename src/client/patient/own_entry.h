@@ -23,7 +23,8 @@ void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mai
 struct OwnEntryOutput {
   std::string name, born;  // empty if no hospital has registered them
   std::optional<RepresentativeOutput> representative;
-  CADUCEUS_KEYS(OwnEntryOutput, name, born, representative);
+  Omittable<std::vector<std::string>> unconfirmed_at{};  // the hospitals whose front desk has yet to see the patient with these keys
+  CADUCEUS_KEYS(OwnEntryOutput, name, born, representative, unconfirmed_at);
 };
 OwnEntryOutput say_own_entry(const Wallet& wallet, Report& report);
 

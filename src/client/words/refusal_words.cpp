@@ -222,7 +222,8 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"pin_taken", "the doctor has another PIN already: the hospital can reset it"},
     {"template_unusable", "the scan is not clear enough: scan again"},
     {"biometrics_differ", "the scan does not match this patient: check that it is the right person and the right finger, and scan again"},
-    {"scan_kind", "the patient has not set up this way of opening their records, or has cancelled it: use another one"},
+    {"scan_kind",
+     "the patient has not set up this way of opening their records, or has cancelled it: use another one, or phone their hospital for allergies and medicines"},
     {"code_mistyped", "the code has a mistake, or is incomplete: compare it character by character, or scan it"},
     {"card_cancelled",
      "the patient has cancelled this card: look for a newer one, also on their phone's lock screen, or use a fingerprint. The patient may have new keys: look them up by name or number, or phone their hospital"},
@@ -232,7 +233,8 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"keyslot_version", "the patient's emergency key was made by a newer release: upgrade this program"},
     {"keyslot_key", "the patient's emergency key is damaged at this hospital: ask another one"},
     {"keyslot_other", "this hospital has an outdated emergency key for the patient: ask another hospital"},
-    {"keyslot_unknown", "no emergency key is stored here for this patient: the patient has to set up emergency access first"},
+    {"keyslot_unknown",
+     "no emergency key is stored here for this patient, who may still have records: phone their hospital for allergies and medicines"},
 
     // The patient's emergency index.
     {"index_entry_padding", damaged},

@@ -30,7 +30,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.h hospital/hospital_intake.h hospital/hospital_tables.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
-          hospital/damaged_records.h hospital/hidden_records.h hospital/opaque_log.h hospital/record_release.h
+          hospital/damaged_records.h hospital/hidden_records.h hospital/opaque_log.h hospital/record_release.h hospital/key_holders.h
           hospital/handed_patients.h hospital/later_endings.h hospital/repeated_erasures.h hospital/hospital_progress.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/kept_calls.cpp hospital/hospital_enrolment.cpp
@@ -48,7 +48,7 @@ caduceus_library(hospital_roles
           hospital/hospital_feeds.cpp hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
-          hospital/damaged_records.cpp hospital/hidden_records.cpp hospital/opaque_log.cpp hospital/record_release.cpp
+          hospital/damaged_records.cpp hospital/hidden_records.cpp hospital/opaque_log.cpp hospital/record_release.cpp hospital/key_holders.cpp
           hospital/handed_patients.cpp hospital/later_endings.cpp hospital/repeated_erasures.cpp hospital/hospital_progress.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
@@ -105,7 +105,7 @@ caduceus_test(roles
           catalogue_request_test.cpp doctor/vectors_catalogue_test.cpp hospital/hospital_professions_test.cpp
           hospital/dealing_cache_test.cpp hospital/quorum_settings_test.cpp hospital/break_in_test.cpp hospital/anchored_blocks_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/damaged_records_test.cpp hospital/hidden_records_test.cpp
-          hospital/record_release_test.cpp patient/late_records_test.cpp
+          hospital/record_release_test.cpp hospital/key_holders_test.cpp patient/late_records_test.cpp
           hospital/hospital_endings_test.cpp hospital/hospital_progress_test.cpp hospital/hospital_links_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp doctor/doctor_restore_test.cpp doctor/record_catalogue_test.cpp
           doctor/doctor_tables_test.cpp patient/patient_tables_test.cpp

@@ -46,8 +46,9 @@ struct HoldNews {
   List<std::pair<RecordPlace, Time>, most> released{};
   List<std::pair<RecordPlace, std::uint32_t>, most> outdated{};  // the positions of entries that a held record updates
   std::uint64_t opaque_entries = 0;
+  bool is_unconfirmed = false;  // The front desk has yet to see the patient with these keys.
 
-  static auto fields(auto& self, auto visit) { return visit(self.released, self.outdated, self.opaque_entries); }
+  static auto fields(auto& self, auto visit) { return visit(self.released, self.outdated, self.opaque_entries, self.is_unconfirmed); }
   friend bool operator==(const HoldNews&, const HoldNews&) = default;
 };
 

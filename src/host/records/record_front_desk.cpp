@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/key_holders.h"
 #include "host/records/record_orders.h"
 
 namespace caduceus {
@@ -38,6 +39,7 @@ void RecordFrontDesk::start() {
   roles::WriteSet step = context_.step();
   roles::forget_expired_invitations(step, context_.now());
   roles::forget_expired_numbers(step, context_.now());
+  roles::sweep_key_holders(step, context_.now());
   if (!step.writes().empty()) context_.write(step, [] {});
   context_.after(std::chrono::minutes(1), [this] { start(); });
 }

@@ -120,7 +120,7 @@ function questions({ policy, terms }, sealed) {
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
   const [leave, closure] = [fields(u8(1), u64(2), u64(3), u8(1)), fields(u8(0), u64(4), u64(0), u8(0))];
   const standing = fields(u64(1), leave, closure, registerNote, u8(1), u64(7), u64(8));
-  const holdNews = fields(list([fields(later, u64(9))]), list([fields(chosen, u32(2))]), u64(3));
+  const holdNews = fields(list([fields(later, u64(9))]), list([fields(chosen, u32(2))]), u64(3), u8(1));
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
     [u64(7), fields(list([fields(A, entry, t_a, 1n, 2n)]), u8(1))],

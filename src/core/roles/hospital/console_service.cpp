@@ -52,7 +52,7 @@ class ConsoleService {
   bool catch_up_for(const ConsoleQuestion& question) {
     if (std::holds_alternative<PendingInvitation>(question) || std::holds_alternative<ListInvitations>(question)) return true;
     if (std::holds_alternative<SearchRecords>(question) || std::holds_alternative<SearchPatients>(question) ||
-        std::holds_alternative<DescribePatients>(question)) {
+        std::holds_alternative<DescribePatients>(question) || std::holds_alternative<ListUnconfirmed>(question)) {
       return has_search_index(step_);
     }
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
@@ -200,6 +200,7 @@ class ConsoleService {
   ConsolePage<FoundRecord> on(const SearchRecords& search) { return search_records(step_, search); }
   ConsolePage<FoundPatient> on(const SearchPatients& search) { return search_patients(step_, search); }
   ConsolePage<FoundPatient> on(const DescribePatients& ask) { return describe_patients(step_, ask.patients.items); }
+  ConsolePage<FoundPatient> on(const ListUnconfirmed& list) { return list_unconfirmed(step_, list, now_); }
 
   ConsolePage<NamePatient> on(const ListNamesakes& list) {
     ConsolePage<NamePatient> page;

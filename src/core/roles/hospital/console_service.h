@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/hospital_error_reports.h"
+#include "core/roles/hospital/key_holders.h"
 #include "core/roles/hospital/register_search.h"
 #include "core/roles/hospital/staff_log.h"
 #include "core/roles/record_request.h"
@@ -61,9 +62,10 @@ struct AskWhose {
 };
 
 // A question that has a Row is answered by a ConsolePage of those.
-using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
-                                     ListNamesakes, AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports,
-                                     AnswerErrorReport, HashLog, StaffEvent, ReadStaffLog, SearchStaffLog, AskCaseNumbers, AskWhose>;
+using ConsoleQuestion =
+    std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
+                 AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog, StaffEvent,
+                 ReadStaffLog, SearchStaffLog, AskCaseNumbers, AskWhose, ListUnconfirmed>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

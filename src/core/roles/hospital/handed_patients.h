@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/key_holders.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/patient_standing.h"
 #include "core/roles/representation.h"
@@ -20,10 +21,11 @@ struct HandedPatient {
   bool is_on_paper = false;
   PatientStanding standing{};
   List<std::pair<TransactionHash, RecordHold>, 1U << 20U> holds{};
+  KeyHolder key_holder = KeyHolder::unknown;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper,
-                 self.standing, self.holds);
+                 self.standing, self.holds, self.key_holder);
   }
 };
 

@@ -12,6 +12,7 @@
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/orders.h"
 #include "core/roles/hospital/paper_entries.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
@@ -172,6 +173,8 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     step.erase(representations, code.newcomer);
     pass_numbers_with_name(step, code.newcomer, code.patient, user, now);
   }
+  if (code.is_returning() && user == code.patient && active_visit_of(step, user) && confirm_keys(step, user, now))
+    lift_confidentiality(step, user, now);
   // The entry of a linked patient moves with the records.
   if (user == code.patient || active_visit_of(step, code.patient)) return;
   // So does that of a patient whose records came from another hospital, and who has lost the keys before linking here.

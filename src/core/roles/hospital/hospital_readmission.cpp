@@ -361,7 +361,8 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, !is_own, now);
     pass_standing_on(step, one, patient, !is_own, now);
-    pass_holds_on(step, one, patient, !is_own);
+    pass_key_holder_on(step, one, patient, !is_own, now);
+    pass_holds_on(step, one, patient);
     is_desks_order = is_desks_order || !is_own;
     erase_readmission(step, one);
     step.erase(wanted_records, patient);

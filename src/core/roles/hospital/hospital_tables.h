@@ -103,7 +103,7 @@
   X(153, record_holds, backed_up)              \
   X(154, hold_lists, backed_up)                \
   X(155, hold_deadlines, backed_up)            \
-  X(156, own_wallets, backed_up)               \
+  X(156, key_holders, backed_up)               \
   X(157, opaque_entries, backed_up)            \
   X(158, opaque_heads, backed_up)              \
   X(166, authority_files, backed_up)           \
@@ -127,6 +127,8 @@
   X(190, queued_notifications, backed_up)      \
   X(191, notification_turns, backed_up)        \
   X(192, privacy_notice, backed_up)            \
+  X(193, unconfirmed_keys, backed_up)          \
+  X(194, next_key_holder, backed_up)           \
   X(200, console_progress, backed_up)          \
   X(201, audit_entries, backed_up)             \
   X(202, audited_names, backed_up)             \

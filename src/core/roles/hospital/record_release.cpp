@@ -4,10 +4,8 @@
 
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/authorship.h"
-#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
-#include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/opaque_log.h"
 #include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/rights.h"
@@ -19,13 +17,10 @@ namespace {
 
 constexpr std::uint64_t hold_day = 86'400'000;  // ms
 constexpr Time no_deadline(UINT64_MAX / 2);
-constexpr unsigned own_phone_age = 12, adult_age = 18;
 
 constexpr Table<TransactionHash, RecordHold> record_holds{hospital_table::record_holds};
 constexpr Table<std::pair<Identity, TransactionHash>, Byte> hold_lists{hospital_table::hold_lists};  // by patient, and by author
 constexpr Table<std::pair<Time, TransactionHash>, Byte> hold_deadlines{hospital_table::hold_deadlines};
-// Has the patients whom the front desk has invited or re-admitted without a representative.
-constexpr Table<Identity, Byte> own_wallets{hospital_table::own_wallets};
 
 // Authors keep their records when they replace their keys.
 Identity hold_list_of(const Identity& person) { return person.role == Role::doctor ? Identity{person.role, person.name, 1} : person; }
@@ -52,14 +47,18 @@ bool store_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Ti
   return is_released;
 }
 
-void lift_hold(WriteSet& step, const TransactionHash& htxm, bool is_for_representative, Time now) {
-  RecordHold hold = hold_of(step, htxm);
-  hold.mark.until.reset();
-  if (is_for_representative && hold.mark.is_confidential) hold.mark.is_confidential = hold.is_restricted = false;
+void store_and_deliver(WriteSet& step, const TransactionHash& htxm, const RecordHold& hold, Time now) {
   const auto record = store_hold(step, htxm, hold, now) ? step.get(held_records, htxm) : std::nullopt;
   if (!record || !active_visit_of(step, record->patient)) return;
   for (const Notice& notice : notices_about(step, record->patient, htxm))
     std::holds_alternative<NewRecord>(notice.what) ? announce(step, notice, NotificationKind::record) : notify(step, notice);
+}
+
+void lift_hold(WriteSet& step, const TransactionHash& htxm, bool is_for_representative, Time now) {
+  RecordHold hold = hold_of(step, htxm);
+  hold.mark.until.reset();
+  if (is_for_representative && hold.mark.is_confidential) hold.mark.is_confidential = hold.is_restricted = false;
+  store_and_deliver(step, htxm, hold, now);
 }
 
 // Returns a held record and the held versions before it, the newest first.
@@ -125,21 +124,6 @@ Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet
   return record_at(step, patient, place);
 }
 
-bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now) {
-  const auto stated = step.get(representations, patient);
-  if (stated && stated->ends_at_majority) return true;
-  if (stated && !stated->appointment()) return false;
-  const unsigned age = !stated && step.get(own_wallets, patient) ? own_phone_age : adult_age;
-  const auto person = step.get(names_of_patients, patient);
-  return person && now < day_of_majority(person->born.value, age).value_or(Time(0));
-}
-
-void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now) {
-  const auto has_reached = [&](unsigned age) { return day_of_majority(entry.name.born.value, age).value_or(Time(0)) <= now; };
-  if (!has_reached(own_phone_age) || has_reached(adult_age) || is_in_register(step, entry.patient)) return;
-  if (desk_code_of_newcomer(step, entry.patient)) step.put(own_wallets, entry.patient, Byte{1});
-}
-
 std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person) {
   std::map<TransactionHash, RecordHold> all;
   step.for_each_under(hold_lists, encode(hold_list_of(person)),
@@ -180,6 +164,7 @@ void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& r
     store_hold(step, *before, *earlier, now);
   }
   if (hold.is_restricted && is_childs_wallet(step, record.patient, now)) hold.mark.is_confidential = true;
+  if (hold.mark.is_confidential) review_key_holder(step, record.patient, now);
   if (hold != RecordHold{}) store_hold(step, htxm, hold, now);
   if (hold.mark.until && before && record.note.value->withdraws) drop_deadlines(step, htxm, now);
 }
@@ -191,8 +176,7 @@ void adopt_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Ti
   store_hold(step, htxm, hold, now);
 }
 
-void pass_holds_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order) {
-  if (!step.get(representations, successor) && (is_desks_order || step.get(own_wallets, before))) step.put(own_wallets, successor, Byte{1});
+void pass_holds_on(WriteSet& step, const Identity& before, const Identity& successor) {
   for (const auto& [htxm, hold] : holds_of(step, before)) step.erase(hold_lists, {before, htxm});
   move_opaque_log(step, before, successor);
 }
@@ -233,6 +217,18 @@ Checked<HoldMark> release_hold(WriteSet& step, const Identity& doctor, const Rel
   return left;
 }
 
+void lift_confidentiality(WriteSet& step, const Identity& patient, Time now) {
+  std::map<RecordPlace, TransactionHash> in_order;
+  for (const auto& [htxm, hold] : holds_of(step, patient)) {
+    if (hold.mark.is_confidential) in_order.emplace(step.get(held_records, htxm).value().place, htxm);
+  }
+  for (const auto& [place, htxm] : in_order) {
+    RecordHold hold = hold_of(step, htxm);
+    hold.mark.is_confidential = false;
+    store_and_deliver(step, htxm, hold, now);
+  }
+}
+
 void release_due_holds(WriteSet& step, Time now) {
   constexpr std::size_t at_once = 256;
   std::vector<TransactionHash> due;
@@ -252,6 +248,7 @@ bool holds_await_analysis(const WriteSet& step, const Identity& patient) {
 
 HoldNews hold_news_of(const WriteSet& step, const Identity& patient) {
   HoldNews news{.opaque_entries = opaque_head_of(step, patient).number};
+  news.is_unconfirmed = has_unconfirmed_keys(step, patient);
   std::set<std::pair<RecordPlace, std::uint32_t>> outdated;
   for (const auto& [htxm, hold] : holds_of(step, patient)) {
     const HeldRecord record = step.get(held_records, htxm).value();

@@ -4,6 +4,7 @@
 #include "core/clinical/security_labels.h"
 #include "core/roles/hold_requests.h"
 #include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/key_holders.h"
 
 namespace caduceus::roles {
 
@@ -19,10 +20,6 @@ namespace caduceus::roles {
 inline constexpr const char* confidential_title = "Confidential: do not mention / 保密，请勿提及";
 // Returns a warning instead of a held record's title, since staff show their lists to patients and parents.
 [[nodiscard]] Text<0, 256> title_for_staff(const WriteSet& step, const TransactionHash& htxm, const HeldRecord& record);
-// Says whether a child's representative has, or may have, this patient's keys.
-[[nodiscard]] bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now);
-// Notes that a teenager whom the front desk invites without a representative will have their own keys.
-void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now);
 // Returns a patient's records that are or were held, or those that a doctor wrote and can release.
 [[nodiscard]] std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person);
 
@@ -34,14 +31,16 @@ void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now);
 void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, RecordHold hold);
 // Keeps a closed hospital's hold, unless the record has a hold or a number here already.
 void adopt_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Time now);
-// Has to be called when a name is replaced, after its representation was passed on.
-void pass_holds_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order);
+// Has to be called when a name is replaced.
+void pass_holds_on(WriteSet& step, const Identity& before, const Identity& successor);
 // Has to be called when a record has got a new number. Only the front desk has seen who has the new keys.
 void move_hold(WriteSet& step, const TransactionHash& htxm, const Identity& patient, bool is_desks_order, Time now);
 
 [[nodiscard]] AskHolds::Answer list_holds(const WriteSet& step, const Identity& doctor, const AskHolds& ask);
 // Releases a record with its earlier versions. Errors: record_not_held.
 [[nodiscard]] Checked<HoldMark> release_hold(WriteSet& step, const Identity& doctor, const ReleaseHold& order, Time now);
+// Ends the confidentiality of all of a patient's records. One that waits for a clinician goes on waiting.
+void lift_confidentiality(WriteSet& step, const Identity& patient, Time now);
 // Releases a bounded number of the records whose deadline has come.
 void release_due_holds(WriteSet& step, Time now);
 

@@ -124,7 +124,10 @@ TEST_F(RecordReleaseTest, WithoutARepresentationTheBirthDateDecides) {
   EXPECT_FALSE(is_held(step, write(problem("Depression", label()))));
   set_registered_name(step, patient, PatientName{{"Kim Lee"}, {"2010-06-01"}});
   EXPECT_TRUE(is_held(step, write(problem("Chlamydia", label()))));
-  pass_holds_on(step, {Role::patient, {"o"}, 1}, patient, true);
+  const Identity teenager{Role::patient, {"q"}, 1};
+  set_registered_name(step, teenager, step.get(names_of_patients, patient));
+  pass_key_holder_on(step, patient, teenager, true, now);
+  patient = teenager;
   EXPECT_FALSE(is_held(step, write(problem("Anxiety", label()))));
 }
 

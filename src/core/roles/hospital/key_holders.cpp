@@ -1,0 +1,132 @@
+#include "core/roles/hospital/key_holders.h"
+
+#include "core/roles/hospital/hospital_desk_codes.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_standings.h"
+#include "core/roles/hospital/paper_entries.h"
+
+namespace caduceus::roles {
+namespace {
+
+constexpr unsigned own_phone_age = 12, adult_age = 18;
+
+struct KeyHolderRow {
+  KeyHolder holder = KeyHolder::unknown;
+  std::optional<Time> listed{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.listed); }
+  friend bool operator==(const KeyHolderRow&, const KeyHolderRow&) = default;
+};
+constexpr Table<Identity, KeyHolderRow> key_holders{hospital_table::key_holders};
+constexpr Table<std::pair<std::uint64_t, Identity>, Byte> unconfirmed_keys{hospital_table::unconfirmed_keys};  // by inverted time
+constexpr Table<Byte, ConsoleCursor> next_key_holder{hospital_table::next_key_holder};
+
+KeyHolderRow key_holder_row(const WriteSet& step, const Identity& patient) {
+  return step.get(key_holders, patient).value_or(KeyHolderRow{});
+}
+
+bool is_younger_than(unsigned age, const std::optional<PatientName>& person, Time now) {
+  return person && now < day_of_majority(person->born.value, age).value_or(Time(0));
+}
+
+bool needs_confirmation(const WriteSet& step, const Identity& patient, KeyHolder holder, Time now) {
+  const Representation stated = step.get(representations, patient).value_or(Representation{});
+  const bool has_grown_up = holder == KeyHolder::taken_over || (holder == KeyHolder::family && !is_childs_wallet(step, patient, now));
+  if (!stated.has_ended(now) && (stated.appointment() || !has_grown_up)) return false;
+  // Nobody is to call in a person who has died or left, or whose keys nobody has.
+  return !step.get(replaced_patients, patient) && !patient_standing(step, patient).suspends_grants() && !paper_state_of(step, patient);
+}
+
+void set_key_holder(WriteSet& step, const Identity& patient, KeyHolder holder, Time now) {
+  const KeyHolderRow before = key_holder_row(step, patient);
+  KeyHolderRow row{holder};
+  if (needs_confirmation(step, patient, holder, now)) row.listed = before.listed.value_or(now);
+  if (row == before) return;
+  step.put(key_holders, patient, row);
+  if (before.listed) step.erase(unconfirmed_keys, {~before.listed->value(), patient});
+  if (row.listed) step.put(unconfirmed_keys, {~row.listed->value(), patient}, Byte{1});
+}
+
+}  // namespace
+
+bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now) {
+  const auto stated = step.get(representations, patient);
+  if (stated && stated->ends_at_majority) return true;
+  if (stated && !stated->appointment()) return false;
+  const bool is_own = !stated && key_holder_row(step, patient).holder == KeyHolder::patient;
+  return is_younger_than(is_own ? own_phone_age : adult_age, step.get(names_of_patients, patient), now);
+}
+
+KeyHolder key_holder_of(const WriteSet& step, const Identity& patient, Time now) {
+  return std::max(key_holder_row(step, patient).holder, is_childs_wallet(step, patient, now) ? KeyHolder::family : KeyHolder::unknown);
+}
+
+bool has_unconfirmed_keys(const WriteSet& step, const Identity& patient) { return key_holder_row(step, patient).listed.has_value(); }
+
+void review_key_holder(WriteSet& step, const Identity& patient, Time now) {
+  set_key_holder(step, patient, key_holder_of(step, patient, now), now);
+}
+
+void sweep_key_holders(WriteSet& step, Time now) {
+  constexpr std::size_t at_once = 512;
+  const ConsoleCursor first = step.get(next_key_holder, Byte{0}).value_or(ConsoleCursor{});
+  ConsoleCursor next;
+  std::vector<Identity> patients;
+  step.for_each_bytes(visits.id, {}, first.value, [&](ByteView key, ByteView /*visit*/) {
+    if (patients.size() == at_once) {
+      next.value = Bytes(key.begin(), key.end());
+      return false;
+    }
+    patients.push_back(decode<Identity>(key).value());
+    return true;
+  });
+  for (const Identity& patient : patients) review_key_holder(step, patient, now);
+  if (next.value != first.value) step.put(next_key_holder, Byte{0}, next);
+}
+
+void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now) {
+  if (is_younger_than(own_phone_age, entry.name, now) || !is_younger_than(adult_age, entry.name, now)) return;
+  if (!is_in_register(step, entry.patient) && desk_code_of_newcomer(step, entry.patient))
+    set_key_holder(step, entry.patient, KeyHolder::patient, now);
+}
+
+void pass_key_holder_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
+  KeyHolder holder = has_representation_ended(step, before, now) ? KeyHolder::taken_over : key_holder_of(step, before, now);
+  if (is_desks_order) holder = KeyHolder::patient;
+  // A move discloses none of the records that the successor has already.
+  if (step.has_under(records_by_place, encode(successor))) holder = std::max(holder, key_holder_row(step, successor).holder);
+  set_key_holder(step, successor, holder, now);
+  review_key_holder(step, successor, now);  // A small child's wallet is the family's, whoever was re-admitted.
+}
+
+void inherit_key_holder(WriteSet& step, const Identity& patient, KeyHolder holder, Time now) {
+  const KeyHolder own = key_holder_of(step, patient, now);
+  // A teenager whom this front desk has seen need not wait for majority.
+  if (holder >= KeyHolder::family)
+    set_key_holder(step, patient, own == KeyHolder::patient ? KeyHolder::taken_over : std::max(own, holder), now);
+}
+
+bool confirm_keys(WriteSet& step, const Identity& patient, Time now) {
+  review_key_holder(step, patient, now);
+  if (!has_unconfirmed_keys(step, patient) || has_representation_ended(step, patient, now)) return false;
+  set_key_holder(step, patient, KeyHolder::patient, now);
+  return true;
+}
+
+ConsolePage<FoundPatient> list_unconfirmed(WriteSet& step, const ListUnconfirmed& list, Time now) {
+  std::vector<Identity> patients;
+  ConsoleCursor next;
+  if (list.patient) {
+    patients.push_back(*list.patient);
+  } else {
+    if (list.cursor.value.empty()) sweep_key_holders(step, now);
+    const std::size_t most = std::clamp<std::uint64_t>(list.most, 1, DescribePatients::most);
+    for (const auto& row : read_page(step, unconfirmed_keys, {}, list.cursor, next, most)) patients.push_back(row.first.second);
+  }
+  for (const Identity& patient : patients) review_key_holder(step, patient, now);
+  std::erase_if(patients, [&](const Identity& patient) { return !has_unconfirmed_keys(step, patient); });
+  return {describe_patients(step, patients).rows, next};
+}
+
+}  // namespace caduceus::roles

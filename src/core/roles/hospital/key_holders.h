@@ -1,0 +1,50 @@
+// Keeps what a hospital knows about who has a patient's keys, and lists the patients whom the front desk has to see because
+// somebody else may still have them (docs/protocol.md §4, "Unconfirmed keys").
+#pragma once
+
+#include "core/roles/hospital/register_search.h"
+
+namespace caduceus::roles {
+
+// Of two values for one wallet, the later one counts.
+enum class KeyHolder : Byte {
+  unknown,
+  patient,     // The front desk has seen the patient with these keys.
+  family,      // The wallet is or was a child's.
+  taken_over,  // The keys have replaced a representative's after majority, without the front desk.
+};
+constexpr bool is_known(KeyHolder holder) { return holder <= KeyHolder::taken_over; }
+
+// Says whether a child's representative has, or may have, this patient's keys.
+[[nodiscard]] bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now);
+[[nodiscard]] KeyHolder key_holder_of(const WriteSet& step, const Identity& patient, Time now);
+// Says whether the patient is on the front desk's list. That does not depend on what is held.
+[[nodiscard]] bool has_unconfirmed_keys(const WriteSet& step, const Identity& patient);
+
+// Remembers a child's wallet beyond the birthday, and brings the patient's place on the list up to date.
+void review_key_holder(WriteSet& step, const Identity& patient, Time now);
+// Reviews the next page of linked patients, round and round.
+void sweep_key_holders(WriteSet& step, Time now);
+
+// Notes that a teenager whom the front desk invites without a representative will have their own keys.
+void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now);
+// Has to be called when a name is replaced, after its entry was passed on and before its records move.
+void pass_key_holder_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);
+// Takes over a closed hospital's doubt, since its confidential records stay held.
+void inherit_key_holder(WriteSet& step, const Identity& patient, KeyHolder holder, Time now);
+// Notes that the front desk has seen the patient with these keys. Returns false, and confirms nothing, unless they were unconfirmed.
+[[nodiscard]] bool confirm_keys(WriteSet& step, const Identity& patient, Time now);
+
+struct ListUnconfirmed {
+  using Row = FoundPatient;
+
+  std::optional<Identity> patient{};  // only this one
+  std::uint64_t most = UINT64_MAX;
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.most, self.cursor); }
+};
+// Returns those first who were listed last. REQUIRES: has_search_index().
+[[nodiscard]] ConsolePage<FoundPatient> list_unconfirmed(WriteSet& step, const ListUnconfirmed& list, Time now);
+
+}  // namespace caduceus::roles
