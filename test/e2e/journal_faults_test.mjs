@@ -28,6 +28,15 @@ async function refusesToStart(name, why, ...options) {
   assert.match(err, why);
 }
 
+/** @returns {Promise<string[]>} the footnotes of the doctor's chart, and then those of the wallet's */
+async function footnotes() {
+  const chart = (await author('chart', '--lang', 'en')).json.summary;
+  await wallet('sync');
+  const own = await wallet('summary', '--lang', 'en');
+  assert.doesNotMatch([...chart.completeness, ...own.completeness].join(), /continuous/);
+  return [chart, own].map((one) => one.footnotes.join());
+}
+
 async function prepare() {
   await net.up();
   await wallet('visit', '--hospital', 'h2');
@@ -37,6 +46,7 @@ async function prepare() {
   grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'], uses: 99 });
   await backUp();
   assert.match(await warnings(), /There is no journal/);
+  for (const note of await footnotes()) assert.match(note, /^No continuous backup at .*(h2|Northgate)/);
   await net.daemon('h2').stop();
   copyTo('before the journal');
   await net.daemon('h2').start(net.program, serve('h2', '--journal', net.path('journal')));
@@ -44,6 +54,7 @@ async function prepare() {
   await backUp();
   assert.doesNotMatch(await warnings(), /[Tt]he journal|no journal/);
   assert.match(await warnings(), /on the same disk as the data/);
+  assert.doesNotMatch((await footnotes()).join(), /h2|Northgate/);
 }
 
 async function badDestinationsAreRefused() {

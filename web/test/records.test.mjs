@@ -16,6 +16,10 @@ function assertInOrder(text, parts) {
   }
 }
 
+test("a footnote is in sight, after all entries", () => {
+  assert.match(drawChart({ ...chart, footnotes: ["No continuous backup at h1."] }).text, /No continuous backup at h1\.\s*$/);
+});
+
 test("a chart shows the patient, its completeness, and then the urgent sections", () => {
   const { text } = drawChart(chart);
   assertInOrder(text, [

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/hospital/backup_manifest.h"
+#include "app/hospital/node_journal.h"
 #include "host/store/durable_file.h"
 #include "test/one_hospital.h"
 
@@ -213,6 +214,15 @@ TEST_F(hospital_backup, goes_on_without_bodies_that_cannot_be_read_and_so_does_i
   ASSERT_EQ(lost.size(), 3U) << restored.output;
   EXPECT_NE(lost[2].get<std::string>().find("1.3 of patient:ann#1, by doctor:dr-lee#1"), std::string::npos) << lost;
   serve("again");
+}
+
+TEST(node_journal, is_at_risk_on_the_disk_of_the_data_except_in_a_test_network) {
+  const HospitalFolder folder("/none/h1");
+  sup::Genesis genesis;
+  EXPECT_TRUE(is_journal_at_risk({"/none/journal"}, folder, genesis));
+  EXPECT_FALSE(is_journal_at_risk({"/proc/journal"}, folder, genesis));
+  genesis.timing = sup::devnet_timing;
+  EXPECT_FALSE(is_journal_at_risk({"/none/journal"}, folder, genesis));
 }
 
 }  // namespace

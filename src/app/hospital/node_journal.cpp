@@ -4,6 +4,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "client/hospital/backup_disks.h"
 #include "client/hospital/journal_note.h"
 #include "client/network/consensus_keys.h"
 #include "host/records/mirrored_files.h"
@@ -44,6 +45,10 @@ Result<void> check_journal_place(const HospitalFolder& folder, const HospitalCon
   const auto& place = config.journal;
   if (!place || !shares_storage(*place, folder, config.blobs)) return {};
   return failure("the journal cannot be in {0}, where the records are: choose another disk or bucket", {place->name()});
+}
+
+bool is_journal_at_risk(const JournalPlace& place, const HospitalFolder& folder, const sup::Genesis& genesis) {
+  return genesis.timing != sup::devnet_timing && !place.service && mounted_at(place.directory) == mounted_at(folder.path());
 }
 
 void rotate_only_to_copied_keys(SupMember& member, store::Store& records, const MemberSecrets& secrets) {

@@ -206,11 +206,16 @@ Result<json> ExampleNetwork::run(const std::string& name, std::vector<std::strin
   return call(std::move(command));
 }
 
-Result<std::string> ExampleNetwork::serve(const std::string& name, std::vector<std::string> command) {
+Result<void> ExampleNetwork::launch(const std::string& name, std::vector<std::string> command) {
   append(command, {"--dir", path(name).string(), "--json"});
   append(command, words());
   TRY(ChildProcess process, ChildProcess::start(command, path(name)));
   servers_.emplace_back(name, std::move(process));
+  return {};
+}
+
+Result<std::string> ExampleNetwork::serve(const std::string& name, std::vector<std::string> command) {
+  TRY_VOID(launch(name, std::move(command)));
   return servers_.back().second.first_line();
 }
 
@@ -309,12 +314,14 @@ Result<void> ExampleNetwork::start() {
   TRY_VOID(once("genesis", [&] { return make_genesis(); }));
   TRY_VOID(once_each("init-", &ExampleNetwork::init));
   for (const std::string_view name : hospitals) {
-    std::vector<std::string> command{"hospital", "serve", "--cpu-share", "25"};
+    std::vector<std::string> command{"hospital", "serve", "--cpu-share", "25", "--journal", (path("journals") / name).string()};
     if (name == hospitals.front())
       append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door_offset), "--door-url", gateway(), "--fhir",
                        std::to_string(port_ + fhir_offset), "--mllp", address(mllp_offset)});
-    TRY_VOID(serve(std::string(name), std::move(command)));
+    TRY_VOID(launch(std::string(name), std::move(command)));
   }
+  // A restarted node waits for its journal's lease, so all start at once.
+  for (auto& node : std::span(servers_).last(hospitals.size())) TRY_VOID(node.second.first_line());
   TRY_VOID(once_each("register-", &ExampleNetwork::open_account));
   return hand_over();
 }

@@ -125,6 +125,7 @@ class ExampleNetwork {
   // Repeats work for as long as it fails for lack of time, and no server has failed.
   [[nodiscard]] Result<nlohmann::json> patiently(const std::function<Result<nlohmann::json>()>& work);
   [[nodiscard]] Result<nlohmann::json> call(std::vector<std::string> command);
+  [[nodiscard]] Result<void> launch(const std::string& name, std::vector<std::string> command);
   [[nodiscard]] Result<std::string> serve(const std::string& name, std::vector<std::string> command);
   [[nodiscard]] Result<void> write_network() const;
   [[nodiscard]] Result<void> make_authority();

@@ -18,6 +18,14 @@ namespace caduceus {
   return {in_words(language, period.from == Time(0) ? ever : between), true};
 }
 
+// Without a journal, a node cannot tell that it was put back to a recent snapshot. One sentence names all such hospitals.
+inline void add_backup_footnote(std::vector<clinical::Coverage>& all, const clinical::Texts& hospitals, Language language) {
+  if (hospitals.empty()) return;
+  const Failure note("No continuous backup at {0}: after a computer failure there, the latest changes could disappear unnoticed.",
+                     {clinical::Formatter(language).list(hospitals)});
+  all.push_back({.text = in_words(language, note), .is_footnote = true});
+}
+
 // A successor has the records of a feed, and not the rows by which that feed changed them.
 [[nodiscard]] inline clinical::Coverage inherited_feed_coverage(Language language) {
   const Failure gap(

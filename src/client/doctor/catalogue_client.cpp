@@ -25,6 +25,7 @@ class CatalogueLister {
     for (int round = 0; round < most_rounds && (!waiting_.empty() || !beside_.empty()); ++round) TRY_VOID(make_round());
     for (const auto& [hospital, some] : older_) {
       roles::WriteSet step = session_.step();
+      if (earlier_releases_.contains(hospital)) roles::agent::note_journal(step, hospital, true);
       const Time began = session_.now();
       if (const auto asked = ask_older_hospital(session_, step, some, options_); !asked) {
         fail(step, some, asked.error());
@@ -61,6 +62,7 @@ class CatalogueLister {
   }
 
   void leave_to_older(const Identity& hospital, std::vector<Right>& rights) {
+    earlier_releases_.insert(hospital);
     for (Right& right : std::exchange(rights, {})) older_[hospital].push_back(std::move(right));
   }
 
@@ -177,6 +179,7 @@ class CatalogueLister {
     }
     outcome_.answered.insert(call.hospital);
     if (const auto& lost = answer->lost_periods.value) roles::agent::note_lost_periods(step, call.hospital, *lost);
+    roles::agent::note_journal(step, call.hospital, answer->lacks_journal);
     if (batch.requester.request().wants_stamps) outcome_.stamps[call.hospital] = std::move(answer->stamps.items);
     session_.hospitals().silent().forget(call.hospital);
     const Time as_of = std::min(answer->time, session_.now());
@@ -204,6 +207,7 @@ class CatalogueLister {
   std::span<Call> beside_;
   std::set<Identity> stamps_from_ = options_.stamps_from;
   std::map<Identity, std::vector<Right>> waiting_, older_;
+  std::set<Identity> earlier_releases_;
   std::vector<std::pair<roles::agent::RightKey, Refusal>> refused_;
   ListingOutcome outcome_;
   std::chrono::steady_clock::time_point patience_ = std::chrono::steady_clock::now() + std::chrono::seconds(10);

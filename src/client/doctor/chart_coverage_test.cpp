@@ -55,6 +55,22 @@ TEST_F(ChartCoverage, an_inherited_record_of_a_feed_is_a_gap) {
   EXPECT_TRUE(said().at(0).is_gap && said().at(0).text.starts_with("Some records come from the systems"));
 }
 
+TEST_F(ChartCoverage, hospitals_without_a_journal_share_one_footnote_which_is_no_gap) {
+  basis.emergency.emplace();
+  const auto summarise = [&] {
+    const DoctorChart made = chart_of(std::vector<ReadableRecord>(), Language::english, march(20), said());
+    return chart_summary(clinical::ChartPresenter(made.chart));
+  };
+  const ChartSummary with = summarise();
+  EXPECT_TRUE(with.footnotes.empty());
+  for (const char* name : {"h1", "h2"}) basis.unjournalled.insert(Identity{Role::hospital, {name}, 1});
+  const ChartSummary without = summarise();
+  ASSERT_EQ(without.footnotes.size(), 1U);
+  EXPECT_TRUE(without.footnotes[0].starts_with("No continuous backup at h1, h2:"));
+  EXPECT_EQ(without.completeness, with.completeness);
+  EXPECT_EQ(without.is_complete, with.is_complete);
+}
+
 TEST_F(ChartCoverage, own_records_alone_are_never_complete) {
   EXPECT_TRUE(said().at(0).is_gap && said().at(0).text.starts_with("Without consent"));
   basis.emergency.emplace();

@@ -157,8 +157,9 @@ struct ChartSummary {
   Flattened<ChartLines> lines;
   std::vector<ChartStay> stays{};
   std::vector<std::string> before_prescribing{};
+  std::vector<std::string> footnotes{};
   CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, cutoff, unread_allergies, unread_keywords, set_aside, left_out,
-                sections, lines, stays, before_prescribing);
+                sections, lines, stays, before_prescribing, footnotes);
 };
 
 struct ViewAttachment {

@@ -260,6 +260,7 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
   if (!is_brief) all.set_aside = set_aside_in(presenter.chart());
   if (!is_brief) all.stays = chart_stays(presenter);
   all.before_prescribing = presenter.before_prescribing();
+  all.footnotes = presenter.footnotes();
   for (const clinical::Source& one : presenter.chart().sources) {
     if (!one.is_left_out() || (is_brief && one.content == clinical::Content::not_fetched)) continue;
     all.left_out.push_back({one.title, one.date, one.name, "document", one.origin});
@@ -281,6 +282,7 @@ void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent exte
     say_section(presenter, static_cast<Section>(i), extent, report);
   }
   if (extent == ChartExtent::whole) say_stays(chart_stays(presenter), presenter.chart().language, report);
+  for (const std::string& note : presenter.footnotes()) report.say(one_line(note));
 }
 
 std::string_view name_of(clinical::RecordStatus status) { return RecordStatusName(status).text(); }

@@ -126,6 +126,12 @@ bool lacks_log_entries(const roles::WriteSet& step, const Synced& synced) {
   return synced.lacks_mail || pat::lacks_log_entries_of_other_device(step);
 }
 
+// A later release says in its answer to AskOwnOrder whether it has a journal.
+void note_release_without_journal(Wallet& wallet, roles::WriteSet& step, const Identity& hospital, const Result<bool>& has_protocol_3) {
+  if (!has_protocol_3 || (*has_protocol_3 && wallet.hospitals().has_protocol_4(hospital).value_or(true))) return;
+  step.put(pat::unjournalled_hospitals, hospital, Byte{0});
+}
+
 bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
   constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
   return cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
@@ -144,6 +150,7 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
     has_asked = has_asked || !is_older;
     const auto accesses = is_older ? std::nullopt : try_comparing(wallet, hospital, is_known, synced);
     roles::WriteSet step = wallet.step();
+    note_release_without_journal(wallet, step, hospital, is_known);
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);

@@ -61,6 +61,7 @@ struct Coverage {
   std::string text;  // "h2 answered at …"
   bool is_gap = false;
   std::optional<Seconds> cutoff{};  // set if the text says that records after this time are not included
+  bool is_footnote = false;  // It names a standing risk, not a known gap, so it comes after the entries.
 };
 
 // In the order in which they are shown.

@@ -180,7 +180,7 @@ SectionHeading heading_of(Section section) { return headings.at(static_cast<std:
 
 ChartPresenter::ChartPresenter(const Chart& chart) : chart_(chart), format_(chart.language) {
   for (const Coverage& one : chart.coverage) {
-    completeness_.push_back(one.text);
+    (one.is_footnote ? footnotes_ : completeness_).push_back(one.text);
     if (one.is_gap) gaps_.push_back(one.text);
   }
   account_for_sources();

@@ -69,6 +69,7 @@ class ChartPresenter {
   [[nodiscard]] const Texts& completeness() const { return completeness_; }
   // Returns those of the sentences that say that something is missing.
   [[nodiscard]] const Texts& gaps() const { return gaps_; }
+  [[nodiscard]] const Texts& footnotes() const { return footnotes_; }
   // Returns the keywords of records that were not fetched: all that name an allergy, and the first of the others.
   [[nodiscard]] const Texts& unread_allergies() const { return unread_allergies_; }
   [[nodiscard]] const Texts& unread_keywords() const { return unread_keywords_; }
@@ -93,6 +94,7 @@ class ChartPresenter {
   const Chart& chart_;
   Formatter format_;
   Texts completeness_;
+  Texts footnotes_;
   Texts gaps_;
   Texts unread_allergies_;
   Texts unread_keywords_;

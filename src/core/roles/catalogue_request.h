@@ -162,9 +162,10 @@ struct CatalogueAnswer {
   List<CatalogueResult, CatalogueRequest::most_queries> results{};  // in the order of the queries
   // If they were wanted: those of the reader's rights in force, ascending. A right whose last page had none of them needs a query.
   List<CatalogueStamp, most_stamps> stamps{};
+  bool lacks_journal = false;
   Tail<LostPeriods> lost_periods{};  // if there are any
 
-  static auto fields(auto& self, auto visit) { return visit(self.time, self.results, self.stamps, self.lost_periods); }
+  static auto fields(auto& self, auto visit) { return visit(self.time, self.results, self.stamps, self.lacks_journal, self.lost_periods); }
 };
 
 // Keeps the reader's side of one request, in memory only. Its secret goes with it (R14).

@@ -30,9 +30,10 @@ struct OwnOrder {
   DamagedTitles damaged{};
   PatientStanding standing{};
   HoldNews holds{};
+  bool lacks_journal = false;
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing, self.holds);
+    return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing, self.holds, self.lacks_journal);
   }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.

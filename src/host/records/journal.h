@@ -38,6 +38,9 @@ class Journal {
   // Says why the destination is down.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
   [[nodiscard]] JournalHead head() const { return records_ != nullptr ? records_->state().head : JournalHead(); }
+  // Says whether there is a journal that the loss or a snapshot of the node's disk leaves alone.
+  [[nodiscard]] bool outlives_disk() const { return status_ != Status::off && !shares_disk_; }
+  void note_shared_disk() { shares_disk_ = true; }
 
   // Calls `then` when the destination has all that is on the local disk now, which may be at once. In an outage it waits
   // only for outage_declared(), for a few seconds at most. Calls keep their order.
@@ -81,7 +84,7 @@ class Journal {
   Time leased_;  // when the lease began
   std::uint64_t progress_ = 0, ticks_ = 0;
   unsigned stalled_ticks_ = 0, down_ticks_ = 0;
-  bool is_shipping_ = false, has_failed_ = false, is_declared_ = false, is_copying_ = false;
+  bool is_shipping_ = false, has_failed_ = false, is_declared_ = false, is_copying_ = false, shares_disk_ = false;
 };
 
 }  // namespace caduceus

@@ -169,7 +169,9 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOwnO
   const auto give = [this, call, ask](bool /*is_analysed*/) {
     roles::WriteSet step = context_.step();
     roles::set_loads_pages(step, call.caller, true);
-    answer(call, step, [order = ranked_own_records(step, context_.self(), call.caller, ask)](Rng& /*random*/) { return encode(order); });
+    roles::OwnOrder ranked = ranked_own_records(step, context_.self(), call.caller, ask);
+    ranked.lacks_journal = !context_.journal().outlives_disk();
+    answer(call, step, [order = std::move(ranked)](Rng& /*random*/) { return encode(order); });
   };
   roles::holds_await_analysis(context_.step(), call.caller) ? analyses_.run(call.caller, RecordAnalyses::patience, give) : give(true);
   return {};

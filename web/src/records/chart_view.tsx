@@ -73,7 +73,17 @@ export function ChartView({ of: chart, sourceAddress, hasHead = true }: Input) {
           </Folded>
         )}
       </div>
+      <Footnotes of={chart} />
     </div>
+  );
+}
+
+export function Footnotes({ of: chart }: { of: Pick<Chart, "footnotes"> }) {
+  if (!chart.footnotes?.length) return null;
+  return (
+    <p class="hint footnotes" dir="auto">
+      {chart.footnotes.join(" ")}
+    </p>
   );
 }
 

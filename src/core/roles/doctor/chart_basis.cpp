@@ -251,6 +251,7 @@ class BasisBuilder {
     }
     for (const Identity& hospital : hospitals) {
       if (auto periods = view_.get(hospital_losses, hospital)) basis_.lost_periods.emplace(hospital, *std::move(periods));
+      if (view_.get(unjournalled_hospitals, hospital)) basis_.unjournalled.insert(hospital);
     }
   }
 

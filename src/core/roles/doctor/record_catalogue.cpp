@@ -162,6 +162,12 @@ void note_lost_periods(WriteSet& step, const Identity& hospital, const LostPerio
   }
 }
 
+void note_journal(WriteSet& step, const Identity& hospital, bool lacks_journal) {
+  if (step.get(unjournalled_hospitals, hospital).has_value() == lacks_journal) return;
+  lacks_journal ? step.put(unjournalled_hospitals, hospital, Byte{0}) : step.erase(unjournalled_hospitals, hospital);
+  count_change(step);
+}
+
 void add_grant(WriteSet& step, const ReceivedGrant& grant) {
   const Policy& policy = grant.content.grant.policy;
   Right right{key_of(policy), RightKind::grant, policy_hash(policy), policy.not_before, policy.expires, {policy.id, policy.uses}};

@@ -522,6 +522,17 @@ TEST_F(ReaderRows, a_lost_period_is_news_once_for_the_charts_of_its_hospital) {
   EXPECT_EQ(basis().lost_periods.at(storing), lost);
 }
 
+TEST_F(ReaderRows, a_chart_follows_whether_its_hospital_has_a_journal) {
+  give_and_read({1}, 1);
+  note_journal(writes, Identity{Role::hospital, {"elsewhere"}, 1}, true);
+  for (const bool lacks_journal : {true, false}) {
+    const std::uint64_t before = basis().version;
+    note_journal(writes, storing, lacks_journal);
+    EXPECT_EQ(basis().version, before) << "Home would list every patient as changed";
+    EXPECT_EQ(basis().unjournalled.size(), lacks_journal ? 1U : 0U);
+  }
+}
+
 TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {
   ASSERT_TRUE(meet(writes, self, card));
   writes.put(written_records, {subject, htxm(1)}, {{}, {}, {}, {}, false, RecordPlace{1, 1}});

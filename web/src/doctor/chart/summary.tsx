@@ -5,7 +5,7 @@ import { localDay } from "../../local_time.ts";
 import { mayPrescribe } from "../../names.ts";
 import { Details, Guard, List } from "../../parts/index.ts";
 import { emptyTextOf } from "../../records/chart.ts";
-import { ChartLine } from "../../records/chart_view.tsx";
+import { ChartLine, Footnotes } from "../../records/chart_view.tsx";
 import { OriginMark } from "../../records/origin.tsx";
 import { Unread } from "../../records/unread.tsx";
 import { say } from "../../words/chart.ts";
@@ -25,6 +25,7 @@ export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope 
         <SectionCard key={one.key} of={one} chart={chart} scope={scope} />
       ))}
       {chart.left_out.length > 0 && <Files of={chart} scope={scope} />}
+      <Footnotes of={chart} />
     </div>
   );
 }
