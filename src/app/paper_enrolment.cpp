@@ -46,12 +46,6 @@ Result<Reported<PaperOrderOutput>> report_paper_order(const Desk& desk, const ro
   return report;
 }
 
-Result<Identity> paper_patient_in(const Desk& desk, const std::string& text) {
-  const auto patient = patient_in(text);
-  if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(text, 100)});
-  return *patient;
-}
-
 Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const PaperOrderInput& input) {
   TRY_VOID(desk.check_node());
   roles::EnrolOnPaper change{{Role::patient, {to_hex(SystemRandom().bytes<10>())}, 1}};
@@ -62,7 +56,7 @@ Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const Paper
     change.name = input.person;
   }
   if (const std::string& id = input.patient.empty() ? input.lost : input.patient; !id.empty()) {
-    TRY(change.patient, paper_patient_in(desk, id));
+    TRY(change.patient, whole_patient_id(desk, id));
   }
   if (input.numbers.size() > roles::most_record_numbers)
     return failure("this patient has too many medical record numbers: remove one first");
@@ -94,14 +88,6 @@ std::string paper_state_in_words(const roles::PaperPatient& one, Language langua
                              "enrolled on {0}, and lost in a restore: enrol again"_t};
   return fill_places(words.at(static_cast<std::size_t>(one.state)).in(language), std::array{to_text(one.since)});
 }
-
-struct PaperCardInput {
-  std::string order;
-
-  void declare(const Command& command) {
-    command.add_option("--order", order, "The order's id, as caduceus hospital orders shows it").required();
-  }
-};
 
 struct PaperSheet {
   Flattened<PaperPatientRow> entry;
@@ -153,7 +139,7 @@ Result<PaperSheet> run_temporary_wallet(Desk& desk, const StartInvitation& invit
   return sheet;
 }
 
-Result<Reported<PaperSheet>> make_paper_card(Desk& desk, const PaperCardInput& input) {
+Result<Reported<PaperSheet>> make_paper_card(Desk& desk, const OneOrderInput& input) {
   TRY(const roles::OrderId id, order_id_in(input.order));
   TRY_VOID(desk.check_node());
   TRY(const auto custody, read_custody(desk.sup()));
@@ -191,18 +177,18 @@ Result<Reported<PaperSheet>> make_paper_card(Desk& desk, const PaperCardInput& i
   return report;
 }
 
-struct PaperDoneInput : PaperCardInput {
+struct PaperDoneInput : OneOrderInput {
   std::string patient;
 
   void declare(const Command& command) {
-    PaperCardInput::declare(command);
+    OneOrderInput::declare(command);
     command.add_option("--patient", patient, "The full patient id, as on the patient's card").required();
   }
 };
 
 Result<Reported<PaperOrderOutput>> confirm_paper_card(Desk& desk, const PaperDoneInput& input) {
   TRY(const roles::OrderId id, order_id_in(input.order));
-  TRY(const Identity patient, paper_patient_in(desk, input.patient));
+  TRY(const Identity patient, whole_patient_id(desk, input.patient));
   TRY(const auto outcome, ask_orders(desk, roles::FinishPaperOrder{desk.actor(), id, patient}));
   return report_paper_order(desk, outcome);
 }
@@ -226,7 +212,7 @@ Result<Reported<PaperPatientsOutput>> show_paper_patients(Desk& desk, const Pape
   std::vector<roles::ListPaperPatients> questions{
       {roles::PaperState::lost}, {roles::PaperState::needs_card}, {roles::PaperState::unconfirmed}};
   if (!input.patient.empty()) {
-    TRY(const Identity patient, paper_patient_in(desk, input.patient));
+    TRY(const Identity patient, whole_patient_id(desk, input.patient));
     questions.assign(1, {std::nullopt, patient});
   } else if (!input.without_card) {
     questions.insert(questions.end() - 1, roles::ListPaperPatients{roles::PaperState::has_card});  // before the last list adds to it

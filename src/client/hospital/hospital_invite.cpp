@@ -271,19 +271,18 @@ struct RegisteredPatientName {
 };
 
 Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput& input) {
-  const auto patient = patient_in(input.patient);
-  if (!patient) return desk.fail(Phrase::desk_bad_patient, {input.patient});
+  TRY(const Identity patient, whole_patient_id(desk, input.patient));
   if (const auto is_good = roles::check(input.name, wall_clock()); !is_good) {
     return desk.refused(Phrase::the_patients_name, is_good.error());
   }
-  Reported report(RegisteredPatientName{to_string(*patient), input.name.known_as.value, input.name.born.value});
-  const roles::NamePatient change{*patient, input.name};
+  Reported report(RegisteredPatientName{to_string(patient), input.name.known_as.value, input.name.born.value});
+  const roles::NamePatient change{patient, input.name};
   if (desk.actor().acts_alone()) {
     TRY_VOID(desk.ask<roles::Done>(change));
   } else {
     TRY(report.output.order, place_order(desk, change, report));
   }
-  if (!report.output.order) report.say(desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)}));
+  if (!report.output.order) report.say(desk.say(Phrase::known_as, {to_string(patient), in_words(desk, input.name)}));
   return report;
 }
 

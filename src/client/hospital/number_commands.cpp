@@ -29,12 +29,6 @@ struct HospitalNumbers {
 
 NumbersClient numbers_at(Desk& desk) { return {desk.records(), desk.self()}; }
 
-Result<Identity> whole_patient_id(const Desk& desk, const std::string& text) {
-  const auto patient = patient_in(text);
-  if (!patient) return desk.fail(Phrase::desk_bad_patient, {text});
-  return *patient;
-}
-
 Result<Reported<HospitalNumbers>> report_numbers(Desk& desk, const std::vector<roles::JoinedPatient>& found) {
   Reported<HospitalNumbers> report;
   TRY(report.output.systems, numbers_at(desk).systems());

@@ -7,6 +7,14 @@
 
 namespace caduceus {
 
+struct OneOrderInput {
+  std::string order;
+
+  void declare(const Command& command) {
+    command.add_option("--order", order, "The order's id, as caduceus hospital orders shows it").required();
+  }
+};
+
 struct OrderRow {
   std::string order;
   OneOf<"readmission", "invitation", "identity", "bind_number", "unbind_number", "representative", "doctor", "pin", "erasure", "paper",

@@ -44,14 +44,6 @@ Result<Reported<HospitalOrders>> show_orders(Desk& desk, const ListOrdersInput& 
   return report;
 }
 
-struct OneOrderInput {
-  std::string order;
-
-  void declare(const Command& command) {
-    command.add_option("--order", order, "The order's id, as caduceus hospital orders shows it").required();
-  }
-};
-
 struct ApproveOrderInput : OneOrderInput {
   bool has_seen_objection = false;
 

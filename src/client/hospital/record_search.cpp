@@ -211,9 +211,8 @@ Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, cons
   if (input.ids.empty()) return find_patients(desk, {id_prefix(input.patient), {input.name}}, input.paging);
   std::set<Identity> wanted;
   for (const std::string& id : input.ids) {
-    const auto patient = patient_in(id);
-    if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(id, 100)});
-    wanted.insert(*patient);
+    TRY(const Identity patient, whole_patient_id(desk, id));
+    wanted.insert(patient);
   }
   TRY(auto found, described_patients(desk, wanted));
   return roles::ConsolePage<roles::FoundPatient>{{std::move(found)}, {}};
@@ -366,6 +365,12 @@ std::optional<Identity> patient_in(std::string_view text) {
   patient.name.value = rest;
   if (!decode<Identity>(encode(patient))) return std::nullopt;
   return patient;
+}
+
+Result<Identity> whole_patient_id(const Desk& desk, const std::string& text) {
+  const auto patient = patient_in(text);
+  if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(text, 100)});
+  return *patient;
 }
 
 std::optional<Time> day_in(std::string_view text) {

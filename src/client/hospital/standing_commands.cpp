@@ -3,7 +3,6 @@
 #include "client/directory/front_desk_client.h"
 #include "client/hospital/order_client.h"
 #include "client/hospital/record_search.h"
-#include "core/base/shown_text.h"
 
 namespace caduceus {
 namespace {
@@ -37,17 +36,16 @@ struct RecordedStanding {
 
 template <class Change>
 Result<Reported<RecordedStanding>> order_standing(Desk& desk, const std::string& id, Change change) {
-  const auto patient = patient_in(id);
-  if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(id, 100)});
-  change.patient = *patient;
+  TRY(const Identity patient, whole_patient_id(desk, id));
+  change.patient = patient;
   Reported<RecordedStanding> report;
-  report.output.patient = to_string(*patient);
+  report.output.patient = to_string(patient);
   TRY(report.output.order, place_order(desk, change, report));
-  TRY(auto found, notable_standings(desk, {&*patient, 1}));
-  report.output.standing = standing_output(found[*patient]);
+  TRY(auto found, notable_standings(desk, {&patient, 1}));
+  report.output.standing = standing_output(found[patient]);
   if (report.output.order) return report;
   constexpr Wording usual = "The patient is a member, and no death is recorded."_t;
-  const std::string text = standing_in_words(found[*patient], plain_name(desk.self()), desk.language());
+  const std::string text = standing_in_words(found[patient], plain_name(desk.self()), desk.language());
   report.say(text.empty() ? std::string(usual.in(desk.language())) : text);
   return report;
 }
