@@ -39,6 +39,7 @@ function Exchange({ of }: { of: OwnErrorReportRow }) {
         <>
           <p>{tell("hospital_answered", { hospital: hospitalName(of.hospital), date: formatDate(of.answered) })}</p>
           <blockquote dir="auto">{of.answer}</blockquote>
+          <p class="hint">{say("report_off_chart")}</p>
         </>
       )}
       {of.unread && (

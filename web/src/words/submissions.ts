@@ -16,6 +16,10 @@ export const { say, tell, table } = wordsOf({
   send_report: ["Send the report", "提交申请"],
   you_reported: ["You reported an error on {date}", "您于 {date} 申请纠错"],
   hospital_answered: ["{hospital} answered on {date}:", "{hospital}于 {date} 答复："],
+  report_off_chart: [
+    "Doctors no longer see this report. If the record is still wrong, tell your doctor.",
+    "医生将不再看到这条纠错申请。如病历仍有误，请告知医生。",
+  ],
   report_answered: ["Your error report was answered", "您的纠错申请已有答复"],
   you_wrote: ["About {title}, you wrote:", "关于“{title}”，您写道："],
   answer_read: ["Mark as read", "标为已读"],
