@@ -1,10 +1,10 @@
 // Two clerks enrol a patient who has no smartphone. A fed allergy shows in an emergency, with a second card and a year later too,
-// and a carer then takes over.
+// and a carer then takes over. Another enrolment is lost in a restore, and repeated.
 //   node paper_patient_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
@@ -46,6 +46,21 @@ async function clerk(browser, name) {
   await person.page.keyboard.press('Enter');
   await person.page.locator('nav').waitFor();
   return person;
+}
+
+async function withClerks(names, work) {
+  const browser = await openBrowser();
+  try {
+    const clerks = [];
+    for (const name of names) clerks.push(await clerk(browser, name));
+    return await work(...clerks);
+  } catch (error) {
+    for (const page of browser.contexts().flatMap((one) => one.pages())) console.error(await page.innerText('body'));
+    throw error;
+  } finally {
+    console.log(wrong.join('\n'));
+    await browser.close();
+  }
 }
 
 async function look(person, name) {
@@ -136,6 +151,43 @@ async function lostCard(old) {
   return sheet;
 }
 
+async function aRestoreLosesAnEnrolment() {
+  await operator('backup', '--out', net.path('backup'));
+  const { order } = await operator('enrol-on-paper', '--known-as', '王秀英', '--born', '1938-2-3', '--reason', '身份证');
+  const sheet = await operator('paper-card', '--order', order.order);
+  assert.equal(sheet.born, '1938-02-03');
+  await operator('paper-done', '--order', order.order, '--patient', sheet.patient);
+  const waiting = async () => (await operator('paper-patients', '--without-card')).patients;
+  assert.deepEqual(await waiting(), []);
+  await until('the card works', () => open(sheet.code).catch((error) => console.log(error.message)));
+  await net.daemon('h2').stop({ signal: 'SIGKILL' });
+  rmSync(net.path('h2'), { recursive: true });
+  await operator('restore', '--from', net.path('backup'), '--old-machine-is-off');
+  await net.start('h2');
+  await until('the enrolment is listed', async () => (await waiting().catch(() => [])).some((one) => one.lost));
+
+  const opened = await open(sheet.code);
+  const { summary } = await net.of('dr-okafor', 'doctor', 'chart', '--case', opened.case);
+  console.log(summary.gaps);
+  assert.match(summary.gaps.join(), /was restored from a backup/, 'the doctor does not take the empty chart for a healthy patient');
+
+  const again = await withClerks(['cai'], async (cai) => {
+    await cai.sees('Entry lost in a restore');
+    await look(cai, 'today-lost');
+    await cai.follow('Entry lost in a restore');
+    await cai.unfold('This person needs no card');
+    await look(cai, 'lost');
+    await cai.fill("Patient's name", '王秀英');
+    await cai.fill('How did you check their identity', 'Passport');
+    await cai.field('is here in person').check();
+    return ['--order', (await cai.reportOf('enrol-on-paper', () => cai.press('Request the card'))).order.order];
+  });
+  await operator('approve', ...again);
+  const { patient, born } = await operator('paper-card', ...again);
+  await operator('paper-done', ...again, '--patient', patient);
+  assert.deepEqual([born, await waiting()], [sheet.born, []]);
+}
+
 async function aYearLater(sheet) {
   await untilPublished(net, 'h2');
   await net.waitForSup(await goToDay(net, 360)); // within the doctor's licence
@@ -145,29 +197,20 @@ async function aYearLater(sheet) {
   await net.of('carer', 'patient', 'start', invitation);
   await until('the records are there', async () => /Penicillin/.test(JSON.stringify(await net.of('carer', 'patient', 'summary'))));
   assert.ok((await net.of('carer', 'patient', 'accesses')).accesses.filter((one) => one.kind === 'opened').length >= 3);
-  assert.deepEqual((await operator('paper-patients')).patients, []);
+  assert.deepEqual(
+    (await operator('paper-patients')).patients.map((one) => one.known_as),
+    ['王秀英'],
+  );
 }
 
 await runAndReset(net, async () => {
   await net.up();
   await operator('identifiers', '--system', 'http://northgate.example/mrn|H2');
   await operator('invite', '--role', 'patient', '--known-as', 'Nora Vik', '--born', '1941-05-14', '--number', '8008');
-  const browser = await openBrowser();
-  let sheet;
-  try {
-    sheet = await atTheDesk(await clerk(browser, 'ann'), await clerk(browser, 'ben'));
-  } catch (error) {
-    for (const page of browser.contexts().flatMap((one) => one.pages())) console.error(await page.innerText('body'));
-    throw error;
-  } finally {
-    console.log(wrong.join('\n'));
-    await browser.close();
-  }
-  for (const step of [recordsAreKept, lostCard, aYearLater]) {
+  let sheet = await withClerks(['ann', 'ben'], atTheDesk);
+  for (const step of [recordsAreKept, lostCard, aRestoreLosesAnEnrolment, aYearLater]) {
     sheet = (await step(sheet)) ?? sheet;
     console.log(`ok      ${step.name}`);
   }
-  const { order } = await operator('enrol-on-paper', '--known-as', '王秀英', '--born', '1938-2-3', '--reason', '身份证');
-  assert.equal((await operator('paper-card', '--order', order.order)).born, '1938-02-03');
   assert.deepEqual(wrong, []);
 });

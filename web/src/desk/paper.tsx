@@ -58,7 +58,12 @@ function EnrolmentForm({ patient, isOnPaper, lost }: { patient?: string; isOnPap
         <Notice tone="warning" title={lostTitle(lost)}>
           <p>{say("lost_why")}</p>
           <Details summary={say("needs_no_card")}>
-            <ChangeForm send={say("remove_lost")} kind="danger" onSend={() => call("remove-patient", { patient: lost.patient })} onDone={() => go("today")}>
+            <ChangeForm
+              send={say("remove_lost")}
+              kind="danger"
+              onSend={() => call("remove-patient", { patient: lost.patient })}
+              onDone={() => go("today")}
+            >
               <p>{say("remove_lost_why")}</p>
             </ChangeForm>
           </Details>
@@ -174,7 +179,10 @@ export function PaperStatus({ patient }: { patient: string }) {
   );
   if (!entry) return live.report && !isReplaced ? link : <Troubles of={live} />;
   return (
-    <Notice tone={entry.has_card ? "info" : "warning"} title={say(entry.has_card ? "has_card" : entry.unconfirmed ? "unconfirmed" : "needs_card")}>
+    <Notice
+      tone={entry.has_card ? "info" : "warning"}
+      title={say(entry.has_card ? "has_card" : entry.unconfirmed ? "unconfirmed" : "needs_card")}
+    >
       <p>{entry.has_card ? say("move_how", { button: sayDesk("readmit") }) : say("needs_card_why")}</p>
       {entry.unconfirmed && <p>{say("unconfirmed_why")}</p>}
       {entry.has_exclusions && <p>{say("stays_hidden")}</p>}

@@ -55,7 +55,10 @@ export const { say, table } = wordsOf({
     "此人的急救卡已无法调阅病历，新病历也不会保存。请在本院系统中找到此人，请其来院并在此重新建档，再重新发送其病历。",
   ],
   needs_no_card: ["This person needs no card", "此人无需制卡"],
-  remove_lost_why: ["Only if they have been enrolled again, use the app, have left or have died.", "仅限此人已重新建档、已改用应用、已退出或已去世。"],
+  remove_lost_why: [
+    "Only if they have been enrolled again, use the app, have left or have died.",
+    "仅限此人已重新建档、已改用应用、已退出或已去世。",
+  ],
   remove_lost: ["Remove from the list", "从名单中移除"],
   move_how: ["To move to a phone or a representative, choose “{button}”.", "如需改用手机或由他人代管，请选择“{button}”。"],
   new_card: ["Request a new card", "申请新卡"],
