@@ -402,7 +402,7 @@ async function offline() {
     await app.to('Emergency');
     await isOnFirstScreen(main().locator('.paper-card .qr'));
     await look('offline');
-    await app.unfold('The app cannot reach a hospital. Doctors may miss some records.');
+    await app.unfold('No connection to a hospital. Records and changes may be delayed.');
     await main().locator('.app-news details .notice').waitFor();
     assert.equal(await main().locator('.app-news .notice').count(), 1);
   });

@@ -131,7 +131,7 @@ export const { say, tell, table } = wordsOf({
   no_longer_updated: ["Your access has ended. These records are no longer updated.", "代管已终止，这里的病历不再更新。"],
   offline: ["You are offline. What you decide now counts once you are online again.", "您已离线。现在所作的决定将在恢复联网后生效。"],
   hospital_unavailable: ["{hospital} is unavailable", "{hospital}暂时无法连接"],
-  outage_in_brief: ["The app cannot reach a hospital. Doctors may miss some records.", "有医院暂时无法连接，医生可能看不到部分病历。"],
+  outage_in_brief: ["No connection to a hospital. Records and changes may be delayed.", "有医院暂时无法连接，病历和您的更改可能延迟送达。"],
   connected_through: ["The app is connected through {hospital} instead. You can still share your records at other hospitals, and stop sharing them.", "应用已改由{hospital}连接。您仍可共享或停止共享其他医院的病历。"],
   outage_effects: ["Doctors may not get your records from {hospital}, and the newest may be missing here. What you share, stop sharing or hide there is not in effect yet: open this app again when it is back.", "医生可能无法获取您在{hospital}的病历，这里也可能缺少最新的病历。涉及该医院的共享、停止共享或隐藏尚未生效，请在其恢复后再次打开本应用。"],
   no_other_gateway: ["The app can reach no other hospital either, so check your connection, too. What you decide now takes effect once the app is connected again.", "应用也无法连接其他医院，请同时检查网络。现在所作的决定将在恢复连接后生效。"],
