@@ -441,17 +441,40 @@ async function attempt(step) {
   }
 }
 
+async function emergencyCode() {
+  await app.to('Emergency');
+  return main().locator('.paper-card').getByText(/^sos:/).innerText();
+}
+
+async function hasWholeHistory() {
+  await app.page.goto(`${net.origin}/wallet/#/sharing/history`);
+  await app.sees('records in an emergency');
+  await app.sees('blood tests');
+}
+
+async function recover(way, name) {
+  await app.press(way);
+  await look(name);
+  await app.enterCode(code);
+  await app.button('No, keep my other devices').waitFor();
+  await look(`${name}-devices`);
+  await app.keepOtherDevices();
+}
+
 async function comeBack() {
+  const before = await emergencyCode();
   const { identity } = (await app.lastCall('status')).report;
   const hasRecords = () => app.to('Health').then(() => app.sees('Rash'));
   await phones[0].close();
   await newPhone();
-  await goal('recover on a new phone', 5, () => app.recover(code));
+  await goal('recover on a new phone', 5, () => recover('I have a recovery code', 'new-phone'));
+  assert.equal(await emergencyCode(), before);
+  await hasWholeHistory();
   await hasRecords();
   await app.to('Home');
   await app.sees('You have no new records');
   await app.page.reload();
-  await goal('get in after forgetting the password', 5, () => app.recover(code, 'I forgot my password'));
+  await goal('get in after forgetting the password', 5, () => recover('I forgot my password', 'forgotten-password'));
   await hasRecords();
   await phones[1].close();
   await newPhone(await invite('--patient', identity, '--reason', 'passport shown'));
@@ -463,6 +486,7 @@ async function comeBack() {
   await app.to('Home');
   await app.sees('records in an emergency');
   await look('home-readmitted');
+  await hasWholeHistory();
 }
 
 await runAndReset(net, async () => {

@@ -60,7 +60,7 @@ function nodeOf(hospital) {
 /** A dozen steps come before the links, and each has a deadline of its own. */
 async function untilLinks() {
   const hasLinks = () => output.stdout.includes('\n');
-  const steps = () => readdirSync(path('done'));
+  const steps = () => readdirSync(path('done')).filter((name) => !name.includes('.')); // without temporary files
   while (!hasLinks()) {
     const done = steps();
     await until(`the step after ${done.join(', ')}`, () => hasLinks() || steps().length > done.length);
