@@ -2,9 +2,9 @@
 // representation. Each screen is checked in both languages.
 //   node front_desk_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { look } from './pages/both_languages.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
 import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
@@ -17,26 +17,6 @@ birth.setUTCFullYear(birth.getUTCFullYear() - 18);
 const born = birth.toISOString().slice(0, 10);
 const codeOf = async (hospital, name) =>
   (await net.of(hospital, 'hospital', 'invite', '--role', 'patient', '--known-as', name, '--born', born)).invitation;
-
-async function look(person, name) {
-  for (const [button, language] of [
-    ['中文', 'zh'],
-    ['English', 'en'],
-  ]) {
-    await person.page.locator('button', { hasText: button }).first().dispatchEvent('click');
-    await person.page.waitForFunction(
-      // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
-      (isChinese) => /[\u4e00-\u9fff]{2}/.test(document.querySelector('main').innerText.replace('中文', '')) === isChinese,
-      language === 'zh',
-    );
-    await person.look();
-    if (process.argv[3]) await person.page.screenshot({ path: join(process.argv[3], `${name}-${language}.png`), fullPage: true });
-  }
-  const setTextSize = (size) => person.page.evaluate((value) => document.documentElement.style.setProperty('font-size', value), size);
-  await setTextSize('200%');
-  await person.look();
-  await setTextSize('');
-}
 
 async function handOverCode(clerk, profile) {
   const { link } = await clerk.reportOf('invite', () => clerk.press('Make the invitation'));
@@ -123,6 +103,7 @@ async function moveToChild(clerk) {
   await clerk.follow('Tom Lee');
   await clerk.fill('How did you check', 'passport shown');
   await clerk.field('Tom Lee is here in person').check();
+  await clerk.field("The code is for the patient's own phone").check();
   await look(clerk, 'desk-again');
   const phone = await handOverCode(clerk, 'tom');
   await phone.sees('Asthma plan');

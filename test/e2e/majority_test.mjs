@@ -1,20 +1,24 @@
 // A parent hands a child's records over at majority. The authority still enrols here, so the tokens for new keys are its own.
-//   node majority_test.mjs BUILD
+//   node majority_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
 import { forTest } from '../../tools/devnet/world.mjs';
+import { openBrowser } from '../../web/test/browser.mjs';
+import { look } from './pages/both_languages.mjs';
+import { Person } from './pages/person.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
 import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets({ ...forTest('majority'), keepsAuthority: true });
 const statusOf = async (tab) => (await tab.lastCall('status')).report;
+const confidentiality = 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality';
 const born = `${new Date().getFullYear() - 17}-01-01`;
 
 // The hospital's own system knows the child by one number, whatever their card.
-function writeDiagnosis(card, text) {
+function writeDiagnosis(card, text, meta) {
   const identifier = [{ type: { coding: [{ code: 'MR' }] }, system: 'http://h1.example/mrn', value: '4711' }];
   const resources = [
     { resourceType: 'Patient', id: 'kim', identifier, name: [{ text: 'Kim Lee' }], birthDate: born },
-    { resourceType: 'Condition', id: text, subject: { reference: 'Patient/kim' }, code: { text } },
+    { resourceType: 'Condition', id: text, meta, subject: { reference: 'Patient/kim' }, code: { text } },
   ];
   return net.write(
     card,
@@ -35,12 +39,43 @@ async function finishSigningOut(tab) {
   return tab.writeCodeDown();
 }
 
+async function confirmAtTheDesk(child, clerk) {
+  await seesRecords(child, 'Asthma', 'Migraine');
+  assert.doesNotMatch(await child.page.innerText('main'), /Chlamydia/);
+  await child.to('Home');
+  await child.sees('Confirm that this account is yours');
+  await look(child, 'unconfirmed-home');
+  await clerk.sees('Patients to see in person');
+  await look(clerk, 'unconfirmed-today');
+  await clerk.page.getByRole('link', { name: /Kim Lee.*Has come of age/ }).click();
+  await clerk.sees('See this patient in person');
+  await look(clerk, 'unconfirmed-patient');
+  await clerk.follow('Invite again');
+  await clerk.fill('How did you check', 'passport shown');
+  await clerk.field('Kim Lee is here in person').check();
+  await clerk.field("The code is for the patient's own phone").check();
+  await look(clerk, 'unconfirmed-form');
+  const { invitation } = await clerk.reportOf('invite', () => clerk.press('Make the invitation'));
+  await child.account('hospitals');
+  await child.unfold('Paste it instead');
+  await child.fill('Code or link', invitation);
+  await child.press('Continue');
+  await child.confirm('Use the code');
+  await child.confirm('Done');
+  await seesRecords(child, 'Chlamydia');
+  await child.to('Home');
+  await until('Home no longer asks', async () => !(await statusOf(child)).unconfirmed_at);
+  assert.deepEqual((await net.of('h1', 'hospital', 'patients', '--unconfirmed')).patients, []);
+  console.log('ok      Today and Home ask for a visit, which brings the confidential record');
+}
+
 await runWithPhones(net, async (newPhone, wrong) => {
   const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Kim Lee', '--born', born);
   const parent = await Tab.enrol(net, await newPhone(), wrong, link);
   await net.write(parent.card, 'Vaccination.txt', 'Tetanus.');
   await writeDiagnosis(parent.card, 'Asthma');
   await represent(parent);
+  await writeDiagnosis(parent.card, 'Chlamydia', { security: [{ system: confidentiality, code: 'R' }] });
 
   await net.daemon('authority').stop();
   await parent.account('devices');
@@ -72,6 +107,13 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await writeDiagnosis(await child.showCard(), 'Migraine');
   await parent.sees('This device was signed out');
   console.log('ok      the child has the records, and the parent is signed out');
+
+  const browser = await openBrowser();
+  try {
+    await confirmAtTheDesk(child, await Person.open(browser, net.linkOf('h1'), wrong, { width: 1000 }));
+  } finally {
+    await browser.close();
+  }
 
   const fromCode = ['--code-file', net.file('code', code), '--at', net.network.hospitals.h1.records];
   assert.deepEqual((await net.of('new', 'patient', 'replace-keys', '--old', net.path('old'), ...fromCode)).hospitals, ['h1']);

@@ -18,6 +18,7 @@ const has = (folder, record) => until(`${folder} has the record`, () => recordIn
 const grantOf = async (patient, hospital, record) =>
   share(net, { patient, hospital, records: [(await has(patient, record)).place], time: ['--hours', '240'] });
 const replaceKeys = (old, folder) => app(folder, 'replace-keys', '--old', net.path(old));
+const toSee = async (hospital) => (await net.of(hospital, 'hospital', 'patients', '--unconfirmed')).patients.map((one) => one.patient);
 const parent = ['--representative', 'Mary Lee', '--relationship', 'parent'];
 
 async function expectGiver(folder, grant, expected) {
@@ -45,7 +46,9 @@ async function aCarer() {
   await expectGiver('carer', own, null);
   await expectGiver('carer', carers, { name: 'Sam Roe', relationship: 'carer' });
 
+  assert.deepEqual(await toSee('h1'), []);
   await desk('represent', '--patient', patient, '--end');
+  assert.deepEqual(await toSee('h1'), [patient]);
   const later = await writeNote(net, 'dr-lee', 'carer', 'later');
   assert.equal((await representativeIn('carer')).ended, true);
   assert.match((await fetch(net, carers)).err, /representation_ended/);
@@ -54,6 +57,7 @@ async function aCarer() {
   await start('ida', '--patient', patient, '--reason', 'passport shown');
   await has('ida', later);
   assert.equal(await representativeIn('ida'), null);
+  assert.deepEqual([await toSee('h1'), await toSee('h2')], [[], [patient]]);
 }
 
 async function aChild() {
@@ -76,6 +80,7 @@ async function aChild() {
   // The parent's app is not opened, and h2 was only shown the statement.
   await net.waitForSup(await goToDay(net, 3));
   assert.match((await fetch(net, grant)).err, /representation_ended|grant_revoked/);
+  assert.equal((await toSee('h1')).length, 1);
   const later = await writeNote(net, 'dr-chen', 'mary', 'private');
   await assert.rejects(app('mary', 'sync'), /no longer acts for this patient/);
   await assert.rejects(app('mary', 'grant', '--doctor', 'dr-okafor'), /representation_ended/);
@@ -88,10 +93,18 @@ async function aChild() {
   assert.ok(read.records.some((one) => one.htxm === later.htxm));
 
   await replaceKeys('mary', 'tom');
-  const { name, representative } = await app('tom', 'status');
+  const { identity, name, representative } = await app('tom', 'status');
   assert.deepEqual([name, representative], ['Tom Lee', null]);
   const toms = await grantOf('tom', 'h2', later);
   await expectGiver('tom', toms, null);
+
+  // Each front desk confirms for itself, and that ends no consent.
+  assert.deepEqual((await app('tom', 'status')).unconfirmed_at, ['h1', 'h2']);
+  const again = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--patient', identity, '--reason', 'passport shown');
+  await app('tom', 'use-code', again.invitation);
+  assert.deepEqual((await app('tom', 'status')).unconfirmed_at, ['h1']);
+  assert.deepEqual(await toSee('h1'), [identity]);
+  assert.ok(!(await toSee('h2')).includes(identity));
   verified(await fetch(net, toms), 1);
 }
 

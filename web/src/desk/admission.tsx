@@ -17,6 +17,7 @@ import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
 import { useNumberFields } from "./record_numbers.tsx";
 import { type Appointment, OptionalAppointment } from "./representative.tsx";
 import { OrderStatus } from "./order_status.tsx";
+import { OwnPhoneTick } from "./unconfirmed.tsx";
 
 export function InvitePatient() {
   const [made, setMade] = useState<{ invitation: Invitation; name: string }>();
@@ -55,6 +56,7 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
           </Card>
         )}
         <OptionalAppointment label={say("has_representative")} born={born} value={appointment} onValue={setAppointment} />
+        {!appointment && <OwnPhoneTick born={born} />}
       </Form>
       {namesakes.length > 0 && (
         <Dialog title={say("namesake")} onClose={() => setNamesakes([])}>
@@ -105,6 +107,7 @@ export function InviteRegistered({ patient }: { patient: string }) {
           </Notice>
         )}
         <OptionalAppointment label={say(acting ? "has_new_representative" : "has_representative")} born={born} value={appointment} onValue={setAppointment} />
+        {!appointment && !acting && <OwnPhoneTick born={born} patient={patient} />}
         {numberFields}
         <TextField label={say("proof")} hint={say("proof_hint")} required mostBytes={256} value={reason} onValue={setReason} />
         <Tick label={tell("she_is_here", { name: appointment?.representative || acting?.name || name })} isTicked={isSeen} onTick={setSeen} />

@@ -4,3 +4,4 @@ export { Doctors } from "./doctors.tsx";
 export { TakeFinger } from "./finger.tsx";
 export { Members } from "./members.tsx";
 export { CardsNeeded, EnrolOnPaper, MakePaperCard, PaperSheetPage, PaperStatus } from "./paper.tsx";
+export { UnconfirmedNotice, UnconfirmedPatients } from "./unconfirmed.tsx";

@@ -76,7 +76,6 @@ export function OptionalAppointment({ label, born, value, onValue }: OptionalInp
     <>
       <Tick label={label} isTicked={!!value} onTick={(isTicked) => onValue(isTicked ? blank : undefined)} />
       {value && <AppointmentFields born={born} value={value} onValue={onValue} />}
-      {!value && Date.now() - Date.parse(born ?? "") < 18 * 365.25 * 86_400_000 && <p class="hint">{say("minor_alone")}</p>}
     </>
   );
 }
@@ -94,12 +93,7 @@ export function RepresentativeCard({ of }: { of: HospitalPatientRow }) {
   return (
     <Card title={say("representative")} actions={mayChange && actions}>
       {of.representative ? <ManagedBy of={of.representative} /> : <p>{say("no_representative")}</p>}
-      {of.representative?.ended && (
-        <Notice tone="warning">
-          <p>{say("nobody_has_access")}</p>
-          <p>{say("former_still_can")}</p>
-        </Notice>
-      )}
+      {of.representative?.ended && <p>{say("nobody_has_access")}</p>}
       {dialog === "record" && <RecordDialog of={of} close={close} />}
       {dialog === "end" && <EndDialog patient={of.patient} close={close} />}
     </Card>

@@ -63,6 +63,7 @@ export function Today() {
       {report && <Warnings of={report} />}
       <PendingOrders />
       <Later draw={({ CardsNeeded }) => <CardsNeeded />} />
+      {mayChange && <Later draw={({ UnconfirmedPatients }) => <UnconfirmedPatients />} />}
       {mayReview && (
         <Work title={say("to_review")} count={toReview.length} from={emergencies}>
           <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />

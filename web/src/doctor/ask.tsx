@@ -61,7 +61,15 @@ export function Ask({ patient, done }: { patient: string; done: () => void }) {
     <Form send={say("send")} onSend={send}>
       {!draft.hospital && <WhatAndWho draft={draft} change={change} />}
       <TextField label={say("purpose")} value={purpose} required mostBytes={64} onValue={(purpose) => change({ purpose })} />
-      <TextField label={say("message")} rows={2} value={words} required={false} mostBytes={1024} onValue={(words) => change({ words })} />
+      <TextField
+        label={say("message")}
+        hint={say("who_reads")}
+        rows={2}
+        value={words}
+        required={false}
+        mostBytes={1024}
+        onValue={(words) => change({ words })}
+      />
       <Details summary={say("more", { duration: formatDuration(hours), n: uses })}>
         <PeriodAndAccess draft={draft} change={change} />
       </Details>

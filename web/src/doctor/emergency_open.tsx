@@ -32,7 +32,7 @@ function useJustification() {
   };
   const fields = (
     <>
-      <Choice label={say("reason")} value={reason} options={reasons.map((one) => ({ value: one, label: say(one) }))} onValue={setReason} />
+      <Choice label={say("reason")} hint={say("who_sees_reason")} value={reason} options={reasons.map((one) => ({ value: one, label: say(one) }))} onValue={setReason} />
       {hasPin && <TextField label={say("pin")} type="password" value={pin} onValue={setPin} />}
     </>
   );

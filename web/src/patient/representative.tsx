@@ -1,4 +1,5 @@
 // Says for whom the user acts, and warns before that ends.
+import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { ManagedBy } from "../parts/given_by.tsx";
 import { Notice } from "../parts/index.ts";
@@ -9,10 +10,11 @@ import { useReport } from "./operations.ts";
 const warningTime = 90 * 86_400_000;
 const ageOf = (born?: string | null) => (Date.now() - Date.parse(born ?? "")) / (365.25 * 86_400_000);
 
-/** Young adults see it, too: their records stay held until they ask. */
 export function ConfidentialHint() {
   const status = useReport("status", { offline: true }).report;
-  return !status || ageOf(status.born) >= 30 ? null : <p class="hint">{sayLater("confidential")}</p>;
+  return !status || (ageOf(status.born) >= 19 && !status.unconfirmed_at && !status.representative?.at_majority) ? null : (
+    <p class="hint">{sayLater("confidential")}</p>
+  );
 }
 
 // Returns the name of the person for whom the user acts or has acted, or nothing if the records are the user's own.
@@ -23,7 +25,15 @@ export function useRepresented(): string {
 
 export function RepresentativeNotice() {
   const status = useReport("status", { offline: true }).report;
-  if (!status?.representative) return status?.earlier_keys && ageOf(status.born) < 19 ? <Notice>{sayLater("took_over")}</Notice> : null;
+  if (status?.unconfirmed_at) {
+    return (
+      <Notice title={sayLater("unconfirmed")}>
+        <p>{sayLater("unconfirmed_how", { hospitals: formatList(status.unconfirmed_at.map((one) => hospitalName(one))) })}</p>
+        <p>{sayLater("unconfirmed_shared")}</p>
+      </Notice>
+    );
+  }
+  if (!status?.representative) return null;
   const { until, ended, at_majority: isMajority, recorded_by: recorder } = status.representative;
   const names = { patient: status.name || say("this_person"), hospital: hospitalName(recorder) };
   const isSoon = !ended && until !== null && Date.parse(until) - Date.now() < warningTime;

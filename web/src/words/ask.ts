@@ -32,6 +32,7 @@ export const { say, tell, table } = wordsOf({
     "Your colleague gets the patient's name and this request. If the patient agrees, only your colleague gets access.",
     "同事会收到患者姓名和此请求。患者同意后，仅该同事获得查看权限。",
   ],
+  who_reads: ["A parent or carer who has had the account may read this request, too.", "曾持有该账户的家长或照护人也可能看到此请求。"],
   purpose: ["What for?", "用途"],
   treatment: ["Treatment", "治疗"],
   message: ["Message to the patient", "给患者的留言"],

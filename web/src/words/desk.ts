@@ -218,7 +218,6 @@ export const { say, tell, table } = wordsOf({
   representative: ["Representative", "代理人"],
   no_representative: ["The patient manages their own records.", "患者自行管理病历。"],
   has_representative: ["A parent or someone else acts for this patient", "由家长或他人代为管理"],
-  minor_alone: ["Without a representative, this phone also gets a teenager's confidential records. Check whose phone it is.", "如无代理人，这部手机也会收到未成年患者的保密病历。请核实手机由谁持有。"],
   has_new_representative: ["Someone else takes over as representative", "改由另一人代为管理"],
   representative_name: ["Representative's name", "代理人姓名"],
   representative_hint: ["Check their identity and their right to act. Doctors and the patient's other hospitals see this name.", "请核实其身份和代理资格。医生和患者的其他医院会看到此姓名。"],
@@ -237,7 +236,6 @@ export const { say, tell, table } = wordsOf({
   withdraw_why: ["Whoever has the app keeps full access, and counts as the patient.", "持有应用的人将保留全部权限，并被视为患者本人。"],
   nobody_has_access: ["Nobody can give consent now. Choose “Invite again” for the patient or a new representative.", "目前没有人能给出授权。请为患者本人或新的代理人选择“重新邀请”。"],
   representation_stays: ["That continues on the new phone. If the patient is taking over, end the representation first.", "换到新手机后代管仍然有效。如改由患者本人管理，请先终止代管。"],
-  former_still_can: ["Until you re-admit the patient, the former representative's phone still has the emergency card, and sees emergency accesses. After a coming of age, it can also take over the records, which ends the card. Contact the patient now.", "为患者本人重新办理之前，原代理人的手机仍存有急救卡，并能看到急救调阅记录。如因成年而终止，对方还可能接管病历，使急救卡失效。请尽快联系患者。"],
   not_to_former: ["Do not give this code to the former representative.", "请勿把此邀请码交给原代理人。"],
 
   // A registered patient's invitation.
@@ -245,7 +243,7 @@ export const { say, tell, table } = wordsOf({
   former_entry: ["(earlier entry)", "（原档案）"],
   present_entry: ["Open the current entry", "打开现用档案"],
   earlier_log: ["Accesses until {date}", "{date}及之前的访问记录"],
-  readmit_why: ["The app that uses this code gets all of the patient's records here. If it had lost access, earlier consents end and emergency access must be set up again. An app that still works is not affected.", "使用此邀请码的应用将取得该患者在本院的全部病历。如属恢复访问，此前的授权将失效，急救访问也须重新设置。仍可正常使用的应用不受影响。"],
+  readmit_why: ["The app that uses this code gets all of the patient's records here. If it had lost access, earlier consents end and emergency access must be set up again. An app that still works keeps both.", "使用此邀请码的应用将取得该患者在本院的全部病历。如属恢复访问，此前的授权将失效，急救访问也须重新设置。应用如仍可正常使用，这两项均保留。"],
   readmit_of: ["Invite {name} again", "重新邀请 {name}"],
   proof: ["How did you check their identity, and what happened?", "如何确认身份？发生了什么？"],
   proof_hint: ["The patient reads it, too: “passport shown; phone stolen”.", "患者也会看到，例如“已出示护照，手机被盗”。"],
