@@ -204,8 +204,8 @@ struct HospitalPatients {
 
 Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, const PatientsInput& input) {
   if (input.only_unconfirmed) {
-    const auto patient = input.patient.empty() ? std::nullopt : patient_in(input.patient);
-    if (!patient && !input.patient.empty()) return desk.fail(Phrase::desk_bad_patient, {shown_text(input.patient, 100)});
+    if (input.patient.empty()) return search_in_node(desk, roles::ListUnconfirmed{}, input.paging);
+    TRY(const Identity patient, whole_patient_id(desk, input.patient));
     return search_in_node(desk, roles::ListUnconfirmed{patient}, input.paging);
   }
   if (input.ids.empty()) return find_patients(desk, {id_prefix(input.patient), {input.name}}, input.paging);
