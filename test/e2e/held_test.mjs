@@ -15,6 +15,7 @@ import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 process.argv[3] ??= process.env.SCREENSHOTS;
 const net = new TownWithWallets(forTest('held'));
+net.serveOptions.h1 = [...(net.serveOptions.h1 ?? []), '--hold-days', '3'];
 const [biopsy, pregnancy] = ['biopsy-not-for-patient', 'teen-confidential'].map((name) =>
   readFileSync(new URL(`held/${name}.json`, import.meta.url), 'utf8'),
 );
@@ -136,6 +137,7 @@ async function aChildTakesOver() {
   assert.match(consented, /never included in a representative's consent/);
   assert.doesNotMatch(consented, secret);
 
+  await net.write(card, 'e.json', biopsy);
   await untilPublished(net, 'h1');
   await until('the card works', () => app('parent', 'sync').then((now) => !now.locks_pending && now.not_in_index === 0));
   const emergency = (...args) => net.of('dr-garcia', 'doctor', 'emergency', ...args, ...net.withPin);
@@ -143,6 +145,7 @@ async function aChildTakesOver() {
   const read = await emergency('read', '--case', opened.case, '--all', '--out', net.path('seen'));
   assert.match(JSON.stringify(read.summary), /not for a parent or guardian \(1\)[^"]*Pregnancy test/);
   assert.match(JSON.stringify(read.summary), /can still infer/);
+  assert.match(JSON.stringify(read.summary), /Not yet discussed with the patient \(1\)[^"]*biopsy/i);
   await learnsNothing('parent');
   assert.ok((await calmHistory('parent')).accesses.some((one) => one.kind === 'read'));
   await downloadsShowNoGap(identity);
@@ -161,7 +164,7 @@ async function aChildTakesOver() {
 
 async function theDeadlineReleases() {
   const { opaque_entries } = await calmHistory('pat-a');
-  await net.waitForSup(await goToDay(net, 15));
+  await net.waitForSup(await goToDay(net, 4));
   await until('the biopsy arrives', async () => secret.test(await summaryOf('pat-a')), 30_000);
   const history = await calmHistory('pat-a');
   assert.equal(history.opaque_entries, undefined);
