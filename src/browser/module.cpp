@@ -116,7 +116,7 @@ Result<Report> content(const std::string& what) {
   RecordContent found;
   if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes &&
                                                       !roles::patient::bytes_on_device(wallet->step(), record->htxm())) {
-    found = {record->notice.media_type.value, file_name_of(wallet->step(), *record), {}};
+    found = {record->notice.media_type.value, file_name_of(*record, saved_number(wallet->step(), *record)), {}};
     TRY_VOID(receive_own(*wallet, *record, give_to_page));
   } else {
     TRY(found, content_of(*wallet, what));

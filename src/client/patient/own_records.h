@@ -72,6 +72,6 @@ inline constexpr std::uint64_t longest_shown = std::uint64_t{64} << 20U;
 // Returns a record's number for downloads. A parent gets the beginning of its hash, since a skipped number suggests a confidential record.
 [[nodiscard]] std::string saved_number(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
 // Returns the name of a record's file.
-[[nodiscard]] std::string file_name_of(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
+[[nodiscard]] std::string file_name_of(const roles::patient::HeldRecord& record, std::string_view number);
 
 }  // namespace caduceus

@@ -95,7 +95,7 @@ Result<Reported<PatientReadOutput>> read_all(Wallet& wallet, const ReadInput& in
   std::string troubles;
   const std::vector<pat::HeldRecord> records = pat::records_of(wallet.step());
   for (const pat::HeldRecord& record : records) {
-    const std::filesystem::path file = input.out / file_name_of(wallet.step(), record);
+    const std::filesystem::path file = input.out / file_name_of(record, to_string(record.notice.place));
     if (is_saved(file)) {
       ++there;
       continue;

@@ -152,17 +152,17 @@ std::string saved_number(const WriteSet& step, const pat::HeldRecord& record) {
   return may_be_parents_wallet(step) ? to_hex(record.htxm()).substr(0, 12) : to_string(record.notice.place);
 }
 
-std::string file_name_of(const WriteSet& step, const pat::HeldRecord& record) {
+std::string file_name_of(const pat::HeldRecord& record, std::string_view number) {
   const roles::RecordNotice& notice = record.notice;
-  return record_file_name(to_text(notice.terms.written).substr(0, 10), short_name(notice.terms.hospital), saved_number(step, record),
-                          notice.title.value, notice.media_type.value);
+  return record_file_name(to_text(notice.terms.written).substr(0, 10), short_name(notice.terms.hospital), number, notice.title.value,
+                          notice.media_type.value);
 }
 
 Result<RecordContent> content_of(Wallet& wallet, const std::string& what) {
   if (what == summary_document) return summary_content(wallet);
   if (is_received(wallet, what)) return content_of_file(wallet.received() / what);
   TRY(const pat::HeldRecord record, find_record(wallet, what));
-  RecordContent content{record.notice.media_type.value, file_name_of(wallet.step(), record), {}};
+  RecordContent content{record.notice.media_type.value, file_name_of(record, saved_number(wallet.step(), record)), {}};
   if (auto bytes = pat::bytes_on_device(wallet.step(), record.htxm())) {
     content.bytes = *std::move(bytes);
     return content;
