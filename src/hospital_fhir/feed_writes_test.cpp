@@ -256,6 +256,12 @@ TEST_F(InheritedLabelsTest, WhatNamesAHeldResourceIsHeld) {
   EXPECT_EQ(put("Observation/first", finding("Observation")), "") << "a sender can drop its own label";
 }
 
+TEST_F(InheritedLabelsTest, ContainedResultsTieNoReportsTogether) {
+  const std::string own = naming("result", "#1") + ",'contained':[" + finding("Observation", ",'id':'1'") + "]";
+  put("DiagnosticReport/a", finding("DiagnosticReport", both + own));
+  EXPECT_EQ(put("DiagnosticReport/b", finding("DiagnosticReport", own)), "");
+}
+
 TEST_F(InheritedLabelsTest, NoMedicineWaitsAndTheStopOfADeliveredOneIsDelivered) {
   const auto order = [&](const std::string& status) {
     return "{'resourceType':'MedicationRequest','intent':'order','medicationCodeableConcept':{'text':'Isotretinoin'},'status':'" + status +

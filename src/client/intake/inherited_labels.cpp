@@ -46,8 +46,10 @@ std::string identifier_label_key(const std::string& kind, const clinical::Value&
 
 void add_named_keys(clinical::Texts& keys, const clinical::Value& value) {
   const std::string& reference = value.raw();
-  if (value.key() == "reference" && !reference.empty() && !reference.starts_with("Encounter/")) keys.push_back("about " + reference);
+  const bool is_address = reference.find_first_of("/?") != std::string::npos;  // Every report may contain its own "#1".
+  if (value.key() == "reference" && is_address && !reference.starts_with("Encounter/")) keys.push_back("about " + reference);
   if (clinical::is_among(value.key(), {"identifier", "targetIdentifier"})) {
+    if (value["value"].raw().empty()) return;
     for (const char* const kind : {"document ", "identifier "}) keys.push_back(identifier_label_key(kind, value));
     return;
   }
@@ -139,7 +141,7 @@ std::string InheritedLabels::inherit(const Version& version) {
   if (version.keeps_earlier || !filing_.can_correct(version.name, subject)) {
     inherited = inherited | earlier;
   } else if (!is_finding && !can_hold(earlier)) {
-    inherited = {};  // Whoever has a prescription has to get its stop.
+    inherited = {};  // Whoever has a prescription has to get the version that stops it.
   }
   if (!is_finding || version.is_further_measurement) inherited.awaits_release = false;
   const SecurityLabels stated = version.labels(), all = stated | inherited;
