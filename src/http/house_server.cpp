@@ -51,8 +51,11 @@ class SureAnswer {
   HttpResponse otherwise_;
 };
 
-// Where a person signs out, and looks after his security keys. The script has a name that no other face has.
-bool is_of_house(std::string_view path) { return path == "/house" || (path.starts_with("/page-") && find_asset("house", path) != nullptr); }
+// Where a person signs out, and looks after his security keys. Scripts and styles are named after their content, so
+// another app's file of the same name is the same file.
+bool is_of_house(std::string_view path) {
+  return path == "/house" || ((path.ends_with(".js") || path.ends_with(".css")) && find_asset("house", path) != nullptr);
+}
 
 }  // namespace
 
