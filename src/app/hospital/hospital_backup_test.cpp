@@ -6,6 +6,7 @@
 
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/node_journal.h"
+#include "client/hospital/journal_note.h"
 #include "host/store/durable_file.h"
 #include "test/one_hospital.h"
 
@@ -214,6 +215,11 @@ TEST_F(hospital_backup, goes_on_without_bodies_that_cannot_be_read_and_so_does_i
   ASSERT_EQ(lost.size(), 3U) << restored.output;
   EXPECT_NE(lost[2].get<std::string>().find("1.3 of patient:ann#1, by doctor:dr-lee#1"), std::string::npos) << lost;
   serve("again");
+}
+
+TEST(node_journal, warns_of_a_service_that_ignores_conditional_writes) {
+  EXPECT_TRUE(journal_warnings(JournalNote{Time(1), {}, false}, {}).empty());
+  EXPECT_NE(journal_warnings(JournalNote{Time(1), {}, true}, {}).at(0).message.find("ignores conditional writes"), std::string::npos);
 }
 
 TEST(node_journal, is_at_risk_on_the_disk_of_the_data_except_in_a_test_network) {
