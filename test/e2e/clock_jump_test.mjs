@@ -37,6 +37,14 @@ async function expectBlocksOnTime() {
   assert.ok((await status('h1')).sup_time < Date.now() + 2000);
 }
 
+// The command needs its node's clock: with the right one, it would already allow SUP's time to go back.
+async function acceptFalseTime(name) {
+  const clock = Object.entries(clockAhead(86_400)).map((pair) => pair.join('='));
+  const command = [net.program, 'hospital', 'accept-clock', '--dir', net.path(name), '--json', ...net.words];
+  const { json, err } = await run('env', [...clock, ...command]);
+  assert.ok(json?.accepted, err);
+}
+
 async function takeTimeBack(scan, place) {
   await restart([...hospitals, ...miners]);
   const { med_final: before } = await status('h1');
@@ -74,7 +82,7 @@ async function main() {
   await until('the index is written', async () => (await net.of('pat-a', 'patient', 'sync')).not_in_index === 0);
 
   await setClocksAhead(1);
-  for (const name of ['h1', 'h2', 'h3']) assert.ok((await net.of(name, 'hospital', 'accept-clock')).accepted);
+  for (const name of ['h1', 'h2', 'h3']) await acceptFalseTime(name);
   await net.waitForSup(Date.now() + day);
   await until('h4 follows the quorum', async () => (await status('h4')).clock_jump === 0);
   await takeTimeBack(scan, records[0].place);
