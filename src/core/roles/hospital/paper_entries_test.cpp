@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/roles/hospital/handed_patients.h"
+#include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_standings.h"

@@ -1,6 +1,8 @@
 // Keeps what a wallet knows of records that its hospitals release late, and of their reads (docs/protocol.md §5, "Held records").
 #pragma once
 
+#include <set>
+
 #include "core/roles/hold_requests.h"
 #include "core/roles/patient/patient_records.h"
 
