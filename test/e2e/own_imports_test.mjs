@@ -91,7 +91,7 @@ async function add(file, title) {
   await choose(file, title);
   await tab.press('Add to my records');
 }
-const stored = () => tab.button('Add another').waitFor();
+const stored = () => tab.button('Add another').waitFor({ timeout: 300_000 }); // for a thousand files on a busy machine
 
 async function exportsOnThePhone() {
   tab = await Tab.enrol(net, phone, wrong, (await invite('Nora Berg')).link);
@@ -118,13 +118,14 @@ async function aGigabyteOnThePhone() {
   const megabytes = () => processInfo.filter((one) => /browser|renderer/.test(one.type)).reduce((sum, one) => sum + own(one), 0) / 1e6;
   await choose(net.path('large.zip'), 'Apple Health');
   await tab.field('Hide it in emergencies').check();
-  const [samples, requests] = [[megabytes()], net.seen.length];
+  const [samples, requests, began] = [[megabytes()], net.seen.length, Date.now()];
   const sampling = setInterval(() => samples.push(megabytes()), 20);
   await tab
     .press('Add to my records')
     .then(stored)
     .finally(() => clearInterval(sampling));
   const sent = net.seen.slice(requests).reduce((sum, one) => sum + one.body.length, 0);
+  console.log(`        it took ${Date.now() - began} ms`);
   console.log(`        the browser grew from ${samples[0].toFixed(0)} to ${Math.max(...samples).toFixed(0)} MB, and sent ${sent} bytes`);
   assert.ok(Math.max(...samples) - samples[0] < 200 && sent < 2e6);
   await look(tab, 'added');
