@@ -1,6 +1,6 @@
 // Follows docs/tour.md in Chromium, and makes its pictures. It fails if a step cannot be done as written, or if `caduceus try` does not
 // print what README.md quotes.
-//   node tools/screenshots.mjs [BUILD] [--check]    --check leaves the pictures as they are, and adds a second run
+//   node tools/screenshots.mjs [BUILD] [--check]    --check adds a second run, and saves pictures only to $PICTURES
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,6 +15,7 @@ import { portsOfMyOwn } from './devnet/ports.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { values: options, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
+const pictures = options.check ? process.env.PICTURES : join(root, 'docs');
 const storyTimeout = 600_000; // ms
 const stepTimeout = 60_000; // ms
 const defaultPort = 7700;
@@ -90,14 +91,14 @@ class Reader {
   }
 
   async takePicture(file) {
-    if (options.check) return;
+    if (!pictures) return;
     await this.#page.mouse.move(0, 0);
     await sleep(3000); // lets the page finish refreshing
     await this.#page.evaluate(() => scrollTo(0, 0));
     const isPhone = this.#page.viewportSize().width === phone.width;
     if (isPhone && (await this.#subject.isVisible())) await this.#subject.evaluate((one) => one.scrollIntoView({ block: 'center' }));
     const png = await this.#page.screenshot({ animations: 'disabled' });
-    writeFileSync(join(root, 'docs', file), await this.#page.evaluate(toWebp, png.toString('base64')), 'base64');
+    writeFileSync(join(pictures, file), await this.#page.evaluate(toWebp, png.toString('base64')), 'base64');
   }
 
   async describeScreen() {

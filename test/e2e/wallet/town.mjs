@@ -186,6 +186,7 @@ export class Tab extends Person {
   }
   async answer(title) {
     await this.follow('Answer');
+    await this.press('Choose records');
     await this.page.getByRole('checkbox', { name: title }).check();
     await this.press('Share 1 record');
   }
