@@ -34,7 +34,7 @@ async function represent(tab, ...more) {
 }
 
 async function finishSigningOut(tab) {
-  await tab.sees('Your other devices are signed out');
+  await tab.page.getByText('Your other devices are signed out').first().waitFor({ timeout: 180_000 }); // enrols, then asks every member
   await tab.press('Continue');
   return tab.writeCodeDown();
 }
