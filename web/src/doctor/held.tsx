@@ -79,11 +79,12 @@ export function HoldHints({ draft: { patient, form, fields }, born }: { draft: D
     );
   }, [patient]);
   const hasConfidential = held.some((one) => one.confidential);
-  const isChild = hasConfidential || Date.now() - Date.parse(born ?? "") < 18 * 365.25 * 86_400_000;
+  const mayBeChild = hasConfidential || !born || Date.now() - Date.parse(born) < 18 * 365.25 * 86_400_000;
   const isEnding = form === "stop" || form === "resolve"; // It inherits its entry's labels.
   const hints = [
-    fields.sensitive && isChild && say("inference"),
-    fields.sensitive && isChild && (form === "allergy" || form === "prescribe") && say("not_in_app"),
+    fields.sensitive && !born && !hasConfidential && say("if_child"),
+    fields.sensitive && mayBeChild && say("inference"),
+    fields.sensitive && mayBeChild && (form === "allergy" || form === "prescribe") && say("not_in_app"),
     !fields.sensitive && !isEnding && hasConfidential && say("unlabelled"),
     !fields.hold && !isEnding && held.some((one) => !one.confidential) && say("not_held"),
   ].filter(Boolean);

@@ -6,6 +6,7 @@ export const { say, tell, table } = wordsOf({
   untitled: ["Record {place} of {time}", "{time} 的病历 {place}"],
   until: ["The patient gets it on {time} at the latest.", "患者最迟于 {time} 收到。"],
   confidential: ["Confidential: kept from a parent or guardian.", "保密：家长或监护人看不到。"],
+  if_child: ["If the patient is a child:", "如果患者未成年："],
   inference: [
     "A parent can still infer that a confidential record exists: from a skipped record number, a medicine that it stops, or their app's data.",
     "家长仍可能从病历编号不连续、某种药物被停用或应用的内部数据，推测出存在保密病历。",
