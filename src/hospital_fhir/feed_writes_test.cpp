@@ -262,6 +262,20 @@ TEST_F(InheritedLabelsTest, ContainedResultsTieNoReportsTogether) {
   EXPECT_EQ(put("DiagnosticReport/b", finding("DiagnosticReport", own)), "");
 }
 
+TEST_F(InheritedLabelsTest, AReportsAddendumIsFoundByItsNumberSpecimenOrOrder) {
+  const std::string number = ",'identifier':[{'system':'urn:acc','value':'S1'}]";
+  const std::string specimen = naming("specimen", "Specimen/s"), order = naming("basedOn", "ServiceRequest/o");
+  const auto report = [&](const std::string& status, const std::string& more) {
+    return "{'resourceType':'DiagnosticReport','status':'" + status + "','code':{'text':'HER2'},'subject':" + to_nora + more + "}";
+  };
+  put("DiagnosticReport/a", finding("DiagnosticReport", both + number + specimen + order));
+  EXPECT_EQ(put("DiagnosticReport/b", report("final", number)), "R NOPAT");
+  EXPECT_EQ(put("DiagnosticReport/c", report("final", specimen)), "R NOPAT");
+  EXPECT_EQ(put("DiagnosticReport/d", report("appended", order)), "R NOPAT");
+  EXPECT_EQ(put("DiagnosticReport/e", report("final", order)), "");
+  EXPECT_EQ(put("Observation/f", finding("Observation", ",'specimen':{'reference':'Specimen/s'}")), "R NOPAT");
+}
+
 TEST_F(InheritedLabelsTest, NoMedicineWaitsAndTheStopOfADeliveredOneIsDelivered) {
   const auto order = [&](const std::string& status) {
     return "{'resourceType':'MedicationRequest','intent':'order','medicationCodeableConcept':{'text':'Isotretinoin'},'status':'" + status +

@@ -56,6 +56,19 @@ void add_named_keys(clinical::Texts& keys, const clinical::Value& value) {
   for (const clinical::Value& part : value.is_array() ? value.list() : value.members()) add_named_keys(keys, part);
 }
 
+// An R4 report cannot name an earlier one, so its addendum shares only a number, a specimen or an order, which may be a standing one.
+void add_report_keys(LabelKeys& keys, const clinical::Value& resource, bool is_report) {
+  const auto add = [&](clinical::Texts& to, const char* name) {
+    clinical::Texts shared;
+    add_named_keys(shared, resource[name]);
+    for (const std::string& key : shared) to.push_back("report " + key);
+  };
+  add(is_report ? keys.own : keys.named, "specimen");
+  if (!is_report) return;
+  for (const std::string& key : keys.aliases) keys.own.push_back("report " + key);
+  add(clinical::is_among(resource["status"].raw(), {"appended", "amended", "corrected"}) ? keys.own : keys.aliases, "basedOn");
+}
+
 LabelKeys label_keys_of(const Version& version) {
   LabelKeys keys;
   const std::string type = type_in_name(version);
@@ -81,6 +94,7 @@ LabelKeys label_keys_of(const Version& version) {
                                  "imagingStudy", "priorPrescription", "authorizingPrescription", "request"})
     add_named_keys(keys.named, resource[name]);
   add_named_keys(keys.named, resource["context"]["related"]);
+  add_report_keys(keys, resource, type == "DiagnosticReport");
   for (const std::string& reference : version.resource.resource.references) {
     if (reference.starts_with("Binary/")) keys.named.push_back("about " + reference);
   }
