@@ -71,6 +71,7 @@ class BasisBuilder {
     add_ended_consents();
     add_register_notes();
     add_lost_periods();
+    add_unjournalled();
     count_waiting();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
@@ -251,7 +252,15 @@ class BasisBuilder {
     }
     for (const Identity& hospital : hospitals) {
       if (auto periods = view_.get(hospital_losses, hospital)) basis_.lost_periods.emplace(hospital, *std::move(periods));
-      if (view_.get(unjournalled_hospitals, hospital)) basis_.unjournalled.insert(hospital);
+    }
+  }
+
+  // A doctor has an author's right at home for every patient, which counts only with a record.
+  void add_unjournalled() {
+    const bool has_own = std::ranges::any_of(basis_.records, &ReadableRow::is_own);
+    for (const auto& [key, right] : rights_) {
+      const bool counts = now_ < right.until && (has_own || right.kind != RightKind::authorship);
+      if (counts && view_.get(unjournalled_hospitals, key.first)) basis_.unjournalled.insert(key.first);
     }
   }
 

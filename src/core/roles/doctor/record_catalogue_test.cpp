@@ -533,6 +533,13 @@ TEST_F(ReaderRows, a_chart_follows_whether_its_hospital_has_a_journal) {
   }
 }
 
+TEST_F(ReaderRows, the_doctors_own_hospital_is_named_for_its_journal_only_with_an_own_record) {
+  note_journal(writes, add_authorship(writes, self.licence.licence, subject).hospital, true);
+  EXPECT_TRUE(basis().unjournalled.empty());
+  add_written(writes, self.licence.licence, subject, htxm(1), {{}, {}, {}, {}, false, RecordPlace{1, 1}}, ItemState::current);
+  EXPECT_EQ(basis().unjournalled.size(), 1U);
+}
+
 TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {
   ASSERT_TRUE(meet(writes, self, card));
   writes.put(written_records, {subject, htxm(1)}, {{}, {}, {}, {}, false, RecordPlace{1, 1}});
