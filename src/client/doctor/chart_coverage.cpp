@@ -114,7 +114,12 @@ std::string following_in_words(const roles::agent::ChartBasis& basis, Language l
   clinical::Texts parts;
   for (const auto& [topics, hospitals] : by_topics) {
     clinical::Texts names;
-    for (const clinical::Topic topic : clinical::topics_in(topics)) names.push_back(topic_name(format, topic));
+    const bool has_documents = (topics & clinical::bit_of(clinical::Topic::documents)) != 0;
+    for (const clinical::Topic topic : clinical::topics_in(topics)) {
+      const bool is_partial = topic == clinical::Topic::results && !has_documents;
+      names.push_back(is_partial ? in_words(language, Failure("test results (except reports filed as documents)"))
+                                 : topic_name(format, topic));
+    }
     parts.push_back(say(language, Phrase::chart_topics_at, {format.list(names), format.list(hospitals)}));
   }
   return parts.empty() ? "" : say(language, Phrase::chart_follows, {format.clauses(parts)});

@@ -47,6 +47,13 @@ TEST_F(ChartCoverage, names_which_hospital_follows_and_which_is_silent) {
   EXPECT_TRUE(all.at(3).is_gap && all.at(3).text.starts_with("h2 has not confirmed its records since 2026-03-04"));
 }
 
+TEST_F(ChartCoverage, results_without_documents_lack_some_reports) {
+  at("h1").topics = clinical::bit_of(clinical::Topic::results);
+  EXPECT_TRUE(said().at(0).text.starts_with("This chart follows test results (except reports filed as documents) at h1."));
+  at("h1").topics |= clinical::bit_of(clinical::Topic::documents);
+  EXPECT_TRUE(said().at(0).text.starts_with("This chart follows test results, documents at h1."));
+}
+
 TEST_F(ChartCoverage, an_inherited_record_of_a_feed_is_a_gap) {
   roles::agent::Row& row = basis.records.emplace_back().row;
   row.writer = roles::service_signer(roles::RecordOrigin::system, {});

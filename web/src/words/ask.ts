@@ -9,8 +9,8 @@ export const { say, tell, table } = wordsOf({
   need: ["What do you need?", "需要哪些内容？"],
   summary: ["The summary", "摘要"],
   summary_hint: [
-    "The summary is allergies, alerts, medicines, problems, results and vital signs, with their history.",
-    "摘要包括过敏、警示、用药、健康问题、检查结果、生命体征及其历史记录。",
+    "The summary is allergies, alerts, medicines, problems, results and vital signs, with their history. Pathology and imaging reports may be filed as documents instead.",
+    "摘要包括过敏、警示、用药、健康问题、检查结果、生命体征及其历史记录。病理和影像报告可能归入文书，不在其中。",
   ],
   all: ["All records", "全部病历"],
   some: ["Selected topics", "指定类别"],
