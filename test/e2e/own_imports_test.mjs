@@ -110,6 +110,19 @@ async function exportsOnThePhone() {
   await tab.sees('64 MB');
   await add(net.path('false-size.zip'), 'False');
   await tab.sees(/This ZIP is damaged|此 ZIP 已损坏/);
+
+  const patient = { reference: 'Patient/x', display: 'Olsen, Marta' };
+  await choose(net.file('wife.json', JSON.stringify({ resourceType: 'AllergyIntolerance', patient, code: { text: 'Latex' } })), 'Latex');
+  await tab.button('Add to my records').evaluate((button) => {
+    button.click();
+    location.hash = '#/home';
+  });
+  const refusal = tab.page.getByRole('dialog');
+  await refusal.waitFor();
+  await look(tab, 'refused-meanwhile');
+  const text = await refusal.innerText();
+  await tab.confirm('Close');
+  assert.match(text, /Could not add “Latex”.*name|未能添加“Latex”.*姓名/s);
 }
 
 async function aGigabyteOnThePhone() {

@@ -1,5 +1,8 @@
 #include "host/formats/patient_export.h"
 
+#include <set>
+
+#include "core/base/shown_text.h"
 #include "core/clinical/chart.h"
 #include "host/formats/current_reading.h"
 #include "host/formats/labelled_file.h"
@@ -18,12 +21,26 @@ Checked<Enclosed> enclosed_in_export(ByteView part) {
   return *std::move(found);
 }
 
+// Apple's clinical records often have no Patient, but name the person in each reference to one.
+void add_people_in_references(const clinical::Resources& record, std::vector<clinical::Person>& people) {
+  constexpr std::size_t longest_name = 256;
+  std::set<std::string> names;
+  for (const clinical::Resource& one : record.all()) {
+    for (const char* const key : {"patient", "subject"}) names.insert(shown_text((*one.value)[key]["display"].raw(), longest_name));
+  }
+  names.erase("");
+  for (const std::string& one : names) people.emplace_back().names.push_back(one);
+}
+
 }  // namespace
 
 Checked<ExportContents> examine_export(ByteView part) {
   TRY(Enclosed found, enclosed_in_export(part));
-  const clinical::RecordEntries read = clinical::record_entries(current_reading(std::string(as_text(part))), Language::english, 0);
+  const std::string reading = current_reading(std::string(as_text(part)));
+  const clinical::RecordEntries read = clinical::record_entries(reading, Language::english, 0);
   if (!read.is_from_patient) return reject(Reject::document_damaged);
+  if (std::ranges::all_of(found.people, [](const clinical::Person& one) { return one.names.empty(); }))
+    add_people_in_references(clinical::Resources(reading), found.people);
   return ExportContents{std::move(found.people), clinical::keywords_of(read.entries), found.unread};
 }
 

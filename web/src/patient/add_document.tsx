@@ -1,9 +1,10 @@
 // Adding a photo, a PDF or an export to one's own records.
+import { type ComponentChildren, render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { PatientInputs } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Choice, FileField, Form, Loading, Messages, Notice, Page, TextField, Tick } from "../parts/index.ts";
+import { Button, Choice, Dialog, FileField, Form, Loading, Messages, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/submissions.ts";
 import { call, recordAddress, useReport } from "./operations.ts";
@@ -37,6 +38,21 @@ async function addDocument(chosen: File, about: Omit<PatientInputs["document-add
 
 type Added = Awaited<ReturnType<typeof addDocument>>;
 
+// The patient may have left the form during a long upload, and must not believe that a refused allergy was added.
+function showOverAnyPage(title: string, content: ComponentChildren): void {
+  const holder = document.body.appendChild(document.createElement("div"));
+  const close = () => {
+    render(null, holder);
+    holder.remove();
+  };
+  render(
+    <Dialog title={title} onClose={close}>
+      {content}
+    </Dialog>,
+    holder,
+  );
+}
+
 export function AddDocumentPage() {
   const [added, setAdded] = useState<Added>();
   return (
@@ -46,7 +62,7 @@ export function AddDocumentPage() {
   );
 }
 
-function Result({ of: { report, lines, isConverted }, again }: { of: Added; again: () => void }) {
+function Outcome({ of: { report, lines, isConverted } }: { of: Added }) {
   return (
     <>
       <Notice tone="good">
@@ -58,6 +74,15 @@ function Result({ of: { report, lines, isConverted }, again }: { of: Added; agai
           <Messages of={[warning]} />
         </Notice>
       ))}
+    </>
+  );
+}
+
+function Result({ of, again }: { of: Added; again: () => void }) {
+  const { report } = of;
+  return (
+    <>
+      <Outcome of={of} />
       <div class="actions">
         {report.place && (
           <a
@@ -81,14 +106,23 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
   const [chosen, setChosen] = useState<string>();
   const [exclude, setExclude] = useState(false);
   const [otherName, setOtherName] = useState<boolean>(); // undefined until the hospital has found one
+  const isLeft = useRef(false);
+  useEffect(
+    () => () => {
+      isLeft.current = true;
+    },
+    [],
+  );
   if (!hospitals) return <Loading />;
   const hospital = chosen ?? hospitals[0];
   if (!hospital) return <Notice>{say("document_no_hospital")}</Notice>;
   const today = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const options = hospitals.map((value) => ({ value, label: hospitalName(value) }));
+  const finish = (added: Added) => (isLeft.current ? showOverAnyPage(title, <Outcome of={added} />) : onAdded(added));
   const send = (one: File) =>
-    addDocument(one, { hospital, title, date: date || today, exclude, "other-name": otherName }).then(onAdded, (error: Error) => {
+    addDocument(one, { hospital, title, date: date || today, exclude, "other-name": otherName }).then(finish, (error: Error) => {
       if (error.message.includes("document_name")) setOtherName(false);
+      if (isLeft.current) showOverAnyPage(say("document_failed", { title }), <Troubles of={{ error: error.message }} />);
       throw error;
     });
   const choose = ([one]: File[]) => {

@@ -39,6 +39,7 @@ export const { say, tell, table } = wordsOf({
     "An export may repeat what you have hidden. If you hide it, emergency doctors also miss its allergies and medicines.",
     "导出的病历可能含有您已隐藏的内容。隐藏后，急救医生也看不到其中的过敏和用药信息。",
   ],
+  document_failed: ["Could not add “{title}”", "未能添加“{title}”"],
   export_other_name: ["These records are mine, under another name", "这些是我本人的病历，只是姓名不同"],
   export_damaged: [
     "This ZIP is damaged or has a password. Export it again, or unpack it and add its files.",
