@@ -109,6 +109,7 @@ function Confirmation({ of, onSure }: { of: HoldRow; onSure: () => Promise<void>
   return (
     <>
       <Described of={of} />
+      {!of.title && <Notice tone="warning">{say("unread")}</Notice>}
       <p>{say("effect")}</p>
       {of.confidential && <Tick label={say("agreed")} isTicked={isAgreed} onTick={setAgreed} />}
       {isAgreed && (

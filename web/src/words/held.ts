@@ -22,6 +22,10 @@ export const { say, tell, table } = wordsOf({
   not_held: ["Another record still waits for release. This one does not wait for it.", "另有病历尚未向患者发布，本条记录不会随之暂缓。"],
   release: ["Release", "发布"],
   ask: ["Release this record?", "发布这份病历？"],
+  unread: [
+    "You cannot read this record here, and it may be news that nobody has discussed. Unless you are sure which it is, first ask the patient to share their results and keep you up to date.",
+    "您无法在此查看这份病历，其内容可能还没有人向患者说明。如不能确定是哪一份，请先请患者持续共享检查结果。",
+  ],
   effect: [
     "It appears in the patient's app at once, with its earlier versions. You cannot undo this.",
     "这份病历及其先前版本会立即出现在患者的应用中，无法撤销。",
