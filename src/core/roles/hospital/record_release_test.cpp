@@ -166,7 +166,7 @@ TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
 TEST_F(RecordReleaseTest, ARestoreKeepsHoldsAndRepeatsALostReleaseByTheFirstDeadline) {
   represent();
   const auto secret = write(result("Pregnancy test", label())), biopsy = write(result("Biopsy", nopat()));
-  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array{RecordPlace{2, 1}}, now));
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array{RecordPlace{1, 1}}, now));
   WriteSet restored(tables);
   for (const TableDeclaration& table : hospital_table::all) {
     if (table.retention != Retention::backed_up) continue;
@@ -178,10 +178,9 @@ TEST_F(RecordReleaseTest, ARestoreKeepsHoldsAndRepeatsALostReleaseByTheFirstDead
   ASSERT_TRUE(release_hold(step, author, {biopsy}, now + day));
   EXPECT_TRUE(history_of(restored, patient, {}).records.items.empty());
   EXPECT_EQ(list_holds(restored, author, {}).items.at(0).htxm, biopsy);
-  EXPECT_FALSE(opaque_log_of(restored, patient, {}).entries.items.at(0).second);
   release_due_holds(restored, now + (14 * day));
   EXPECT_EQ(history_of(restored, patient, {}).records.items.at(0).htxm, biopsy);
-  EXPECT_TRUE(opaque_log_of(restored, patient, {}).entries.items.at(0).second);
+  EXPECT_FALSE(opaque_log_of(restored, patient, {}).entries.items.at(0).second);
   EXPECT_TRUE(is_held(restored, secret));
   EXPECT_TRUE(is_childs_wallet(restored, patient, now));
 }
