@@ -6,6 +6,7 @@
 
 #include "core/roles/grant_messages.h"
 #include "core/roles/health_link.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/order_request.h"
 #include "host/records/journal_replay.h"
 #include "host/records/record_store.h"
@@ -362,6 +363,8 @@ class DoubleOutageTest : public AccessWorld {
  protected:
   void SetUp() override {
     stop();
+    change_tables(
+        [](roles::WriteSet& step) { step.put(roles::identifier_systems, Byte{0}, roles::IdentifierSystems{{{"urn:example:mrn"}}}); });
     machine_.start(destination_);
     ASSERT_EQ(machine_.run(), Status::up);
     journal_ = &machine_.journal.value();
@@ -394,7 +397,7 @@ class DoubleOutageTest : public AccessWorld {
   T decoded_answer(const Identity& who, roles::RecordRequest request) {
     return decode<T>(get<roles::EncodedAnswer>(who, std::move(request)).message.value).value();
   }
-  roles::BindNumber binding(const std::string& number) { return {patient(), {{"https://h1.example/mrn"}, {number}}}; }
+  roles::BindNumber binding(const std::string& number) { return {patient(), {{"urn:example:mrn"}, {number}}}; }
   bool is_bound(const std::string& number) {
     roles::FindNumbers find;
     find.numbers.items.push_back(binding(number).number);
