@@ -6,6 +6,7 @@
 #include "client/hospital/patient_numbers.h"
 #include "client/intake/sent_documents.h"
 #include "core/base/shown_text.h"
+#include "core/roles/front_desk.h"
 #include "host/formats/unwrapping.h"
 #include "host/runtime/system.h"
 #include "mllp/acknowledgement.h"
@@ -50,11 +51,23 @@ Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
   return failure("the node cannot store it now");
 }
 
+Result<bool> has_fed_death(const OwnNode& node, const Identity& patient) {
+  roles::AskStandings ask;
+  ask.patients.items.push_back(patient);
+  const SecretBytes request = encode_secret(roles::FrontDeskRequest(std::move(ask)));
+  TRY(const auto response, node.exchange(roles::AskFrontDesk{{Bytes(request.expose().begin(), request.expose().end())}}));
+  const auto* const answer = std::get_if<roles::HolderAnswer>(&response);
+  if (answer == nullptr) return RecordsClient::unexpected(node.hospital, response);
+  TRY(const auto found, decoded_answer<roles::AskStandings::Answer>(answer->message.value));
+  return std::ranges::any_of(found.items,
+                             [](const roles::PatientStanding& one) { return one.note.death.holds() && !one.is_death_by_desk; });
+}
+
 // Takes one message, and counts it under its sender.
 class Reception {
  public:
   Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders)
-      : numbers_(node), intake_(node), block_(block), senders_(senders) {
+      : node_(node), numbers_(node), intake_(node), block_(block), senders_(senders) {
     const v2::Message head = header_of(block.message);
     // A refused claim must not count as a sign of life from the real sender.
     if (is_allowed(head) && head.sender() != "@")
@@ -110,11 +123,17 @@ class Reception {
       if (followed.kind != Verdict::Kind::accepted) return counted(std::move(followed));
     }
     auto read = document_of(message, part);
-    if (!read) return counted(refusal_with(formats::is_about_another(read.error()) ? "patient_other" : "too_large", read.error().message));
-    if (!*read) {
+    if (read && !*read) {
       TRY(const auto matches, numbers_.match({&patient, 1}));
-      return counted(verdict_on(matches.front(), patient, is_merge ? "merged" : "nothing_clinical"));
+      // Nearly every update says that the patient lives. That is news only after a reported death.
+      const auto& member = matches.front().member;
+      TRY(const bool is_news, member&& part.derived.heading.is_alive ? has_fed_death(node_, member->patient) : false);
+      if (!is_news) return counted(verdict_on(matches.front(), patient, is_merge ? "merged" : "nothing_clinical"));
+      v2::PatientPart correction = part;
+      correction.derived.narrative.push_back({part.derived.heading.title, "The patient is alive. 患者在世。"});
+      read = document_of(message, correction);
     }
+    if (!read) return counted(refusal_with(formats::is_about_another(read.error()) ? "patient_other" : "too_large", read.error().message));
     IntakeDocument& document = **read;
     document.orders.is_alone = is_alone;
     document.message = id;
@@ -144,6 +163,7 @@ class Reception {
   }
 
   IntakeSource source_{hl7v2_source};
+  const OwnNode& node_;
   NumbersClient numbers_;
   Intake intake_;
   const Block& block_;

@@ -62,6 +62,12 @@ async function prepare() {
 }
 
 async function fedDeath() {
+  const feedAlive = () => feed('ADT^A08', `${rosa}|F${'|'.repeat(21)}""|N`, 'PV1|1|I');
+  assert.equal(await feed('ADT^A03', death, 'PV1|1|I'), 'AA stored');
+  assert.equal((await standings()).length, 1);
+  assert.deepEqual([await feedAlive(), await standings(), await feedAlive()], ['AA stored', [], 'AA nothing_clinical']);
+  assert.equal(await allergies(), 'Penicillin');
+
   assert.equal(await feed('ADT^A03', death, 'PV1|1|I'), 'AA stored');
   const suspended = await chart();
   assert.deepEqual(suspended.allergies, []);

@@ -27,8 +27,8 @@ export const { say, table } = wordsOf({
   ],
   wrong: ["The passcode is wrong. You have {n} more {n|attempt|attempts}.", "访问码不正确，还可以再试 {n} 次。"],
   ended: [
-    "This link has expired, or was stopped or locked. Ask the patient for a new one.",
-    "链接已过期、停用或锁定，请向患者索取新链接。",
+    "This link has expired, is paused, or was stopped or locked. Ask the patient or their hospital.",
+    "链接已过期、暂停、停用或锁定，请联系患者或其就诊医院。",
   ],
   unavailable: [
     "The hospital cannot be reached. Try again shortly, or ask the patient to show the summary on their phone.",
