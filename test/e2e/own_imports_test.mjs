@@ -39,6 +39,13 @@ async function exportsByCommand() {
     await nora('document', 'withdraw', `h1:${added.place}`);
   }
   assert.doesNotMatch(JSON.stringify(await nora('summary')), /Iodinated/);
+  const patient = { reference: 'Patient/x' };
+  const versions = Object.entries({ substance: 'Sulfa', code: 'Kiwi' }).map(([member, text]) =>
+    net.file(`${text}.json`, JSON.stringify({ resourceType: 'AllergyIntolerance', patient, [member]: { text } })),
+  );
+  await python('-m', 'zipfile', '-c', net.path('dstu2-and-r4.zip'), ...versions);
+  assert.match((await nora(...adding(net.path('dstu2-and-r4.zip')))).warnings.join(), /Not added[^.]*Allergies/);
+  assert.match(lines(await nora('summary', '--offline'), 'allergies'), /Kiwi/);
   // Refused uploads must not use up the four that a patient may have at once.
   const summary = readFileSync(sample('portal-summary.xml'), 'utf8');
   for (const year of [1971, 1972, 1973, 1974, 1975])

@@ -56,6 +56,14 @@ clinical::Section topic_of_resource(const std::string& type) {
   return clinical::is_among(type, {"Observation", "DiagnosticReport", "Specimen"}) ? Section::results : Section::other;
 }
 
+// The hospital refuses a part in FHIR DSTU2, which must not take R4 resources along.
+bool looks_like_dstu2(const clinical::Value& resource, const std::string& type) {
+  const auto has = [&](const char* member) { return !resource[member].is_null(); };
+  if (type == "Condition" || type.starts_with("Medication")) return has("patient");
+  if (type == "Observation" || type == "DiagnosticReport") return has("category") && !resource["category"].is_array();
+  return has("substance") || has("wasNotGiven") || has("notPerformed");
+}
+
 void collect_references(const clinical::Value& value, clinical::Texts& all) {
   if (clinical::is_among(value.key(), {"reference", "url"}) && !has_text(value.raw(), ":")) all.push_back(value.raw());
   for (const clinical::Value& one : value.is_array() ? value.list() : value.members()) collect_references(one, all);
@@ -73,6 +81,7 @@ class ResourceParts {
     const std::string& type = resource["resourceType"].raw();
     if (clinical::is_among(type, {"", "Bundle"})) return false;
     Single one{file, type};
+    one.is_dstu2 = looks_like_dstu2(resource, type);
     for (const char* const name : {"patient", "subject", "beneficiary"}) one.source += resource[name]["reference"].raw();
     collect_references(resource, one.references);
     if (one.source.empty()) {
@@ -105,6 +114,7 @@ class ResourceParts {
     std::size_t file = 0;
     std::string type{}, source{};  // Each source refers to the patient in its own way.
     clinical::Texts references{};
+    bool is_dstu2 = false;
   };
   struct Growing {
     clinical::Section topic{};
@@ -117,7 +127,8 @@ class ResourceParts {
   void place(const Single& one) {
     const clinical::Section topic = topic_of_resource(one.type);
     const bool is_person = one.type == "Patient";
-    const std::string key = static_cast<char>(topic) + (is_person ? "\n" + std::to_string(one.file) : one.source);
+    const std::string key =
+        static_cast<char>(topic) + (is_person ? "\n" + std::to_string(one.file) : one.source) + (one.is_dstu2 ? '2' : '4');
     std::size_t& open = open_.try_emplace(key, SIZE_MAX).first->second;
     if (open == SIZE_MAX || parts_[open].bytes >= usual_part_bytes) {
       open = parts_.size();
