@@ -3,13 +3,16 @@
 #include <algorithm>
 
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/late_records.h"
 
 namespace caduceus::roles::patient {
 
 bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now) {
   // A notice may be the only sign of what staff have done, however long the app was closed.
   const bool is_news = is_desk_notice(record.notice.terms.doctor) || record.notice.terms.written + record_news_period > now;
-  return !record.erased && is_news && !step.get(seen_records, record.htxm()).has_value();
+  if (record.erased || step.get(seen_records, record.htxm()).has_value()) return false;
+  // A record that was held arrives late, and may be bad news that nobody has told the patient.
+  return is_news || was_held_at(step, record.name(), Time(0));
 }
 
 std::optional<TransactionHash> EmergencyGroup::main_request() const {
