@@ -17,7 +17,7 @@ const { values: options, positionals } = parseArgs({ options: { check: { type: '
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
 const pictures = options.check ? process.env.PICTURES : join(root, 'docs');
 const storyTimeout = 600_000; // ms
-const stepTimeout = 60_000; // ms
+const stepTimeout = 180_000; // ms; opening the phone is a whole recovery and a first sync
 const defaultPort = 7700;
 
 const phone = { width: 390, height: 780 };
