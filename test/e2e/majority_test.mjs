@@ -90,6 +90,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   console.log('ok      new keys wait for the authority, and do not end a representation');
 
   await represent(parent, '--majority', '16');
+  await parent.to('Home');
+  await parent.sees('Only the patient sees who has read the records');
   await parent.account('family');
   await parent.press('Show the hand-over code');
   await parent.unlock();

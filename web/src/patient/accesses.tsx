@@ -1,6 +1,6 @@
 // An access in words, what is wrong with it, and whether the list of accesses is complete.
 import { useEffect, useState } from "preact/hooks";
-import { formatClock, formatTime } from "../format.ts";
+import { formatClock, formatDay, formatTime } from "../format.ts";
 import { doctorSpeciality, hospitalName, loggedName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Details, Messages, Notice } from "../parts/index.ts";
@@ -9,6 +9,7 @@ import { say as sayLater } from "../words/later_records.ts";
 import { lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { type Access, call } from "./operations.ts";
+import { useEndOfRepresentation } from "./representative.tsx";
 import { NamedRecords } from "./record_list.tsx";
 
 type Asked = { at: number; isComplete: boolean; troubles: string[] };
@@ -33,6 +34,8 @@ export function Completeness({ onAsked, maxAge = Infinity }: { onAsked: () => Pr
   useEffect(() => {
     if (!last || Date.now() - last.at > maxAge) void ask();
   }, []);
+  const end = useEndOfRepresentation();
+  if (end) return <p class="hint">{sayLater("history_ends", { day: formatDay(end) })}</p>;
   if (!asked)
     return (
       <p class="loading" role="status">

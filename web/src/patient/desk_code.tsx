@@ -56,6 +56,7 @@ export function DeskCode({ code, onDone, onOtherPerson }: Input) {
     return (
       <Form send={say("code_done")} onSend={onDone}>
         <Notice tone="good">{tell("was_added", { hospital })}</Notice>
+        {about.returning && <p>{say("has_returned")}</p>}
         <Troubles of={used} />
       </Form>
     );

@@ -11,6 +11,7 @@ import { Concerns, isAlarm, sentenceOf } from "./accesses.tsx";
 import { joinPages, withoutRepeated } from "./looks.ts";
 import { type Access, call, type Dispute, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
+import { useEndOfRepresentation } from "./representative.tsx";
 
 // Sums up an emergency as its furthest step. Records that were only asked for do not count as read.
 export function wholeOf(accesses: readonly Access[]): Access {
@@ -40,10 +41,12 @@ export const recentAccesses = 250; // one look at 20,000 records makes about 80
 export function useHistory(newest = recentAccesses) {
   const live = useReport("accesses", { offline: true, newest });
   const { accesses = [], emergencies = [], disputes = [] } = live.report ?? {};
+  const end = useEndOfRepresentation();
+  const isShown = ({ time }: { time: number }) => !end || time < Date.parse(end);
   return {
     ...live,
-    consented: joinPages(accesses.filter((one) => !one.htxu)),
-    emergencies: emergencies.map((one) => emergencyOf(one, disputes)),
+    consented: joinPages(accesses.filter((one) => !one.htxu && isShown(one))),
+    emergencies: emergencies.map((one) => emergencyOf(one, disputes)).filter((one) => one.accesses.every(isShown)),
   };
 }
 

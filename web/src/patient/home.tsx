@@ -93,7 +93,7 @@ function Offers() {
 function ToDo() {
   const { report: status } = useReport("status", { offline: true });
   const wasUsed = useIsLockUsed();
-  if (!status || isClosed(status)) return null;
+  if (!status || isClosed(status) || status.representative?.ended) return null;
   const isCatchingUp = Date.now() - (status.sealed_backup ?? 0) < 600_000; // a backup follows each change by itself
   const emergency = status.locks_pending
     ? "not_active"

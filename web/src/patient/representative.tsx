@@ -12,7 +12,7 @@ const ageOf = (born?: string | null) => (Date.now() - Date.parse(born ?? "")) / 
 
 export function ConfidentialHint() {
   const status = useReport("status", { offline: true }).report;
-  return !status || (ageOf(status.born) >= 19 && !status.unconfirmed_at && !status.representative?.at_majority) ? null : (
+  return !status || (ageOf(status.born) >= 18 && !status.unconfirmed_at && !status.representative?.at_majority) ? null : (
     <p class="hint">{sayLater("confidential")}</p>
   );
 }
@@ -21,6 +21,12 @@ export function ConfidentialHint() {
 export function useRepresented(): string {
   const status = useReport("status", { offline: true }).report;
   return status?.representative ? status.name || say("this_person") : "";
+}
+
+/** Returns the day from which the patient's history is no longer the user's business, if the representation has ended. */
+export function useEndOfRepresentation(): string | null {
+  const representative = useReport("status", { offline: true }).report?.representative;
+  return representative?.ended ? representative.until : null;
 }
 
 export function RepresentativeNotice() {

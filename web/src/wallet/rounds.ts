@@ -37,12 +37,12 @@ async function countOrderNotices(person: Person): Promise<number> {
 }
 
 async function countWaiting(person: Person): Promise<void> {
-  const { questions } = await readStatus(person);
+  const { questions, representative } = await readStatus(person);
   const { report } = await person.worker.ask<PatientOperations["accesses"]["report"]>("accesses", '{"offline":true,"newest":1}');
   const { report: errors } = await person.worker.ask<PatientOperations["error-list"]["report"]>("error list", '{"offline":true}');
   const answers = errors.reports.filter((one) => one.unread).length + report.disputes.filter((one) => one.is_reply_new).length;
   const requests = questions + (await countOrderNotices(person));
-  person.waiting = { requests, emergencies: report.emergencies.filter((one) => !one.is_seen).length, answers };
+  person.waiting = { requests, emergencies: representative?.ended ? 0 : report.emergencies.filter((one) => !one.is_seen).length, answers };
 }
 
 // Returns the pause until the next round.

@@ -26,6 +26,10 @@ export const { say, tell, table } = wordsOf({
   open_now: ["Records open now", "当前打开的病历"],
   born_person: ["{name}, born {day}", "{name}，{day}出生"],
   name_missing: ["No name is registered", "未登记姓名"],
+  has_returned: [
+    "Look under Health for any records that were missing. They keep their original dates.",
+    "此前缺少的病历（如有）请到“健康”中查看，按原日期排列。",
+  ],
   will_return: ["Any records at this hospital that are missing here will come back.", "该院的病历如有缺失，将自动取回。"],
   other_person: ["This code seems to be for someone else", "此邀请码似乎属于另一个人"],
   other_person_why: [

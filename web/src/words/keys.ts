@@ -49,8 +49,8 @@ export const { say, table } = wordsOf({
   ],
   also_for: ["Also for {name}, whose own phone is then signed out, too", "同时为{name}办理（其本人的手机也会停用）"],
   others_not_covered: [
-    "If the other device has anyone else's records, add them here with their own recovery code, and sign it out for them too.",
-    "如果那台设备上还有其他人的病历，请用其恢复码添加到这里，再为其停用该设备。",
+    "If you also managed anyone else's records on the other device, add them here with their own recovery code, and sign it out for them too.",
+    "如果您还在那台设备上代管其他人的病历，请用其恢复码添加到这里，再为其停用该设备。",
   ],
   family_unchecked: ["Your hospital did not answer, so your family could not be included", "医院暂无响应，无法同时为家人办理"],
   former_ward: [

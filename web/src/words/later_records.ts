@@ -7,6 +7,7 @@ export const { say, tell, table } = wordsOf({
     "Confidential records of patients under 18 may be kept out of this app, with their medicines and allergies. The patient can ask the front desk for them, also as an adult.",
     "未满 18 岁患者的保密病历（包括其中的用药和过敏）可能不会出现在本应用中。患者本人可向医院服务台申请，成年后也可以。",
   ],
+  history_ends: ["Only the patient sees who has read the records from {day} on.", "自 {day}起的调阅记录仅向患者本人显示。"],
   unconfirmed: ["Confirm that this account is yours", "请确认账户由您本人持有"],
   unconfirmed_how: [
     "Show your ID at {hospitals}, and scan the front desk's code. Until then, any confidential records from your childhood are missing here.",
