@@ -9,7 +9,11 @@ export async function look(person, name) {
     ['English', 'en'],
   ]) {
     await person.page.locator('button', { hasText: button }).first().dispatchEvent('click');
-    await person.page.locator(`html[lang^=${language}]`).waitFor();
+    await person.page.waitForFunction(
+      // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
+      (isChinese) => /[\u4e00-\u9fff]{2}/.test(document.querySelector('main').innerText.replace(/中文| \/ .*/g, '')) === isChinese,
+      language === 'zh',
+    );
     await person.look();
     if (folder) await person.page.screenshot({ path: join(folder, `${name}-${language}.png`), fullPage: true });
   }
