@@ -1,5 +1,6 @@
 #include "core/roles/patient/patient_news.h"
 
+#include "core/roles/patient/late_records.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -51,6 +52,18 @@ TEST_F(NewsTest, a_notice_of_the_front_desk_is_new_until_it_is_seen) {
   HeldRecord record = records_of(view()).at(0);
   record.notice.terms.doctor.name.value = "desk";
   const Time later = record.notice.terms.written + 5 * record_news_period;
+  EXPECT_TRUE(is_new_record(view(), record, later));
+  change([&](WriteSet& one) { one.put(seen_records, record.htxm(), true); });
+  EXPECT_FALSE(is_new_record(view(), record, later));
+}
+
+TEST_F(NewsTest, a_released_record_is_new_until_it_is_seen) {
+  static_cast<void>(granted());
+  const HeldRecord record = records_of(view()).at(0);
+  const Time later = record.notice.terms.written + (5 * record_news_period);
+  HoldNews news;
+  news.released.items.emplace_back(record.notice.place, record.notice.terms.written + 1);
+  change([&](WriteSet& one) { take_hold_news(one, hospital_id, news); });
   EXPECT_TRUE(is_new_record(view(), record, later));
   change([&](WriteSet& one) { one.put(seen_records, record.htxm(), true); });
   EXPECT_FALSE(is_new_record(view(), record, later));
