@@ -1,9 +1,10 @@
-// Words what a restore or a hospital's departure may have cost, for doctors' charts and patients' summaries alike.
+// Words what a restore, a silent feed or a hospital's departure may have cost, for doctors' charts and patients' summaries alike.
 #pragma once
 
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
 #include "core/clinical/chart.h"
+#include "core/roles/hospital_condition.h"
 #include "core/roles/lost_period.h"
 
 namespace caduceus {
@@ -18,11 +19,21 @@ namespace caduceus {
   return {in_words(language, period.from == Time(0) ? ever : between), true};
 }
 
-// Without a journal, a node cannot tell that it was put back to a recent snapshot. One sentence names all such hospitals.
-inline void add_backup_footnote(std::vector<clinical::Coverage>& all, const clinical::Texts& hospitals, Language language) {
-  if (hospitals.empty()) return;
+inline void add_condition_coverage(std::vector<clinical::Coverage>& all, const std::map<Identity, roles::HospitalCondition>& conditions,
+                                   Language language, const std::function<std::string(const Identity&)>& name) {
+  clinical::Texts unjournalled;
+  for (const auto& [hospital, one] : conditions) {
+    if (one.lacks_journal) unjournalled.push_back(name(hospital));
+    if (!one.silence) continue;
+    const Failure silent(
+        "One of the computer systems at {0} has sent no records since {1}. Newer results, medicines or allergies may be missing.",
+        {name(hospital), to_text(one.silence->since)});
+    all.push_back({.text = in_words(language, silent), .is_gap = one.silence->is_outage, .is_footnote = !one.silence->is_outage});
+  }
+  // Without a journal, a node cannot tell that it was put back to a recent snapshot.
+  if (unjournalled.empty()) return;
   const Failure note("No continuous backup at {0}: after a computer failure there, the latest changes could disappear unnoticed.",
-                     {clinical::Formatter(language).list(hospitals)});
+                     {clinical::Formatter(language).list(unjournalled)});
   all.push_back({.text = in_words(language, note), .is_footnote = true});
 }
 

@@ -25,7 +25,7 @@ class CatalogueLister {
     for (int round = 0; round < most_rounds && (!waiting_.empty() || !beside_.empty()); ++round) TRY_VOID(make_round());
     for (const auto& [hospital, some] : older_) {
       roles::WriteSet step = session_.step();
-      if (earlier_releases_.contains(hospital)) roles::agent::note_journal(step, hospital, true);
+      if (earlier_releases_.contains(hospital)) roles::agent::note_condition(step, hospital, {.lacks_journal = true});
       const Time began = session_.now();
       if (const auto asked = ask_older_hospital(session_, step, some, options_); !asked) {
         fail(step, some, asked.error());
@@ -179,7 +179,7 @@ class CatalogueLister {
     }
     outcome_.answered.insert(call.hospital);
     if (const auto& lost = answer->lost_periods.value) roles::agent::note_lost_periods(step, call.hospital, *lost);
-    roles::agent::note_journal(step, call.hospital, answer->lacks_journal);
+    roles::agent::note_condition(step, call.hospital, answer->condition);
     if (batch.requester.request().wants_stamps) outcome_.stamps[call.hospital] = std::move(answer->stamps.items);
     session_.hospitals().silent().forget(call.hospital);
     const Time as_of = std::min(answer->time, session_.now());

@@ -145,9 +145,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::agent::ChartBasis& basi
   if (basis.lacks_gone) all.push_back({say(language, Phrase::chart_lacks_gone), true});
   if (basis.lacks_team_grant) all.push_back({say(language, Phrase::chart_lacks_team_grant), true});
   if (basis.restored) all.push_back({say(language, Phrase::chart_restored, {to_text(*basis.restored)}), true});
-  clinical::Texts unjournalled;
-  for (const Identity& hospital : basis.unjournalled) unjournalled.push_back(name(hospital));
-  add_backup_footnote(all, unjournalled, language);
+  add_condition_coverage(all, basis.conditions, language, name);
   return all;
 }
 

@@ -70,12 +70,22 @@ TEST_F(ChartCoverage, hospitals_without_a_journal_share_one_footnote_which_is_no
   };
   const ChartSummary with = summarise();
   EXPECT_TRUE(with.footnotes.empty());
-  for (const char* name : {"h1", "h2"}) basis.unjournalled.insert(Identity{Role::hospital, {name}, 1});
+  for (const char* name : {"h1", "h2"}) basis.conditions[{Role::hospital, {name}, 1}].lacks_journal = true;
   const ChartSummary without = summarise();
   ASSERT_EQ(without.footnotes.size(), 1U);
   EXPECT_TRUE(without.footnotes[0].starts_with("No continuous backup at h1, h2:"));
   EXPECT_EQ(without.completeness, with.completeness);
   EXPECT_EQ(without.is_complete, with.is_complete);
+}
+
+TEST_F(ChartCoverage, the_outage_of_a_feed_is_a_gap_and_another_silence_a_footnote) {
+  basis.emergency.emplace();
+  for (const bool is_outage : {true, false}) {
+    basis.conditions[{Role::hospital, {"h1"}, 1}].silence = roles::FeedSilence{march(3), is_outage};
+    const clinical::Coverage one = said().at(0);
+    EXPECT_TRUE(one.text.starts_with("One of the computer systems at h1 has sent no records since 2026-03-03"));
+    EXPECT_TRUE(one.is_gap == is_outage && one.is_footnote != is_outage);
+  }
 }
 
 TEST_F(ChartCoverage, own_records_alone_are_never_complete) {

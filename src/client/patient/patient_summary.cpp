@@ -132,9 +132,9 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   const pat::EarlierKeys earlier = pat::earlier_keys_of(step);
   for (const Identity& one : earlier.waiting) all.push_back({say(language, Phrase::earlier_waiting, {name_of(one)}), true});
   for (const Identity& one : earlier.unknown) all.push_back({say(language, Phrase::earlier_unknown, {name_of(one)}), true});
-  clinical::Texts unjournalled;
+  std::map<Identity, roles::HospitalCondition> conditions;
   for (const Identity& hospital : pat::visited(step)) {
-    if (step.get(pat::unjournalled_hospitals, hospital)) unjournalled.push_back(name_of(hospital));
+    conditions[hospital] = step.get(pat::hospital_conditions, hospital).value_or(roles::HospitalCondition{});
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     const roles::LostPeriods lost = step.get(pat::hospital_losses, hospital).value_or(roles::LostPeriods{});
     for (const roles::LostPeriod& one : lost.items) all.push_back(lost_period_coverage(one, name_of(one.of.value_or(hospital)), language));
@@ -145,7 +145,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
         {say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up, {name_of(hospital), to_text(cursor.complete)}),
          is_behind});
   }
-  add_backup_footnote(all, unjournalled, language);
+  add_condition_coverage(all, conditions, language, name_of);
   return all;
 }
 

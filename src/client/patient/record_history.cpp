@@ -129,7 +129,7 @@ bool lacks_log_entries(const roles::WriteSet& step, const Synced& synced) {
 // A later release says in its answer to AskOwnOrder whether it has a journal.
 void note_release_without_journal(Wallet& wallet, roles::WriteSet& step, const Identity& hospital, const Result<bool>& has_protocol_3) {
   if (!has_protocol_3 || (*has_protocol_3 && wallet.hospitals().has_protocol_4(hospital).value_or(true))) return;
-  step.put(pat::unjournalled_hospitals, hospital, Byte{0});
+  step.put(pat::hospital_conditions, hospital, roles::HospitalCondition{.lacks_journal = true});
 }
 
 bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {

@@ -3,7 +3,7 @@ caduceus_library(roles
           notification_request.h
           author_request.h hold_requests.h record_hold.h catalogue_request.h emergency_right.h grant_messages.h profession.h
           replica.h health_link.h hospital_base_tables.h row_format.h table_declaration.h
-          error_report.h patient_document.h record_origin.h lost_period.h derived_random.h
+          error_report.h patient_document.h record_origin.h lost_period.h hospital_condition.h derived_random.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           desk_notice.h new_keys_request.h directory_excerpt.h endpoints.h front_desk.h number_request.h order_request.h patient_standing.h privacy_notice.h representation.h staff_actor.h staff_activity.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp outbox.cpp newcomer.cpp record_request.cpp record_status.cpp

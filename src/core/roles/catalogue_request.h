@@ -10,6 +10,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency_right.h"
 #include "core/roles/error_report.h"
+#include "core/roles/hospital_condition.h"
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/newcomer_request.h"
@@ -162,10 +163,10 @@ struct CatalogueAnswer {
   List<CatalogueResult, CatalogueRequest::most_queries> results{};  // in the order of the queries
   // If they were wanted: those of the reader's rights in force, ascending. A right whose last page had none of them needs a query.
   List<CatalogueStamp, most_stamps> stamps{};
-  bool lacks_journal = false;
+  HospitalCondition condition{};
   Tail<LostPeriods> lost_periods{};  // if there are any
 
-  static auto fields(auto& self, auto visit) { return visit(self.time, self.results, self.stamps, self.lacks_journal, self.lost_periods); }
+  static auto fields(auto& self, auto visit) { return visit(self.time, self.results, self.stamps, self.condition, self.lost_periods); }
 };
 
 // Keeps the reader's side of one request, in memory only. Its secret goes with it (R14).

@@ -1,6 +1,7 @@
 // The questions by which a wallet loads its records in pages, the most important first (docs/protocol.md §5, "Pages").
 #pragma once
 
+#include "core/roles/hospital_condition.h"
 #include "core/roles/letter.h"
 #include "core/roles/lost_period.h"
 #include "core/roles/patient_standing.h"
@@ -30,10 +31,10 @@ struct OwnOrder {
   DamagedTitles damaged{};
   PatientStanding standing{};
   HoldNews holds{};
-  bool lacks_journal = false;
+  HospitalCondition condition{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing, self.holds, self.lacks_journal);
+    return visit(self.records, self.urgent, self.lost_periods, self.damaged, self.standing, self.holds, self.condition);
   }
 };
 // Asks for the numbers of the caller's records after a cursor, by rank.

@@ -431,11 +431,11 @@ TEST_F(DoubleOutageTest, NeitherStepOfALinkIsAcknowledged) {
   EXPECT_EQ(refusal(patient(), own_order), name_of(Reject::visit_unknown));
   regain_sup();
   EXPECT_TRUE(link.receive(get<Ack>(patient(), confirm)));
-  EXPECT_FALSE(decoded_answer<roles::OwnOrder>(patient(), own_order).lacks_journal);
+  EXPECT_FALSE(decoded_answer<roles::OwnOrder>(patient(), own_order).condition.lacks_journal);
   stop();
   journal_->note_shared_disk();
   start();
-  EXPECT_TRUE(decoded_answer<roles::OwnOrder>(patient(), own_order).lacks_journal);
+  EXPECT_TRUE(decoded_answer<roles::OwnOrder>(patient(), own_order).condition.lacks_journal);
 }
 
 TEST_F(DoubleOutageTest, NumbersAreFoundButNotChangedUntilEitherIsBack) {

@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/authorship.h"
 #include "core/roles/hospital/catalogues.h"
+#include "core/roles/hospital/hospital_feeds.h"
 #include "core/roles/hospital/hospital_progress.h"
 #include "core/roles/hospital/patient_file.h"
 #include "core/roles/hospital/record_release.h"
@@ -126,7 +127,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       }
     }
     if (request_.wants_stamps) unstamped_ = roles::rights_of_reader(step, request_.reader(), roles::CatalogueAnswer::most_stamps);
-    answer_.lacks_journal = !context_.journal().outlives_disk();
+    answer_.condition = {!context_.journal().outlives_disk(), roles::feed_silence(step, context_.now())};
     if (auto lost = roles::lost_periods_of(step); !lost.items.empty()) answer_.lost_periods.value = std::move(lost);
     room_ -= (unstamped_.size() * sizeof(roles::CatalogueStamp)) + encode(answer_.lost_periods).size();
     save(step);

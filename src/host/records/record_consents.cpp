@@ -7,6 +7,7 @@
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/handed_reads.h"
 #include "core/roles/hospital/hidden_records.h"
+#include "core/roles/hospital/hospital_feeds.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/hospital/number_table.h"
 #include "core/roles/hospital/opaque_log.h"
@@ -170,7 +171,7 @@ Checked<void> RecordConsents::serve(const RecordCall& call, const roles::AskOwnO
     roles::WriteSet step = context_.step();
     roles::set_loads_pages(step, call.caller, true);
     roles::OwnOrder ranked = ranked_own_records(step, context_.self(), call.caller, ask);
-    ranked.lacks_journal = !context_.journal().outlives_disk();
+    ranked.condition = {!context_.journal().outlives_disk(), roles::feed_silence(step, context_.now())};
     answer(call, step, [order = std::move(ranked)](Rng& /*random*/) { return encode(order); });
   };
   roles::holds_await_analysis(context_.step(), call.caller) ? analyses_.run(call.caller, RecordAnalyses::patience, give) : give(true);

@@ -78,7 +78,7 @@ function listing(grant) {
   const tag = H('outdated', H(grant.policy), 'ab/0').subarray(0, 2);
   const page = fields(u8(1), list([item]), list([]), u64(1), bytesOf('cursor'), u8(0), list([htxm]), list([tag]), u32(4));
   const person = fields(optional(null), u16(0), registerNote, u8(1), u8(0));
-  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7), person)]), list([u64(7)]), u8(0));
+  const answer = fields(u64(asked), list([fields(u8(1), page, u32(0), u32(0), u64(7), person)]), list([u64(7)]), u8(0), optional(null));
   const reply = fields(signature(hospital, 'catalogue-page', H(H(request), answer)), answer);
   return {
     request: sealTo(sealingKeyOf(hospital).public_key, A, 'catalogue', draws, request).bytes,
@@ -120,6 +120,7 @@ function questions({ policy, terms }, sealed) {
   const entry = fields(u64(8), u64(0), htxm, Buffer.alloc(32), u64(asked), C, u8(4), authored().request);
   const [leave, closure] = [fields(u8(1), u64(2), u64(3), u8(1)), fields(u8(0), u64(4), u64(0), u8(0))];
   const standing = fields(u64(1), leave, closure, registerNote, u8(1), u64(7), u64(8));
+  const condition = fields(u8(1), optional(fields(u64(5), u8(1))));
   const holdNews = fields(list([fields(later, u64(9))]), list([fields(chosen, u32(2))]), u64(3), u8(1));
   return [
     [fields(policy, optional(terms)), fields(optional(terms), list([fields(later, u8(2))]), placeList([chosen]))],
@@ -129,7 +130,7 @@ function questions({ policy, terms }, sealed) {
     [fields(licence, optional(C)), fields(list([fields(C, statedName, u64(asked))]), u8(1))],
     [fields(licence, C, htxm, placeList([later]), u64(asked)), hashes],
     [fields(later, htxm), fields(u32(2), variable(Buffer.from([1, 2, 3])))],
-    [optional(chosen), fields(placeList([later]), u32(1), list([]), u32(0), list([]), standing, holdNews, u8(1))],
+    [optional(chosen), fields(placeList([later]), u32(1), list([]), u32(0), list([]), standing, holdNews, condition)],
     [fields(placeList([later]), htxm), fields(u32(1), list([fields(u8(11), htxm, list([]), optional(null), u8(0))]))],
     [fields(texts('ab'), u8(1), u8(0), texts('01')), fields(list([activity]), texts('cd'))],
     [fields(htxm, texts('ED-1')), texts('ED-1')],

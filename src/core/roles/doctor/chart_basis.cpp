@@ -71,7 +71,7 @@ class BasisBuilder {
     add_ended_consents();
     add_register_notes();
     add_lost_periods();
-    add_unjournalled();
+    add_conditions();
     count_waiting();
     for (const auto& [hospital, oldest] : oldest_grants_) add_cutoff(basis_.hospitals[hospital], oldest);
     std::ranges::stable_sort(basis_.records, {}, [](const ReadableRow& one) { return one.row.since; });
@@ -256,11 +256,11 @@ class BasisBuilder {
   }
 
   // A doctor has an author's right at home for every patient, which counts only with a record.
-  void add_unjournalled() {
+  void add_conditions() {
     const bool has_own = std::ranges::any_of(basis_.records, &ReadableRow::is_own);
     for (const auto& [key, right] : rights_) {
       const bool counts = now_ < right.until && (has_own || right.kind != RightKind::authorship);
-      if (counts && view_.get(unjournalled_hospitals, key.first)) basis_.unjournalled.insert(key.first);
+      if (counts) basis_.conditions[key.first] = view_.get(hospital_conditions, key.first).value_or(HospitalCondition{});
     }
   }
 

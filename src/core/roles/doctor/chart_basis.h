@@ -76,7 +76,7 @@ struct ChartBasis {
   std::set<Identity> suspended{};  // the hospitals that serve no grant, since the patient has died or is leaving
   Waiting waiting{};
   std::map<Identity, LostPeriods> lost_periods{};  // of the hospitals that the chart draws on
-  std::set<Identity> unjournalled{};  // those of them without a continuous backup
+  std::map<Identity, HospitalCondition> conditions{};
 };
 
 // `home` is the doctor's hospital. The caller checks the licence: check_may_read().

@@ -47,7 +47,7 @@
   X(233, rights_overview, cache)                                                        \
   X(234, confirmed_stamps, cache)                                                       \
   X(127, hospital_losses, cache)                                                        \
-  X(128, unjournalled_hospitals, cache)                                                 \
+  X(129, hospital_conditions, cache)                                                    \
   X(243, chart_versions, cache)                                                         \
   X(244, care_team_patients, cache)                                                     \
   X(237, ended_consents, cache)                                                         \

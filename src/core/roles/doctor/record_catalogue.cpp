@@ -162,9 +162,9 @@ void note_lost_periods(WriteSet& step, const Identity& hospital, const LostPerio
   }
 }
 
-void note_journal(WriteSet& step, const Identity& hospital, bool lacks_journal) {
-  if (step.get(unjournalled_hospitals, hospital).has_value() == lacks_journal) return;
-  lacks_journal ? step.put(unjournalled_hospitals, hospital, Byte{0}) : step.erase(unjournalled_hospitals, hospital);
+void note_condition(WriteSet& step, const Identity& hospital, const HospitalCondition& condition) {
+  if (step.get(hospital_conditions, hospital).value_or(HospitalCondition{}) == condition) return;
+  step.put(hospital_conditions, hospital, condition);
   count_change(step);
 }
 

@@ -214,7 +214,7 @@ inline constexpr Table<Byte, Progress> reader_progress{doctor_table::reader_prog
 inline constexpr Table<Identity, Time> confirmed_stamps{doctor_table::confirmed_stamps};
 // What each hospital last said that it may have lost.
 inline constexpr Table<Identity, LostPeriods> hospital_losses{doctor_table::hospital_losses};
-inline constexpr Table<Identity, Byte> unjournalled_hospitals{doctor_table::unjournalled_hospitals};
+inline constexpr Table<Identity, HospitalCondition> hospital_conditions{doctor_table::hospital_conditions};
 // The version of each patient's last news.
 inline constexpr Table<Identity, std::uint64_t> chart_versions{doctor_table::chart_versions};
 // By patient and hospital: when the last of the pruned grants expired, or was found to have ended.
@@ -237,8 +237,8 @@ void put_row(WriteSet& step, Row row);
 std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient = {});
 // Takes the periods of a catalogue answer. New ones change every chart with a right at that hospital.
 void note_lost_periods(WriteSet& step, const Identity& hospital, const LostPeriods& periods);
-// Notes whether the hospital keeps a continuous backup, which is no news of any patient.
-void note_journal(WriteSet& step, const Identity& hospital, bool lacks_journal);
+// Notes the condition of a catalogue answer, which is no news of any patient.
+void note_condition(WriteSet& step, const Identity& hospital, const HospitalCondition& condition);
 
 // Each of these adds a right, unless it is known.
 void add_grant(WriteSet& step, const ReceivedGrant& grant);

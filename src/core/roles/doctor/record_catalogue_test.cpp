@@ -524,20 +524,21 @@ TEST_F(ReaderRows, a_lost_period_is_news_once_for_the_charts_of_its_hospital) {
 
 TEST_F(ReaderRows, a_chart_follows_whether_its_hospital_has_a_journal) {
   give_and_read({1}, 1);
-  note_journal(writes, Identity{Role::hospital, {"elsewhere"}, 1}, true);
+  note_condition(writes, Identity{Role::hospital, {"elsewhere"}, 1}, {.lacks_journal = true});
   for (const bool lacks_journal : {true, false}) {
     const std::uint64_t before = basis().version;
-    note_journal(writes, storing, lacks_journal);
+    note_condition(writes, storing, {.lacks_journal = lacks_journal});
     EXPECT_EQ(basis().version, before) << "Home would list every patient as changed";
-    EXPECT_EQ(basis().unjournalled.size(), lacks_journal ? 1U : 0U);
+    EXPECT_EQ(basis().conditions.size(), 1U);
+    EXPECT_EQ(basis().conditions.at(storing).lacks_journal, lacks_journal);
   }
 }
 
 TEST_F(ReaderRows, the_doctors_own_hospital_is_named_for_its_journal_only_with_an_own_record) {
-  note_journal(writes, add_authorship(writes, self.licence.licence, subject).hospital, true);
-  EXPECT_TRUE(basis().unjournalled.empty());
+  note_condition(writes, add_authorship(writes, self.licence.licence, subject).hospital, {.lacks_journal = true});
+  EXPECT_TRUE(basis().conditions.empty());
   add_written(writes, self.licence.licence, subject, htxm(1), {{}, {}, {}, {}, false, RecordPlace{1, 1}}, ItemState::current);
-  EXPECT_EQ(basis().unjournalled.size(), 1U);
+  EXPECT_EQ(basis().conditions.size(), 1U);
 }
 
 TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {

@@ -130,7 +130,7 @@ TEST_F(CatalogueVectors, Questions) {
   const PatientStanding standing{Time(1), {LeaveState::pending, Time(2), Time(3), true}, {LeaveState::none, Time(4)}, note, true, Time(7),
                                  Time(8)};
   const HoldNews holds{{{std::pair(later, Time(9))}}, {{std::pair(chosen, 2U)}}, 3, true};
-  expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1, {}, {}, standing, holds, true});
+  expect_exchange(AskOwnOrder{chosen}, {{{later}}, 1, {}, {}, standing, holds, {true, FeedSilence{Time(5), true}}});
   expect_exchange(AskOwnPage{{{later}}, htxm}, {1, {{LetterContent(NotedRecord{htxm, {}})}}});
   const StaffActivity row{now, {"who"}, {"clerk"}, {"order"}, {"erasure"}, {"objected"}, {"01"}, Time(9), {"text"}, RecordPlace{1, 2}};
   expect_exchange(AskStaffActivity{{"ab"}, true, false, {"01"}}, {{{row}}, {"cd"}});

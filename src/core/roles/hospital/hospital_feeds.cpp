@@ -12,6 +12,8 @@
 namespace caduceus::roles {
 namespace {
 
+constexpr std::uint32_t default_silence_minutes = 24 * 60;
+
 using FeedName = Text<1, 64>;
 // Each cause has a row of its own, so that a frequent one does not displace a rare one.
 using FeedCause = std::pair<FeedEvent::Kind, Text<0, FeedEvent::longest_code>>;
@@ -114,7 +116,6 @@ class FeedService {
 }  // namespace
 
 void count_feed(WriteSet& step, const WriteFeed& news, Time now) {
-  constexpr std::uint32_t default_minutes = 24 * 60;
   const IntakeCounts& more = news.write.counts;
   const bool has_room = step.get(intake_counts, more.source) || intake_sources(step).items.size() < most_counted_senders;
   Feed feed = feed_named(step, has_room ? more.source : FeedName{"(others)"});
@@ -126,7 +127,7 @@ void count_feed(WriteSet& step, const WriteFeed& news, Time now) {
   feed.state.unresolved += news.unresolved;
   if (!news.is_import) feed.state.heard = now;
   // A sender whose messages were all refused may be a mistake, and is not waited for.
-  if (!news.is_import && !feed.state.minutes && (more.refused == 0 || more.written > 0)) feed.state.minutes = default_minutes;
+  if (!news.is_import && !feed.state.minutes && (more.refused == 0 || more.written > 0)) feed.state.minutes = default_silence_minutes;
   store_feed(step, feed);
   journal_feed_events(step, feed.counts.source, news.events, now);
 }
@@ -145,6 +146,20 @@ ListFeeds::Answer all_feeds(const WriteSet& step) {
   std::ranges::transform(intake_sources(step).items, std::back_inserter(all.items),
                          [&](const IntakeCounts& one) { return Feed{one, step.get(feed_states, one.source).value_or(FeedState{})}; });
   return all;
+}
+
+std::optional<FeedSilence> feed_silence(const WriteSet& step, Time now) {
+  constexpr std::uint64_t least_regular_entries = 100, longest_outage = 30ULL * 86'400'000;
+  const auto rank = [](const FeedSilence& one) { return std::pair(!one.is_outage, one.since); };
+  std::optional<FeedSilence> worst;
+  const ListFeeds::Answer feeds = all_feeds(step);
+  for (const auto& [counts, state] : feeds.items) {
+    if (!state.is_silent(now)) continue;
+    const bool is_regular = state.minutes != default_silence_minutes || counts.written + counts.not_member >= least_regular_entries;
+    const FeedSilence one{state.heard, is_regular && now <= state.heard + longest_outage};
+    if (!worst || rank(one) < rank(*worst)) worst = one;
+  }
+  return worst;
 }
 
 Bytes answer_feeds(WriteSet& step, const FeedQuestion& question, Time now) {

@@ -1,6 +1,7 @@
 // Keeps the counts, the journal and the limit of silence of each system that sends to a hospital (docs/monitoring.md, "Feeds").
 #pragma once
 
+#include "core/roles/hospital_condition.h"
 #include "core/roles/intake_request.h"
 #include "core/roles/tables.h"
 
@@ -13,6 +14,8 @@ void count_feed(WriteSet& step, const WriteFeed& news, Time now);
 
 [[nodiscard]] IntakeSources intake_sources(const WriteSet& step);
 [[nodiscard]] ListFeeds::Answer all_feeds(const WriteSet& step);
+// Returns the longest outage of a sender, or else the longest other silence beyond its limit.
+[[nodiscard]] std::optional<FeedSilence> feed_silence(const WriteSet& step, Time now);
 
 // Returns the encoded answer.
 [[nodiscard]] Bytes answer_feeds(WriteSet& step, const FeedQuestion& question, Time now);

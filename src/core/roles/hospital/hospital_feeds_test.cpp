@@ -20,6 +20,23 @@ struct HospitalFeedsTest : testing::Test {
   }
 };
 
+TEST_F(HospitalFeedsTest, ReadersLearnOfAnOutageBeforeAnOccasionalOrRetiredSender) {
+  const auto hear = [&](const char* source, std::uint64_t entries, std::uint64_t hour) {
+    WriteFeed news{.is_import = false};
+    news.write.counts = {{source}, entries};
+    count_feed(step, news, at_hour(hour));
+  };
+  hear("once", 1, 1);
+  hear("lab", 100, 10);
+  EXPECT_FALSE(feed_silence(step, at_hour(25)));
+  EXPECT_EQ(feed_silence(step, at_hour(26)), (FeedSilence{at_hour(1), false}));
+  EXPECT_EQ(feed_silence(step, at_hour(35)), (FeedSilence{at_hour(10), true}));
+  static_cast<void>(answer_feeds(step, WatchFeed{{"once"}, 0}, at_hour(35)));
+  EXPECT_EQ(feed_silence(step, at_hour(800)), (FeedSilence{at_hour(10), false}));
+  hear("lab", 1, 800);
+  EXPECT_FALSE(feed_silence(step, at_hour(801)));
+}
+
 TEST_F(HospitalFeedsTest, NeitherAnotherSenderNorAnImportHidesSilence) {
   hear({{"lab"}, 1}, 1);
   hear({{"bad"}, 0, 0, 0, 1}, 1);

@@ -99,7 +99,7 @@
   X(245, record_readings, cache, per_device)                                                  \
   X(59, document_copies, cache, per_device)                                                   \
   X(239, hospital_losses, cache, per_device)                                                  \
-  X(128, unjournalled_hospitals, cache, per_device)                                           \
+  X(129, hospital_conditions, cache, per_device)                                              \
   X(229, record_losses, cache, per_device)                                                    \
   X(200, damaged_titles, cache, per_device)                                                   \
   /* Without these cursors a wallet compares, scans and sends everything again. */            \

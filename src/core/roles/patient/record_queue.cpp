@@ -30,7 +30,7 @@ void queue_records(WriteSet& step, const Identity& hospital, const OwnOrder& ord
     if (i < order.urgent) ++queue.waiting.urgent;
   }
   step.put(record_queues, hospital, queue);
-  order.lacks_journal ? step.put(unjournalled_hospitals, hospital, Byte{0}) : step.erase(unjournalled_hospitals, hospital);
+  step.put(hospital_conditions, hospital, order.condition);
   take_standing(step, hospital, order.standing);
   order.damaged.count > 0 ? step.put(damaged_titles, hospital, order.damaged) : step.erase(damaged_titles, hospital);
   take_hold_news(step, hospital, order.holds);

@@ -17,7 +17,7 @@ struct RecordQueue {
 };
 inline constexpr Table<Identity, RecordQueue> record_queues{patient_table::record_queues};
 inline constexpr Table<Identity, DamagedTitles> damaged_titles{patient_table::damaged_titles};
-inline constexpr Table<Identity, Byte> unjournalled_hospitals{patient_table::unjournalled_hospitals};
+inline constexpr Table<Identity, HospitalCondition> hospital_conditions{patient_table::hospital_conditions};
 
 [[nodiscard]] RecordQueue queue_at(const WriteSet& step, const Identity& hospital);
 [[nodiscard]] bool is_partly_loaded(const WriteSet& step, const Identity& hospital);
