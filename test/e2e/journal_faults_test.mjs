@@ -28,17 +28,18 @@ async function refusesToStart(name, why, ...options) {
   assert.match(err, why);
 }
 
-/** @returns {Promise<string[]>} the footnotes of the doctor's chart, and then those of the wallet's */
-async function footnotes() {
+/** @returns {Promise<string[]>} the sentences under this key in the doctor's chart, and then those in the wallet's */
+async function chartsSay(key) {
   const chart = (await author('chart', '--lang', 'en')).json.summary;
   await wallet('sync');
   const own = await wallet('summary', '--lang', 'en');
   assert.doesNotMatch([...chart.completeness, ...own.completeness].join(), /continuous/);
-  return [chart, own].map((one) => one.footnotes.join());
+  return [chart, own].map((one) => one[key].join());
 }
 
 async function prepare() {
   await net.up();
+  await hospital('watch-feed', '--source', 'lab', '--minutes', '1');
   await wallet('visit', '--hospital', 'h2');
   await wallet('emergency', 'card', '--out', net.path('emergency card'));
   await author('allergy', '--substance', 'Penicillin');
@@ -46,7 +47,7 @@ async function prepare() {
   grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'], uses: 99 });
   await backUp();
   assert.match(await warnings(), /There is no journal/);
-  for (const note of await footnotes()) assert.match(note, /^No continuous backup at .*(h2|Northgate)/);
+  for (const note of await chartsSay('footnotes')) assert.match(note, /^No continuous backup at .*(h2|Northgate)/);
   await net.daemon('h2').stop();
   copyTo('before the journal');
   await net.daemon('h2').start(net.program, serve('h2', '--journal', net.path('journal')));
@@ -54,7 +55,7 @@ async function prepare() {
   await backUp();
   assert.doesNotMatch(await warnings(), /[Tt]he journal|no journal/);
   assert.match(await warnings(), /on the same disk as the data/);
-  assert.doesNotMatch((await footnotes()).join(), /h2|Northgate/);
+  assert.doesNotMatch((await chartsSay('footnotes')).join(), /h2|Northgate/);
 }
 
 async function badDestinationsAreRefused() {
@@ -116,6 +117,13 @@ async function anOldSnapshotDoesNotStart() {
   await refusesToStart('before the journal', fenced, '--journal', net.path('journal'));
 }
 
+async function chartsNameASilentFeedUntilItIsRetired() {
+  await soon('the feed is overdue', async () => /lab has sent nothing/.test(await warnings()));
+  for (const gaps of await chartsSay('gaps')) assert.match(gaps, /has sent no records since/);
+  await hospital('watch-feed', '--source', 'lab', '--minutes', '0');
+  assert.doesNotMatch((await chartsSay('gaps')).join(), /has sent no records/);
+}
+
 async function aPausedNodeStopsAfterAFailover() {
   const { records } = await hospital('status');
   const { pid } = net.daemon('h2');
@@ -140,7 +148,8 @@ await runAndReset(net, async () => {
   await prepare();
   const failed = [];
   const steps = [badDestinationsAreRefused, aLongRecordIsThereWhenAcknowledged, onlyNewRecordsWaitInAnOutage];
-  for (const step of [...steps, theRunningNodeFencesASecondOne, anOldSnapshotDoesNotStart, aPausedNodeStopsAfterAFailover])
+  steps.push(theRunningNodeFencesASecondOne, anOldSnapshotDoesNotStart, chartsNameASilentFeedUntilItIsRetired);
+  for (const step of [...steps, aPausedNodeStopsAfterAFailover])
     await step().catch((error) => failed.push(`${step.name}: ${error.stack}`));
   await net.daemon('standby').stop();
   assert.ok(failed.length === 0, failed.join('\n'));
