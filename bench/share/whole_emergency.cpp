@@ -78,10 +78,7 @@ Result<void> prepare_whole(ExampleNetwork& network) {
 }
 
 Result<void> whole_emergency(ExampleNetwork& network, std::span<const std::string> touches) {
-  json scan = json::array();
-  for (const std::string& touch : touches) {
-    TRY(scan.emplace_back(), network.upload(on_duty, touch));
-  }
+  const std::vector<std::string> scan(touches.begin(), touches.end());
   TRY(const std::string card, network.upload(on_duty, network.path("patient/card")));
   TRY(const json opened, network.operate(on_duty, "doctor/emergency-open", {{"patient", card}, {"scan", scan}, {"reason", "1"}}));
   TRY(const json read,
