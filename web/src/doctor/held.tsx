@@ -52,11 +52,13 @@ export function HeldRecords({ patient, version }: { patient?: string; version?: 
       {waiting.length > 0 && (
         <Card tone="warning" title={say("title")}>
           {list(waiting)}
+          <p class="hint">{say("others")}</p>
         </Card>
       )}
       {confidential.length > 0 && (
         <Details summary={say("confidential")}>
           <p>{say("inference")}</p>
+          <p>{say("others")}</p>
           {list(confidential)}
         </Details>
       )}

@@ -6,6 +6,10 @@ export const { say, tell, table } = wordsOf({
   untitled: ["Record {place} of {time}", "{time} 的病历 {place}"],
   until: ["The patient gets it on {time} at the latest.", "患者最迟于 {time} 收到。"],
   confidential: ["Confidential: kept from a parent or guardian.", "保密：家长或监护人看不到。"],
+  others: [
+    "A related record from a colleague or a hospital system may arrive at once, unless it is labelled too.",
+    "同事或医院系统发来的相关病历如果没有同样的标签，可能会立即送达。",
+  ],
   if_child: ["If the patient is a child:", "如果患者未成年："],
   inference: [
     "A parent can still infer that a confidential record exists: from a skipped record number, a medicine that it stops, or their app's data.",
