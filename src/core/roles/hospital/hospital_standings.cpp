@@ -54,13 +54,27 @@ void store_standing(WriteSet& step, const Identity& patient, const PatientStandi
   end_notifications(step, patient);
 }
 
+std::set<Bytes32> hospital_subjects_of(const WriteSet& step, const Identity& patient) {
+  std::set<Bytes32> all;
+  step.for_each_under(records_by_place, encode(patient), [&](const auto& /*key*/, const TransactionHash& htxm) {
+    all.insert(subject_of(step.get(held_records, htxm).value().terms.hospital));
+    return true;
+  });
+  return all;
+}
+
 // A choice that the patient has made since has another time, and stays.
 void end_absence(WriteSet& step, const Identity& patient, PatientStanding& standing, Time now) {
   standing.note.absent_until = std::max(now, standing.note.absent_from);
   const Time made = std::exchange(standing.excluded, Time(0));
-  for (const Exclusion& one : exclusions_of(step, patient)) {
-    if (made != Time(0) && one.time == made) CHECK(set_exclusion(step, patient, {one.subject, false, made + 1}).has_value());
+  std::vector<Exclusion> ending = exclusions_of(step, patient);
+  std::erase_if(ending, [&](const Exclusion& one) { return made == Time(0) || one.time != made; });
+  // The patient may have hidden or taken back a record in the same millisecond.
+  if (ending.size() > 1) {
+    const std::set<Bytes32> hospitals = hospital_subjects_of(step, patient);
+    std::erase_if(ending, [&](const Exclusion& one) { return !hospitals.contains(one.subject); });
   }
+  for (const Exclusion& one : ending) CHECK(set_exclusion(step, patient, {one.subject, false, made + 1}).has_value());
 }
 
 void change_standing(WriteSet& step, const Identity& patient, PatientStanding standing, Time now) {

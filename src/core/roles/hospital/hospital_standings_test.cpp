@@ -9,6 +9,7 @@
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/orders.h"
+#include "test/catalogue_tables.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -67,6 +68,20 @@ TEST_F(StandingsTest, AReturnKeepsThePatientsOwnExclusion) {
   pass(leave_wait);
   ASSERT_TRUE(choose(false));
   EXPECT_TRUE(is_out_of_emergencies());
+}
+
+TEST_F(StandingsTest, AReturnKeepsARecordHiddenThatWasHiddenAtTheMomentOfLeaving) {
+  CatalogueTables file;
+  const TransactionHash record = file.write("note");
+  file.step.put(visits, file.patient, view.get(visits, ann).value());
+  const Time left = file.now + leave_wait;
+  ASSERT_TRUE(choose_leave(file.step, file.patient, {LeaveScope::hospital, true, file.now}, file.now));
+  complete_leaves(file.step, file.hospital, left);
+  ASSERT_TRUE(has_choice(file.step, file.patient, subject_of(file.hospital)));
+  ASSERT_TRUE(set_exclusion(file.step, file.patient, {record, true, left}));
+  ASSERT_TRUE(choose_leave(file.step, file.patient, {LeaveScope::hospital, false, left + 1}, left + 1));
+  EXPECT_TRUE(has_choice(file.step, file.patient, record));
+  EXPECT_FALSE(has_choice(file.step, file.patient, subject_of(file.hospital)));
 }
 
 TEST_F(StandingsTest, EveryChoiceCanBeUndoneAndNoRepeatRevivesIt) {
