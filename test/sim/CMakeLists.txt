@@ -42,6 +42,8 @@ caduceus_check(sim.consent.an_earlier_version_stays_withheld_after_a_restore COM
 caduceus_check(sim.consent.a_lost_correction_can_be_taken_back COMMAND ${lab} sim consent --seed 131)
 caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 1084)
 caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden COMMAND ${lab} sim consent --seed 500940)
+caduceus_check(sim.consent.a_lost_correction_leaves_a_gap_after_an_erasure COMMAND ${lab} sim consent --seed 733035)
+caduceus_check(sim.consent.a_partly_listed_lost_correction_keeps_its_warning COMMAND ${lab} sim consent --seed 733742)
 caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim consent --seed 8300069)
 caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)

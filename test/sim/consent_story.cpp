@@ -337,6 +337,7 @@ class Story {
     log("one page" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
     had_.at(reader) = chart.shown;
+    for (const Id r : chart.named) partly_listed_.at(reader).insert(r);
     for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
       const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
       if (!is_urgent || !parties_.is_up(at(r).hospital) || !model_.may_see(reader, r)) continue;
@@ -383,6 +384,7 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader);
     log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
+    std::erase_if(partly_listed_.at(reader), [&](Id r) { return !at(r).is_lost && parties_.is_up(at(r).hospital); });
     for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
     for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
     for (Id r = 0; r < model_.records.size(); ++r) {
@@ -417,12 +419,19 @@ class Story {
     }
   }
 
+  // No choice reaches a lost correction that the wallet never had, if the reader's listing broke off before the earlier versions.
+  bool escapes_choices(Id reader, Id r) {
+    const auto is_held_there = [&](const Permit& one) { return one.hospital == at(r).hospital && model_.holds(reader, one); };
+    return at(r).is_lost && at(r).replaces && !known_.contains(r) && partly_listed_.at(reader).contains(r) &&
+           (model_.in_emergency.contains(reader) || std::ranges::any_of(model_.grants, is_held_there));
+  }
+
   void check_record(Id reader, const ReaderChart& chart, Id r) {
     const bool is_shown = chart.shown.contains(r), had = had_.at(reader).contains(r), may_see = model_.may_see(reader, r);
     const bool has_ended = !at(r).has_content() || model_.is_replaced(r, false), may_have_ended = has_ended || model_.is_replaced(r, true);
     if (!parties_.is_up(at(r).hospital)) {
       if (is_shown) expect(had && chart.silent_hospitals.contains(at(r).hospital), "an outage leaves earlier copies, with a gap", r);
-    } else if (!may_see || has_ended) {
+    } else if ((!may_see && !(had && escapes_choices(reader, r))) || has_ended) {
       expect(!is_shown, has_ended ? "an ended record is not shown" : "a record is shown only under a right", r);
     } else if (at(r).is_lost) {
       if (is_shown) expect(chart.unconfirmed.contains(r), "a lost record has a warning", r);
@@ -435,6 +444,10 @@ class Story {
   void check_kept(const ReaderChart& chart, Id r) {
     const bool is_shown = chart.shown.contains(r);
     if (!is_shown) expect(chart.lacks_records || chart.unread.contains(r), "a record that leaves a chart leaves a gap", r);
+    // A reader cannot tell the erasure of a lost earlier version from the patient's refusal.
+    for (auto earlier = at(r).replaces; earlier; earlier = at(*earlier).replaces) {
+      if (at(*earlier).is_erased && at(*earlier).is_lost) return;
+    }
     const bool has_ended = std::ranges::any_of(model_.grants, [&](const Permit& one) { return one.is_revoked || one.until <= model_.now; });
     if (at(r).is_lost && !has_ended && !has_refused_) expect(is_shown, "a restore takes no record from a reader", r);
   }
@@ -507,6 +520,7 @@ class Story {
   bool has_life_;  // leaving and death
   bool has_refused_ = false;  // the patient has hidden or taken back a record
   std::array<std::set<Id>, reader_count> listable_;  // at any refresh so far
+  std::array<std::set<Id>, reader_count> partly_listed_;  // by a single page, and not in full since
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
   std::array<std::vector<Record>, hospital_count> backed_up_{};
