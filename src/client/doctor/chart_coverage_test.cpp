@@ -4,6 +4,7 @@
 
 #include "client/doctor/doctor_chart.h"
 #include "client/operation/results_report.h"
+#include "core/clinical/topics.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus {
