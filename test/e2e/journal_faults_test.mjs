@@ -149,8 +149,7 @@ await runAndReset(net, async () => {
   const failed = [];
   const steps = [badDestinationsAreRefused, aLongRecordIsThereWhenAcknowledged, onlyNewRecordsWaitInAnOutage];
   steps.push(theRunningNodeFencesASecondOne, anOldSnapshotDoesNotStart, chartsNameASilentFeedUntilItIsRetired);
-  for (const step of [...steps, aPausedNodeStopsAfterAFailover])
-    await step().catch((error) => failed.push(`${step.name}: ${error.stack}`));
+  for (const step of [...steps, aPausedNodeStopsAfterAFailover]) await step().catch((error) => failed.push(`${step.name}: ${error.stack}`));
   await net.daemon('standby').stop();
   assert.ok(failed.length === 0, failed.join('\n'));
 });
