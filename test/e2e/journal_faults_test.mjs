@@ -47,7 +47,7 @@ async function prepare() {
   grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'], uses: 99 });
   await backUp();
   assert.match(await warnings(), /There is no journal/);
-  for (const note of await chartsSay('footnotes')) assert.match(note, /^No continuous backup at .*(h2|Northgate)/);
+  for (const note of await chartsSay('footnotes')) assert.match(note, /^No continuous remote backup at .*(h2|Northgate)/);
   await net.daemon('h2').stop();
   copyTo('before the journal');
   await net.daemon('h2').start(net.program, serve('h2', '--journal', net.path('journal')));

@@ -222,13 +222,15 @@ TEST(node_journal, warns_of_a_service_that_ignores_conditional_writes) {
   EXPECT_NE(journal_warnings(JournalNote{Time(1), {}, true}, {}).at(0).message.find("ignores conditional writes"), std::string::npos);
 }
 
-TEST(node_journal, is_at_risk_on_the_disk_of_the_data_except_in_a_test_network) {
-  const HospitalFolder folder("/none/h1");
+TEST(node_journal, a_journal_on_the_same_machine_is_at_risk) {
   sup::Genesis genesis;
-  EXPECT_TRUE(is_journal_at_risk({"/none/journal"}, folder, genesis));
-  EXPECT_FALSE(is_journal_at_risk({"/proc/journal"}, folder, genesis));
+  EXPECT_TRUE(is_journal_at_risk({"/none/journal"}, genesis));
+  EXPECT_TRUE(is_journal_at_risk({"/proc/journal"}, genesis));  // another file system
+  JournalPlace bucket;
+  bucket.service.emplace();
+  EXPECT_FALSE(is_journal_at_risk(bucket, genesis));
   genesis.timing = sup::devnet_timing;
-  EXPECT_FALSE(is_journal_at_risk({"/none/journal"}, folder, genesis));
+  EXPECT_FALSE(is_journal_at_risk({"/none/journal"}, genesis));
 }
 
 }  // namespace

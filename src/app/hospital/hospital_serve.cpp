@@ -376,7 +376,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   folder.remove_old_checkpoint();
   boost::asio::io_context loop(1);
   TRY(const auto journal, NodeJournal::start(loop, folder, config.journal, *record_store, *blobs.store, secrets.table_key()));
-  if (journal->journal().status() == Journal::Status::up && is_journal_at_risk(config.journal.value(), folder, genesis))
+  if (journal->journal().status() == Journal::Status::up && is_journal_at_risk(config.journal.value(), genesis))
     journal->journal().note_shared_disk();
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);

@@ -1,5 +1,10 @@
 #include "app/hospital/node_journal.h"
 
+#include <linux/magic.h>
+#include <sys/vfs.h>
+
+#include <algorithm>
+#include <array>
 #include <boost/asio/io_context.hpp>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -47,8 +52,11 @@ Result<void> check_journal_place(const HospitalFolder& folder, const HospitalCon
   return failure("the journal cannot be in {0}, where the records are: choose another disk or bucket", {place->name()});
 }
 
-bool is_journal_at_risk(const JournalPlace& place, const HospitalFolder& folder, const sup::Genesis& genesis) {
-  return genesis.timing != sup::devnet_timing && !place.service && mounted_at(place.directory) == mounted_at(folder.path());
+bool is_journal_at_risk(const JournalPlace& place, const sup::Genesis& genesis) {
+  if (genesis.timing == sup::devnet_timing || place.service) return false;
+  constexpr std::array<std::int64_t, 4> remote{NFS_SUPER_MAGIC, CEPH_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC};
+  struct statfs found{};
+  return ::statfs(mounted_at(place.directory).c_str(), &found) != 0 || std::ranges::find(remote, found.f_type) == remote.end();
 }
 
 void rotate_only_to_copied_keys(SupMember& member, store::Store& records, const MemberSecrets& secrets) {

@@ -10,8 +10,9 @@ namespace caduceus {
 
 // Refuses a destination that would be lost together with what it protects.
 [[nodiscard]] Result<void> check_journal_place(const HospitalFolder& folder, const HospitalConfig& config);
-// Says whether readers have to be told that the destination is on the data's disk. A network with test timings is on one machine.
-[[nodiscard]] bool is_journal_at_risk(const JournalPlace& place, const HospitalFolder& folder, const sup::Genesis& genesis);
+// Says whether readers have to be told that the destination is on this machine, whose snapshot can take it back with the data.
+// A network with test timings is exempt.
+[[nodiscard]] bool is_journal_at_risk(const JournalPlace& place, const sup::Genesis& genesis);
 
 // Delays each rotation until the records store has a copy of its key. A sole member's journal then has the key before the block
 // that needs it. REQUIRES: the store outlives the member.

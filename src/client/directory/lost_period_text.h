@@ -32,7 +32,7 @@ inline void add_condition_coverage(std::vector<clinical::Coverage>& all, const s
   }
   // Without a journal, a node cannot tell that it was put back to a recent snapshot.
   if (unjournalled.empty()) return;
-  const Failure note("No continuous backup at {0}: after a computer failure there, the latest changes could disappear unnoticed.",
+  const Failure note("No continuous remote backup at {0}: after a computer failure there, the latest changes could disappear unnoticed.",
                      {clinical::Formatter(language).list(unjournalled)});
   all.push_back({.text = in_words(language, note), .is_footnote = true});
 }

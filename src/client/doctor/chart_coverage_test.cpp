@@ -74,7 +74,7 @@ TEST_F(ChartCoverage, hospitals_without_a_journal_share_one_footnote_which_is_no
   for (const char* name : {"h1", "h2"}) basis.conditions[{Role::hospital, {name}, 1}].lacks_journal = true;
   const ChartSummary without = summarise();
   ASSERT_EQ(without.footnotes.size(), 1U);
-  EXPECT_TRUE(without.footnotes[0].starts_with("No continuous backup at h1, h2:"));
+  EXPECT_TRUE(without.footnotes[0].starts_with("No continuous remote backup at h1, h2:"));
   EXPECT_EQ(without.completeness, with.completeness);
   EXPECT_EQ(without.is_complete, with.is_complete);
 }

@@ -125,10 +125,11 @@ void warn_of_unlabelled(DoctorSession& session, Chart& chart, const Sources& sou
 void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources) {
   const auto born = session.step().get(roles::registered_births, chart.patient());
   const bool is_child = born && session.now() < roles::day_of_majority(born->value, 18).value_or(Time(0));
-  bool is_delayed = false, is_confidential = false, is_urgent = false;
+  bool is_delayed = false, is_confidential = false, is_urgent = false, is_restricted = false;
   for (const RecordSource& source : sources.records) {
     const std::string json = fhir_in(source);
     const clinical::SecurityLabels labels = clinical::security_labels(json);
+    is_restricted = is_restricted || labels.is_restricted;
     if (!labels.awaits_release && !(labels.is_restricted && is_child)) continue;
     (labels.is_restricted && is_child ? is_confidential : is_delayed) = true;
     is_urgent =
@@ -136,8 +137,10 @@ void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources)
           return entry.kind == clinical::Kind::allergy || entry.kind == clinical::Kind::medicine;
         });
   }
-  if (!is_delayed && !is_confidential) return;
   const auto warn = [&](const Failure& text) { add_hold_warning(chart, session.say(text)); };
+  if (is_restricted && (!born || born->value.empty()))
+    warn(Failure("If this is a child whose birth date the front desk has not recorded, a parent may get this record at once."));
+  if (!is_delayed && !is_confidential) return;
   if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true)) {
     warn(Failure("Your hospital's software cannot hold records back. The patient or their representative gets this at once."));
     if (chart.judged.refusal.empty()) chart.judged.refusal = chart.judged.warnings.back();

@@ -10,7 +10,10 @@ export const { say, tell, table } = wordsOf({
     "A related record from a colleague or a hospital system may arrive at once, unless it is labelled too.",
     "同事或医院系统发来的相关病历如果没有同样的标签，可能会立即送达。",
   ],
-  if_child: ["If the patient is a child:", "如果患者未成年："],
+  if_child: [
+    "If this is a child whose birth date the front desk has not recorded, a parent may get this record at once. For any other child:",
+    "如果患者未成年，且前台未登记其出生日期，家长可能会立即收到这份病历。对于其他未成年患者：",
+  ],
   inference: [
     "A parent can still infer that a confidential record exists: from a skipped record number, a medicine that it stops, or their app's data.",
     "家长仍可能从病历编号不连续、某种药物被停用或应用的内部数据，推测出存在保密病历。",
