@@ -60,12 +60,11 @@ struct CatalogueTables {
     for (const std::string& text : texts) {
       const Bytes32 name = sha256(encode(std::uint64_t{bodies.size()}));
       bodies[name] = text;
-      records.push_back(
-          {{name, name, text.size(), record_digest(as_bytes(text)), hold_for(clinical::security_labels(text), now, usual_hold_days)},
-           now,
-           {"Visit"},
-           {text.starts_with('{') ? "application/fhir+json" : "text/plain"},
-           note});
+      records.push_back({{name, name, text.size(), record_digest(as_bytes(text)), hold_for(text, now, usual_hold_days)},
+                         now,
+                         {"Visit"},
+                         {text.starts_with('{') ? "application/fhir+json" : "text/plain"},
+                         note});
     }
     store_batch(step, {patient, author, hospital}, records, std::vector<Secret<Scalar>>(texts.size()));
     return hash_of(RecordTerms{author, hospital, records.back().upload.hash, now});

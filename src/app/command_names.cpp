@@ -42,7 +42,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Leaving and death", "record-death remove-patient"},
     {"hospital", "Medical record numbers", "numbers bind-number unbind-number refused-merges dismiss-merge"},
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
-    {"hospital", "Records and error reports", "records import erase error-reports answer-report"},
+    {"hospital", "Records and error reports", "records held import erase error-reports answer-report"},
     {"hospital", "Logs and reviews", "log staff-log audit emergencies review disputes answer"},
     {"hospital", "Connecting other systems", "token feeds watch-feed follow"},
     {"hospital", "Backup and recovery", "backup backup-key restore report-loss reject-erasures restore-shares resume recover-records"},

@@ -115,7 +115,7 @@ caduceus_library(hospital_client
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/pilot_limits.cpp hospital/portal_note.cpp
           hospital/order_client.cpp hospital/order_commands.cpp
-          hospital/number_commands.cpp hospital/patient_numbers.cpp
+          hospital/number_commands.cpp hospital/patient_numbers.cpp hospital/waiting_records.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/record_transfer.cpp hospital/record_recovery.cpp hospital/trusted_state.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation scan_client directory_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)

@@ -111,7 +111,7 @@ async function moveToChild(clerk) {
   await clerk.go('patients');
   await clerk.page.reload();
   await clerk.link('Tom Lee').click(); // fails if there are two
-  await clerk.sees('The patient manages their own records');
+  await clerk.sees('Nobody is recorded as acting for this patient');
 }
 
 await runAndReset(net, async () => {

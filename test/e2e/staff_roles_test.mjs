@@ -8,7 +8,7 @@ import { until } from './newcomers.mjs';
 // Whatever is not listed here must be refused to clerks and privacy officers.
 const names = (text) => text.trim().split(/\s+/);
 const forAll = names(`directory disputes doctors error-reports feeds invitations members namesakes numbers orders patients records
-  refused-merges paper-patients privacy-notice shares status`);
+  refused-merges held paper-patients privacy-notice shares status`);
 const rights = {
   clerk: names(`answer answer-report approve bind-number cancel-invitation cancel-order dismiss-merge erase finger-code finger-touch invite
     name-patient enrol-on-paper paper-card paper-done record-death remove-patient represent reset-pin unbind-number`),

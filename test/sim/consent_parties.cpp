@@ -201,11 +201,11 @@ void Parties::store_newest_record() {
   if (one.replaces) made.note = {{}, records_[*one.replaces].htxm, one.withdraws};
 
   const auto version = step.get(roles::file_versions, the_patient());
-  roles::RecordHold hold = roles::hold_for(clinical::security_labels(made.json), now(), 1);
+  roles::RecordHold hold = roles::hold_for(made.json, now(), 1).hold;
   if (hold.mark.until) hold.mark.until = time_of(model_.now + hold_steps);
   if (bug_ == "deliver-held" && one.replaces) hold.mark.until.reset();
   if (bug_ == "tell-representative" && !one.author) hold.is_restricted = false;
-  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), hold},
+  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), {hold}},
                                        now(),
                                        made.notice.title,
                                        made.notice.media_type,

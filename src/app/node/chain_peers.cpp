@@ -178,7 +178,7 @@ Result<SupChecked> verify_sup_of(const QueryOptions::Opened& who, store::Store& 
     TRY(const auto blocks, (nodes.blocks<SupBlock, sup::AskBlock>(replay->next(), last)));
     TRY_VOID(replay->add(blocks, [] { return Result<void>(); }));
     TRY_VOID(replay->save());
-    progress(replay->next());
+    progress(verified());
   }
   if (verified() == last && replay->newest_hash() != block_hash(newest.block)) {
     return nodes.fail(Phrase::other_block_committed, {std::to_string(last.value())});

@@ -123,22 +123,24 @@ void warn_of_unlabelled(DoctorSession& session, Chart& chart, const Sources& sou
 }
 
 void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources) {
-  const auto born = session.step().get(roles::registered_births, chart.patient());
-  const bool is_child = born && session.now() < roles::day_of_majority(born->value, 18).value_or(Time(0));
-  bool is_delayed = false, is_confidential = false, is_urgent = false, is_restricted = false;
+  const auto registered = session.step().get(roles::registered_births, chart.patient());
+  bool is_delayed = false, is_confidential = false, is_urgent = false, lacks_age = false;
   for (const RecordSource& source : sources.records) {
     const std::string json = fhir_in(source);
     const clinical::SecurityLabels labels = clinical::security_labels(json);
-    is_restricted = is_restricted || labels.is_restricted;
-    if (!labels.awaits_release && !(labels.is_restricted && is_child)) continue;
-    (labels.is_restricted && is_child ? is_confidential : is_delayed) = true;
+    std::string born = registered ? registered->value : "";
+    if (labels.is_restricted && born.empty()) born = roles::birth_date_in(json).value;
+    lacks_age = lacks_age || (labels.is_restricted && born.empty());
+    const bool is_kept = labels.is_restricted && session.now() < roles::day_of_majority(born, 18).value_or(Time(0));
+    if (!labels.awaits_release && !is_kept) continue;
+    (is_kept ? is_confidential : is_delayed) = true;
     is_urgent =
         is_urgent || std::ranges::any_of(clinical::record_entries(json, session.language(), 0).entries, [](const clinical::Entry& entry) {
           return entry.kind == clinical::Kind::allergy || entry.kind == clinical::Kind::medicine;
         });
   }
   const auto warn = [&](const Failure& text) { add_hold_warning(chart, session.say(text)); };
-  if (is_restricted && (!born || born->value.empty()))
+  if (lacks_age)
     warn(Failure("If this is a child whose birth date the front desk has not recorded, a parent may get this record at once."));
   if (!is_delayed && !is_confidential) return;
   if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true)) {

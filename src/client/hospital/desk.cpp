@@ -121,6 +121,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_representatives(of_node);
   add_standing_commands(of_node);
   add_record_search(of_node);
+  add_waiting_records(of_node);
   add_identifier_systems(of_node);
   add_number_commands(of_node);
   add_hospital_directory(of_node);

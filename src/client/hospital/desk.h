@@ -94,6 +94,7 @@ void add_access_log(std::vector<Operation<Desk>>& table);       // audit
 void add_log_search(std::vector<Operation<Desk>>& table);
 void add_staff_log(std::vector<Operation<Desk>>& table);
 void add_emergency_review(std::vector<Operation<Desk>>& table);
+void add_waiting_records(std::vector<Operation<Desk>>& table);
 void add_feed_counts(std::vector<Operation<Desk>>& table);
 void add_error_work_list(std::vector<Operation<Desk>>& table);
 void add_invitation_lists(std::vector<Operation<Desk>>& table);

@@ -81,7 +81,7 @@ struct RecordsInput {
 struct PatientsInput {
   std::string patient, name;
   std::vector<std::string> ids;
-  bool only_unconfirmed = false;
+  bool only_unconfirmed = false, needs_birth_date = false;
   PagingInput paging;
 
   void declare(const Command& command) {
@@ -91,9 +91,13 @@ struct PatientsInput {
     paging.declare(command, limit);
     Option by_id = command.add_option("--id", ids, "Only the patients with these whole ids");
     by_id.excludes(by_prefix).excludes(by_name).excludes(limit);
-    command.add_flag("--unconfirmed", only_unconfirmed, "Only those whose account a parent or former representative may still have")
+    Option by_keys =
+        command.add_flag("--unconfirmed", only_unconfirmed, "Only those whose account a parent or former representative may still have");
+    by_keys.excludes(by_name).excludes(by_id);
+    command.add_flag("--birth-date-needed", needs_birth_date, "Only those whose restricted records wait until a birth date is recorded")
         .excludes(by_name)
-        .excludes(by_id);
+        .excludes(by_id)
+        .excludes(by_keys);
   }
 };
 
@@ -203,10 +207,12 @@ struct HospitalPatients {
 };
 
 Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, const PatientsInput& input) {
-  if (input.only_unconfirmed) {
-    if (input.patient.empty()) return search_in_node(desk, roles::ListUnconfirmed{}, input.paging);
-    TRY(const Identity patient, whole_patient_id(desk, input.patient));
-    return search_in_node(desk, roles::ListUnconfirmed{patient}, input.paging);
+  if (input.only_unconfirmed || input.needs_birth_date) {
+    roles::ListUnconfirmed list{.is_about_age = input.needs_birth_date};
+    if (!input.patient.empty()) {
+      TRY(list.patient, whole_patient_id(desk, input.patient));
+    }
+    return search_in_node(desk, list, input.paging);
   }
   if (input.ids.empty()) return find_patients(desk, {id_prefix(input.patient), {input.name}}, input.paging);
   std::set<Identity> wanted;
@@ -271,8 +277,8 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& inp
     report.output.patients.push_back(std::move(row));
   }
   report.say_in_columns(rows);
-  const bool is_search =
-      input.only_unconfirmed || !input.patient.empty() || !input.name.empty() || !input.ids.empty() || !input.paging.cursor.empty();
+  const bool is_search = input.only_unconfirmed || input.needs_birth_date || !input.patient.empty() || !input.name.empty() ||
+                         !input.ids.empty() || !input.paging.cursor.empty();
   if (rows.empty() && found.next.value.empty()) report.say(desk.say(is_search ? Phrase::desk_no_such_patient : Phrase::desk_no_patients));
   add_cursor(desk, found.next, report);
   return report;

@@ -2,6 +2,7 @@
 
 #include <numeric>
 
+#include "client/hospital/intake_port.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/proposal.h"
 #include "core/crypto/hash.h"
@@ -9,7 +10,6 @@
 #include "host/fhir/file.h"
 #include "host/fhir/visits.h"
 #include "host/formats/labelled_file.h"
-#include "host/runtime/system.h"
 
 namespace caduceus::intake {
 namespace {
@@ -26,12 +26,6 @@ constexpr std::size_t most_kept = 1024;
 using KeptVersions = List<std::pair<Bytes32, Text<0, 512>>, most_kept>;
 Bytes32 kept_key(const NodeRows& rows, const std::string& name) { return rows.key_of("kept " + name); }
 using FileLabels = Blob<0, Known::most_text>;
-
-bool is_restricted_for_child(const Version& version) {
-  if (version.subject == nullptr || !version.labels().is_restricted) return false;
-  const auto majority = roles::day_of_majority(clinical::Value::parse(version.subject->patient_json)["birthDate"].raw(), 18);
-  return majority && wall_clock() < *majority;
-}
 
 }  // namespace
 
@@ -170,15 +164,33 @@ Bytes32 Filing::medicines_of(const Version& version, IntakeOutcome& outcome) {
   return digest;
 }
 
+void Filing::warn_if_kept(const Version& version, IntakeOutcome& outcome) {
+  if (version.subject == nullptr || !version.labels().is_restricted) return;
+  const auto* const whole = version.whole != nullptr ? std::get_if<Bytes>(&version.whole->content) : nullptr;
+  const roles::AskRestrictedFate ask{*version.subject->member,
+                                     roles::birth_date_in(whole != nullptr ? as_text(*whole) : version.subject->patient_json)};
+  const auto [fate, is_new] = fates_.try_emplace({ask.patient, ask.born.value});
+  if (is_new) {
+    const auto answer = ask_feeds(rows_.node(), ask);
+    if (!answer) rows_.fail(answer.error());
+    fate->second = answer.value_or(roles::RestrictedFate::delivered);
+  }
+  if (fate->second == roles::RestrictedFate::delivered) return;
+  const bool is_child = fate->second == roles::RestrictedFate::kept_from_parents;
+  const Failure why = is_child
+                          ? Failure("parents get none of this message or visit: send the rest separately")
+                          : Failure("this may be a child, so the restricted record is held until the front desk records the birth date");
+  const std::string other = outcome.why;
+  outcome = explained(Status::written, is_child ? "kept_confidential" : "birth_date_needed", why, source_.language);
+  if (!other.empty()) outcome.why += "; " + other;
+}
+
 IntakeOutcome Filing::write(Version version, bool is_repeat) {
   Known row = known(version.name);
   const Bytes32 subject = version.subject == nullptr ? Bytes32{} : version.subject->digest;
   IntakeOutcome outcome = version.subject == nullptr ? IntakeOutcome{} : version.subject->verdict;
   const Bytes32 medicines = medicines_of(version, outcome);
-  if (outcome.code.empty() && is_restricted_for_child(version)) {
-    const Failure why("parents get none of this message or visit: send the rest separately");
-    outcome = explained(Status::written, "kept_confidential", why, source_.language);
-  }
+  warn_if_kept(version, outcome);
   if (is_moving(row.record)) return wait_for_move();
   if (is_repeat) {
     if (row.medicines != medicines && row.record && drafts_.owner_of(*row.record)) drafts_.refresh(*row.record);

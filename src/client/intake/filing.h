@@ -123,6 +123,7 @@ class Filing {
   [[nodiscard]] bool is_moving(const std::optional<Bytes32>& record);
   [[nodiscard]] IntakeOutcome wait_for_move() const;
   [[nodiscard]] Bytes32 medicines_of(const Version& version, IntakeOutcome& outcome);
+  void warn_if_kept(const Version& version, IntakeOutcome& outcome);
   void keep_aliases(const Version& version, Known& row);
   void take_out(const std::string& name, Known& row);
   void keep_beside(const std::string& name, Known& row);
@@ -143,6 +144,7 @@ class Filing {
   std::map<std::string, Unplaced> unplaced_;
   std::map<std::string, fhir::Emr> corrections_;
   std::set<Bytes32> revised_;  // records in which a resource has a new version that is no withdrawal
+  std::map<std::pair<Identity, std::string>, roles::RestrictedFate> fates_;  // by patient and stated birth date
   std::size_t arrivals_ = 0;
   std::map<std::string, Bytes32> referrers_;  // for each name, the record of a corrected resource that refers to it
 };

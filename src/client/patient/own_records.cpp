@@ -8,6 +8,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/record_pages.h"
 #include "client/patient/record_readings.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
@@ -230,6 +231,7 @@ Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInpu
     put_newest_first(all);
     std::ranges::reverse(all);
   }
+  for (const std::string& notice : release_notices(wallet)) report.say(notice);
   say_records(wallet, all, corrections, report, input.describe);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;

@@ -18,6 +18,7 @@
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/record_queue.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -84,6 +85,7 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
     all.push_back(wallet.say(Phrase::warns_not_in_index, {std::to_string(missing)}));
   }
   for (std::string& notice : damage_notices(wallet.step(), wallet.language(), &wallet)) all.push_back(std::move(notice));
+  for (std::string& notice : release_notices(wallet)) all.push_back(std::move(notice));
   if (pat::should_enrol_again(wallet.step())) all.push_back(wallet.say(Phrase::enrol_again));
   return all;
 }
@@ -153,9 +155,10 @@ struct PatientStatusOutput {
   bool small_network = false;  // no card or finger can be set up yet
   std::vector<std::string> damage{};  // those of the warnings that name damaged records
   std::vector<OwnStanding> standings{};
+  std::vector<std::string> unseen_releases{};  // new records that were held
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -200,6 +203,8 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   report.output.damage = damage_notices(step, wallet.language(), &wallet);
+  for (const pat::HeldRecord& one : pat::unseen_releases(step, wall_clock()))
+    report.output.unseen_releases.push_back(to_string(one.name()));
   report.output.entry = say_own_entry(wallet, report);
   if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);

@@ -221,6 +221,7 @@ Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
                                           : shown_summary(wallet, std::move(long_records), hidden));
   const clinical::ChartPresenter presenter(found->chart);
   Reported report(OwnChart{chart_summary(presenter), freshness.as_of});
+  for (const std::string& notice : release_notices(wallet)) report.say(notice);
   say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
   if (input.has_inline_ips) report.output.inline_ips = summary_ips(wallet, *found, report.troubles);

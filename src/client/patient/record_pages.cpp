@@ -7,7 +7,9 @@
 #include "core/clinical/format.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_recovery.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -95,6 +97,19 @@ std::vector<std::string> damage_notices(const roles::WriteSet& step, Language la
     all.push_back(say(language, Phrase::own_damaged,
                       {names != nullptr ? names->display_name(hospital) : short_name(hospital), std::to_string(damaged->count),
                        clinical::Formatter(language).clauses(titles)}));
+  }
+  return all;
+}
+
+std::vector<std::string> release_notices(const Wallet& wallet) {
+  std::set<Identity> hospitals;
+  for (const pat::HeldRecord& one : pat::unseen_releases(wallet.step(), wall_clock())) hospitals.insert(one.name().hospital);
+  std::vector<std::string> all;
+  all.reserve(hospitals.size());
+  for (const Identity& one : hospitals) {
+    all.push_back(wallet.say(
+        Failure("{0} held a new record back at first. A doctor may not have explained it yet: you can ask there before you read it.",
+                {wallet.display_name(one)})));
   }
   return all;
 }

@@ -17,6 +17,8 @@ void finish_loading(Wallet& wallet, std::vector<std::string>& troubles);
 [[nodiscard]] std::string loading_notice(const roles::WriteSet& step, Language language);
 // Names the records that hospitals cannot read. Without `names` it gives their short names.
 [[nodiscard]] std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names);
+// Warns of new records that were held, without naming them.
+[[nodiscard]] std::vector<std::string> release_notices(const Wallet& wallet);
 // Says whether this device has tried in vain to load its first records from a hospital.
 [[nodiscard]] bool is_unloaded(const roles::WriteSet& step, const Identity& hospital);
 

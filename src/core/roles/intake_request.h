@@ -4,6 +4,7 @@
 
 #include "core/roles/letter.h"
 #include "core/roles/number_request.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -211,7 +212,17 @@ struct ReadSystemRecord {
   static auto fields(auto& self, auto visit) { return visit(self.record, self.offset); }
 };
 
-using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords>;
+// Asks what would become of a restricted record with this birth date.
+struct AskRestrictedFate {
+  using Answer = RestrictedFate;
+
+  Identity patient{};
+  Text<0, 10> born{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.born); }
+};
+
+using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords, AskRestrictedFate>;
 using IntakeRequest =
     std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources, WriteFeed, FeedQuestion, ReadSystemRecord>;
 

@@ -29,6 +29,18 @@ struct RecordHold {
   friend bool operator==(const RecordHold&, const RecordHold&) = default;
 };
 
+// What a new record says about its hold.
+struct AskedHold {
+  RecordHold hold{};
+  Text<0, 10> born{};  // the patient's birth date, if the record is restricted and has one
+
+  static auto fields(auto& self, auto visit) { return visit(self.hold, self.born); }
+};
+
+// Says what a hospital does with a restricted record from one of its systems.
+enum class RestrictedFate : Byte { delivered, kept_from_parents, kept_for_birth_date };
+constexpr bool is_known(RestrictedFate fate) { return fate <= RestrictedFate::kept_for_birth_date; }
+
 // Says what a grant lacks because its giver could not see it.
 struct HoldGaps {
   bool has_unseen = false;  // a record that was waiting for a clinician

@@ -4,6 +4,8 @@
 
 #include "core/base/signed_part.h"
 #include "core/clinical/dates.h"
+#include "core/clinical/person.h"
+#include "core/clinical/resources.h"
 
 namespace caduceus::roles {
 namespace {
@@ -39,6 +41,17 @@ Checked<void> verify(const G1& ppub, const VerificationKey& hospital, const Iden
   if (!is_of_hospital || statement.patient != patient) return reject(Reject::letter_parties);
   if (statement.representation.decided > now + request_window) return reject(Reject::request_time);
   return verify(ppub, hospital, representation_purpose, signed_part(statement), statement.signature);
+}
+
+Text<0, 10> birth_date_in(std::string_view json) {
+  std::string latest;
+  for (const clinical::Person& one : clinical::subjects_of(clinical::Resources(json))) {
+    std::string day = one.birth_date.substr(0, 10);
+    if (day.size() == 4) day += "-12-31";
+    if (day.size() == 7) day += "-28";
+    if (day >= "1901" && day_of_majority(day, 0)) latest = std::max(latest, day);
+  }
+  return {latest};
 }
 
 std::optional<Time> day_of_majority(std::string_view born, unsigned age) {

@@ -64,5 +64,8 @@ struct SignedRepresentation {
 // Returns the start, in UTC, of the birthday on which a person born on "2012-02-29" reaches this age: 1 March if that
 // year has no 29 February. A day before 1970 gives 0, and a text that is no date gives nothing.
 [[nodiscard]] std::optional<Time> day_of_majority(std::string_view born, unsigned age);
+// Returns the birth date of the youngest patient whom a FHIR record is about, or an empty text. A year or a month counts as a day near
+// its end, so that no child seems older. Systems write the years up to 1900 for "unknown".
+[[nodiscard]] Text<0, 10> birth_date_in(std::string_view json);
 
 }  // namespace caduceus::roles

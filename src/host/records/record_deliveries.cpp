@@ -40,12 +40,12 @@ Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return enc
 RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters, std::uint64_t hold_days)
     : context_(context), letters_(letters), hold_days_(hold_days) {}
 
-roles::RecordHold RecordDeliveries::hold_for(ByteView record) const {
+roles::AskedHold RecordDeliveries::hold_for(ByteView record) const {
   if (!may_have_labels(record)) return {};
-  return roles::hold_for(clinical::security_labels(formats::current_reading(std::string(as_text(record)))), context_.now(), hold_days_);
+  return roles::hold_for(formats::current_reading(std::string(as_text(record))), context_.now(), hold_days_);
 }
 
-Checked<roles::RecordHold> RecordDeliveries::read_hold(const Arriving& arriving, const Bytes32& id) const {
+Checked<roles::AskedHold> RecordDeliveries::read_hold(const Arriving& arriving, const Bytes32& id) const {
   if (arriving.hold) return *arriving.hold;
   TRY(const RecordBody body, context_.read_whole(id, {}, {}));
   return hold_for(body.emr.expose());
@@ -209,14 +209,14 @@ void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arri
   const auto keep = [this, call, arriving, whole, key](bool is_stored) {
     if (!is_stored) return give_up(call, arriving, Reject::hospital_busy);
     context_.work(
-        [this, key, arriving, whole](RecordContext::Worker& /*own*/) -> Checked<roles::RecordHold> {
+        [this, key, arriving, whole](RecordContext::Worker& /*own*/) -> Checked<roles::AskedHold> {
           TRY_VOID(or_busy(context_.records().keep(*key)));
           return read_hold(*arriving, whole.body);
         },
-        [this, call, arriving, whole](const Checked<roles::RecordHold>& kept) {
+        [this, call, arriving, whole](const Checked<roles::AskedHold>& kept) {
           if (!kept) return give_up(call, arriving, kept.error());
           arriving->writer.reset();
-          arriving->whole.emplace(whole).hold = *kept;
+          arriving->whole.emplace(whole).asked = *kept;
           context_.answer(call, roles::Uploaded{arriving->bytes});
         });
   };

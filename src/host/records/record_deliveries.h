@@ -29,7 +29,7 @@ class RecordDeliveries {
     bool is_taken = false;  // by a delivery, which is under way
     std::string_view document_type{};  // of a patient's upload, by its first bytes
     std::optional<RecordDigest> digest{};
-    std::optional<roles::RecordHold> hold{};  // unless the whole body has to be read for it
+    std::optional<roles::AskedHold> hold{};  // unless the whole body has to be read for it
   };
   // Errors: Reject::handover_unwanted, hospital_gone; for a patient visit_unknown; for others as check_own_doctor().
   [[nodiscard]] Checked<void> check_uploader(const Identity& caller) const;
@@ -38,7 +38,7 @@ class RecordDeliveries {
   // Forgets an upload whose body has become a record's.
   void release(const UploadId& id) { arriving_.erase(id); }
   // Returns the hold that a record's labels ask for. Any thread may call it.
-  [[nodiscard]] roles::RecordHold hold_for(ByteView record) const;
+  [[nodiscard]] roles::AskedHold hold_for(ByteView record) const;
   // Erases a whole upload that was refused.
   void discard(const UploadId& id);
 
@@ -58,7 +58,7 @@ class RecordDeliveries {
   // All its bytes are here: they become durable.
   void finish(const RecordCall& call, const std::shared_ptr<Arriving>& arriving);
   // Runs on a worker. Errors: Reject::hospital_busy, record_damaged.
-  [[nodiscard]] Checked<roles::RecordHold> read_hold(const Arriving& arriving, const Bytes32& id) const;
+  [[nodiscard]] Checked<roles::AskedHold> read_hold(const Arriving& arriving, const Bytes32& id) const;
   // It is to come again, from its beginning.
   void give_up(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, Reject reason);
   void check(const RecordCall& call, roles::Deliver delivery, std::vector<roles::UploadedRecord> uploads);

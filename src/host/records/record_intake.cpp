@@ -28,7 +28,7 @@ struct RecordIntake::Write {
       TRY_VOID(writer.commit_into(keys));
       body.hash = writer.hash();
       body.digest = record_digest(unstored.back()->record->bytes.value);
-      body.hold = uploads.hold_for(unstored.back()->record->bytes.value);
+      body.asked = uploads.hold_for(unstored.back()->record->bytes.value);
     }
     return unstored.empty() ? records.keep(keys) : Result<void>();
   }

@@ -257,7 +257,7 @@ class Check {
       }
       TRY_VOID(replay_.add(blocks, [&] { return reached(*replay_.newest()); }));
       if (versions_.empty() || replay_.next() <= versions_.begin()->first) TRY_VOID(replay_.save());
-      progress_(replay_.next());
+      progress_(blocks.back().header.height);
     }
     return {};
   }

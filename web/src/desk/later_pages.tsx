@@ -2,6 +2,7 @@
 export { HandOver, InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 export { Doctors } from "./doctors.tsx";
 export { TakeFinger } from "./finger.tsx";
+export { BirthDateNotice, BirthDatesNeeded, WaitingResults } from "./held.tsx";
 export { Members } from "./members.tsx";
 export { CardsNeeded, EnrolOnPaper, MakePaperCard, PaperSheetPage, PaperStatus } from "./paper.tsx";
 export { UnconfirmedNotice, UnconfirmedPatients } from "./unconfirmed.tsx";

@@ -119,6 +119,7 @@ export function PatientPage({ patient }: { patient: string }) {
       {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
       {known && <Later draw={({ PaperStatus }) => <PaperStatus patient={patient} />} />}
       {known && <Later draw={({ UnconfirmedNotice }) => <UnconfirmedNotice patient={patient} />} />}
+      {known && !known.born && <Later draw={({ BirthDateNotice }) => <BirthDateNotice patient={patient} />} />}
       <PendingOrders patient={patient} />
       {known && !known.replaced_by && <NumbersCard patient={patient} />}
       {known && !known.replaced_by && <RepresentativeCard of={known} />}

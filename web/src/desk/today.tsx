@@ -64,6 +64,8 @@ export function Today() {
       <PendingOrders />
       <Later draw={({ CardsNeeded }) => <CardsNeeded />} />
       {mayChange && <Later draw={({ UnconfirmedPatients }) => <UnconfirmedPatients />} />}
+      <Later draw={({ WaitingResults }) => <WaitingResults />} />
+      {mayChange && <Later draw={({ BirthDatesNeeded }) => <BirthDatesNeeded />} />}
       {mayReview && (
         <Work title={say("to_review")} count={toReview.length} from={emergencies}>
           <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />

@@ -13,6 +13,7 @@ import { call, described, isOrderNotice, isSafe, nameOfRecord, readerName, useRe
 import { PendingOrders, useUnansweredOrders } from "./orders.tsx";
 import { linkUseWords, OutdatedCopies } from "./outside_news.tsx";
 import { RecordList } from "./record_list.tsx";
+import { useReleaseWarning } from "./release_warning.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
@@ -31,8 +32,10 @@ export function HomePage() {
   const { emergencies, consented } = useHistory();
   const newRecords = useNewRecords().report?.records;
   const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
+  const { warning, isKnown } = useReleaseWarning();
   return (
     <Page title={say("home")}>
+      {warning}
       <Standings isBrief />
       <PendingOrders newRecords={newRecords} />
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
@@ -50,8 +53,12 @@ export function HomePage() {
       <Offers />
       <OutdatedCopies />
       <ToDo />
-      <NewRecords />
-      <RecentReaders />
+      {isKnown && !warning && (
+        <>
+          <NewRecords />
+          <RecentReaders />
+        </>
+      )}
       <Menu>
         <MenuLink href={addressOf("account", "hospitals")} icon="hospital" title={say("add_hospital")} />
       </Menu>

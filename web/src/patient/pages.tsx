@@ -9,6 +9,7 @@ import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
 import { ReplacedNotice } from "./orders.tsx";
 import { useEarlierName, useOwnName } from "./own_name.tsx";
+import { AfterReleaseWarning } from "./release_warning.tsx";
 
 export type LaterPages = typeof import("./later_pages.tsx");
 
@@ -18,6 +19,9 @@ interface Input {
   account?: AccountExtras;
   switcher?: ComponentChildren; // in the header, in place of the name
 }
+
+// No warning may keep a patient from stopping a consent or showing a card.
+const withoutRecords = new Set(["sharing", "sharing/card", "emergency", "emergency/finger"]);
 
 // Keeps bookmarks of earlier releases working.
 export function currentPath(path: Path): Path {
@@ -31,6 +35,12 @@ export function currentPath(path: Path): Path {
 export function PatientPages({ later, news, switcher, account = {} }: Input) {
   useEarlierName();
   const page = (tab: Exclude<keyof LaterPages, "Help">) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
+  const records = (tab: "health" | "sharing" | "emergency") => (rest: Path) =>
+    withoutRecords.has([tab, ...rest].join("/")) ? (
+      page(tab)(rest)
+    ) : (
+      <AfterReleaseWarning title={say(tab)}>{page(tab)(rest)}</AfterReleaseWarning>
+    );
   return (
     <Shell
       who={useOwnName()}
@@ -46,9 +56,9 @@ export function PatientPages({ later, news, switcher, account = {} }: Input) {
       redirect={currentPath}
       places={[
         { path: "home", label: say("home"), icon: "home", waiting: useWaiting(), page: () => <HomePage /> },
-        { path: "health", label: say("health"), icon: "heart", page: page("health") },
-        { path: "sharing", label: say("sharing"), icon: "people", page: page("sharing") },
-        { path: "emergency", label: say("emergency"), icon: "emergency", page: page("emergency") },
+        { path: "health", label: say("health"), icon: "heart", page: records("health") },
+        { path: "sharing", label: say("sharing"), icon: "people", page: records("sharing") },
+        { path: "emergency", label: say("emergency"), icon: "emergency", page: records("emergency") },
         { path: "account", label: say("account"), icon: "person", page: page("account") },
       ]}
     />

@@ -216,7 +216,7 @@ export const { say, tell, table } = wordsOf({
 
   // Representatives.
   representative: ["Representative", "代理人"],
-  no_representative: ["The patient manages their own records.", "患者自行管理病历。"],
+  no_representative: ["Nobody is recorded as acting for this patient.", "未登记代理人。"],
   has_representative: ["A parent or someone else acts for this patient", "由家长或他人代为管理"],
   has_new_representative: ["Someone else takes over as representative", "改由另一人代为管理"],
   representative_name: ["Representative's name", "代理人姓名"],

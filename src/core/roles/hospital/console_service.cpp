@@ -58,7 +58,8 @@ class ConsoleService {
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
     if (const auto* const search = std::get_if<SearchLog>(&question)) return index_log(search->chain);
     if (std::holds_alternative<HashLog>(question) || std::holds_alternative<StaffEvent>(question) ||
-        std::holds_alternative<ReadStaffLog>(question) || std::holds_alternative<SearchStaffLog>(question)) {
+        std::holds_alternative<ReadStaffLog>(question) || std::holds_alternative<SearchStaffLog>(question) ||
+        std::holds_alternative<ListWaiting>(question)) {
       return true;
     }
     if (!index_log(LogChain::accesses) || !index_sup()) return false;
@@ -201,6 +202,7 @@ class ConsoleService {
   ConsolePage<FoundPatient> on(const SearchPatients& search) { return search_patients(step_, search); }
   ConsolePage<FoundPatient> on(const DescribePatients& ask) { return describe_patients(step_, ask.patients.items); }
   ConsolePage<FoundPatient> on(const ListUnconfirmed& list) { return list_unconfirmed(step_, list, now_); }
+  ConsolePage<ListWaiting::Row> on(const ListWaiting& list) { return list_waiting(step_, list); }
 
   ConsolePage<NamePatient> on(const ListNamesakes& list) {
     ConsolePage<NamePatient> page;

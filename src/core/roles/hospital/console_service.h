@@ -5,6 +5,7 @@
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/key_holders.h"
+#include "core/roles/hospital/record_release.h"
 #include "core/roles/hospital/register_search.h"
 #include "core/roles/hospital/staff_log.h"
 #include "core/roles/record_request.h"
@@ -65,7 +66,7 @@ struct AskWhose {
 using ConsoleQuestion =
     std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
                  AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog, StaffEvent,
-                 ReadStaffLog, SearchStaffLog, AskCaseNumbers, AskWhose, ListUnconfirmed>;
+                 ReadStaffLog, SearchStaffLog, AskCaseNumbers, AskWhose, ListUnconfirmed, ListWaiting>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

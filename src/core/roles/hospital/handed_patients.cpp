@@ -48,6 +48,7 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
   }
   handed.is_on_paper = paper_state_of(step, holder).has_value();
   handed.key_holder = key_holder_of(step, holder, now);
+  handed.birth_date_awaited = birth_date_awaited(step, holder);
   handed.standing = patient_standing(step, step.get(patient_standings, patient) ? patient : holder);
   for (const HeldRecord& record : records_to_transfer(step, holder)) {
     constexpr std::size_t most_unheld = 2048;  // so that a long file of restricted records fits the message
@@ -127,6 +128,7 @@ Checked<bool> take_handed_patient(WriteSet& step, const Identity& self, const Ha
     static_cast<void>(keep_exclusion(step, patient, {one.subject, one.is_excluded, std::min(one.time, now)}));
   for (const auto& [htxm, hold] : handed.holds.items) adopt_hold(step, htxm, hold, now);
   inherit_key_holder(step, patient, handed.key_holder, now);
+  if (handed.birth_date_awaited) await_birth_date(step, patient, std::min(*handed.birth_date_awaited, now));
   return take_handed_numbers(step, patient, handed, now, rng);
 }
 

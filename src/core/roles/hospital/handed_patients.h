@@ -22,10 +22,11 @@ struct HandedPatient {
   PatientStanding standing{};
   List<std::pair<TransactionHash, RecordHold>, 1U << 20U> holds{};
   KeyHolder key_holder = KeyHolder::unknown;
+  std::optional<Time> birth_date_awaited{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.patient, self.name, self.representation, self.exclusions, self.numbers, self.former_numbers, self.is_on_paper,
-                 self.standing, self.holds, self.key_holder);
+                 self.standing, self.holds, self.key_holder, self.birth_date_awaited);
   }
 };
 

@@ -108,7 +108,7 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     hold_record(step, htxm, held);
     if (one.upload.digest) step.put(record_digests, htxm, *one.upload.digest);
     step.erase(bodies_in_doubt, one.upload.body);
-    place_hold(step, htxm, held, one.upload.hold);
+    place_hold(step, htxm, held, one.upload.asked);
     if (!is_held(step, htxm)) mail_record(step, htxm, held);
     if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
     bytes += one.upload.size;

@@ -15,9 +15,9 @@ struct UploadedRecord {
   Bytes32 hash{};  // hEMR
   std::uint64_t size = 0;
   std::optional<RecordDigest> digest{};  // if it came in one piece; a wallet has the digest of no longer record
-  RecordHold hold{};  // that its labels ask for
+  AskedHold asked{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size, self.digest, self.hold); }
+  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size, self.digest, self.asked); }
 };
 
 // What the hospital answered to a delivery, in case that it comes again.

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_tables.h"
+#include "core/roles/hospital/key_holders.h"
 #include "core/roles/hospital/number_table.h"
 
 namespace caduceus::roles {
@@ -99,6 +100,8 @@ class FeedService {
     }
     return all;
   }
+
+  [[nodiscard]] RestrictedFate on(const AskRestrictedFate& ask) const { return fate_of_restricted(step_, ask.patient, ask.born, now_); }
 
   [[nodiscard]] ListSystemRecords::Answer on(const ListSystemRecords& ask) const {
     ListSystemRecords::Answer page;

@@ -16,7 +16,7 @@ constexpr Table<TransactionHash, Bytes32> noted_intake_records{hospital_table::n
 
 UploadedRecord intake_upload(const IntakeTerms& terms, const Bytes32& key, std::string_view title) {
   UploadedRecord body = terms.bodies.at(key);
-  if (terms.is_import) body.hold = backdated(body.hold, title, terms.now);
+  if (terms.is_import) body.asked.hold = backdated(body.asked.hold, title, terms.now);
   return body;
 }
 

@@ -80,6 +80,7 @@ Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now) {
   TRY_VOID(check(order.name, now));
   note_invited_teenager(step, order, now);
   set_registered_name(step, order.patient, order.name);
+  review_unknown_age(step, order.patient, now);
   return {};
 }
 

@@ -129,6 +129,7 @@
   X(192, privacy_notice, backed_up)            \
   X(193, unconfirmed_keys, backed_up)          \
   X(194, next_key_holder, backed_up)           \
+  X(195, unknown_ages, backed_up)              \
   X(200, console_progress, backed_up)          \
   X(201, audit_entries, backed_up)             \
   X(202, audited_names, backed_up)             \

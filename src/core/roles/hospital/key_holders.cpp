@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/paper_entries.h"
+#include "core/roles/hospital/record_release.h"
 
 namespace caduceus::roles {
 namespace {
@@ -21,6 +22,7 @@ struct KeyHolderRow {
 constexpr Table<Identity, KeyHolderRow> key_holders{hospital_table::key_holders};
 constexpr Table<std::pair<std::uint64_t, Identity>, Byte> unconfirmed_keys{hospital_table::unconfirmed_keys};  // by inverted time
 constexpr Table<Byte, ConsoleCursor> next_key_holder{hospital_table::next_key_holder};
+constexpr Table<Identity, Time> unknown_ages{hospital_table::unknown_ages};  // since when records wait for a birth date
 
 KeyHolderRow key_holder_row(const WriteSet& step, const Identity& patient) {
   return step.get(key_holders, patient).value_or(KeyHolderRow{});
@@ -28,6 +30,24 @@ KeyHolderRow key_holder_row(const WriteSet& step, const Identity& patient) {
 
 bool is_younger_than(unsigned age, const std::optional<PatientName>& person, Time now) {
   return person && now < day_of_majority(person->born.value, age).value_or(Time(0));
+}
+
+// Says whether the wallet is a child's, or nothing if only a registered birth date could tell.
+std::optional<bool> judge_wallet(const WriteSet& step, const Identity& patient, Time now) {
+  const auto stated = step.get(representations, patient);
+  if (stated && stated->ends_at_majority) return true;
+  if (stated && !stated->appointment()) return false;
+  const auto person = step.get(names_of_patients, patient);
+  if (!person || person->born.value.empty()) return std::nullopt;
+  const bool is_own = !stated && key_holder_row(step, patient).holder == KeyHolder::patient;
+  return is_younger_than(is_own ? own_phone_age : adult_age, person, now);
+}
+
+// Says whether a record is confidential although the wallet is known to be neither a child's nor in doubt. A birth date that was
+// recorded while the record moved between keys or hospitals can leave it so.
+bool has_stranded_hold(const WriteSet& step, const Identity& patient, Time now) {
+  if (std::ranges::none_of(holds_of(step, patient), [](const auto& one) { return one.second.mark.is_confidential; })) return false;
+  return key_holder_of(step, patient, now) < KeyHolder::family && !birth_date_awaited(step, patient);
 }
 
 bool needs_confirmation(const WriteSet& step, const Identity& patient, KeyHolder holder, Time now) {
@@ -51,20 +71,42 @@ void set_key_holder(WriteSet& step, const Identity& patient, KeyHolder holder, T
 }  // namespace
 
 bool is_childs_wallet(const WriteSet& step, const Identity& patient, Time now) {
-  const auto stated = step.get(representations, patient);
-  if (stated && stated->ends_at_majority) return true;
-  if (stated && !stated->appointment()) return false;
-  const bool is_own = !stated && key_holder_row(step, patient).holder == KeyHolder::patient;
-  return is_younger_than(is_own ? own_phone_age : adult_age, step.get(names_of_patients, patient), now);
+  const auto is_childs = judge_wallet(step, patient, now);
+  return is_childs ? *is_childs : birth_date_awaited(step, patient).has_value();
 }
 
 KeyHolder key_holder_of(const WriteSet& step, const Identity& patient, Time now) {
-  return std::max(key_holder_row(step, patient).holder, is_childs_wallet(step, patient, now) ? KeyHolder::family : KeyHolder::unknown);
+  const bool is_childs = judge_wallet(step, patient, now).value_or(false);
+  return std::max(key_holder_row(step, patient).holder, is_childs ? KeyHolder::family : KeyHolder::unknown);
 }
 
 bool has_unconfirmed_keys(const WriteSet& step, const Identity& patient) { return key_holder_row(step, patient).listed.has_value(); }
 
+RestrictedFate fate_of_restricted(const WriteSet& step, const Identity& patient, const Text<0, 10>& born, Time now) {
+  if (const auto is_childs = judge_wallet(step, patient, now))
+    return *is_childs ? RestrictedFate::kept_from_parents : RestrictedFate::delivered;
+  const auto majority = day_of_majority(born.value, adult_age);
+  return majority && *majority <= now && !birth_date_awaited(step, patient) ? RestrictedFate::delivered
+                                                                            : RestrictedFate::kept_for_birth_date;
+}
+
+std::optional<Time> birth_date_awaited(const WriteSet& step, const Identity& patient) { return step.get(unknown_ages, patient); }
+
+void await_birth_date(WriteSet& step, const Identity& patient, Time since) {
+  step.put(unknown_ages, patient, std::min(since, birth_date_awaited(step, patient).value_or(since)));
+}
+
+void review_unknown_age(WriteSet& step, const Identity& patient, Time now) {
+  const auto since = birth_date_awaited(step, patient);
+  if (!since || !judge_wallet(step, patient, now).has_value()) return;
+  step.erase(unknown_ages, patient);
+  const KeyHolder holder = key_holder_of(step, patient, *since);
+  set_key_holder(step, patient, holder, now);
+  if (holder < KeyHolder::family) lift_confidentiality(step, patient, now);
+}
+
 void review_key_holder(WriteSet& step, const Identity& patient, Time now) {
+  review_unknown_age(step, patient, now);
   set_key_holder(step, patient, key_holder_of(step, patient, now), now);
 }
 
@@ -81,7 +123,10 @@ void sweep_key_holders(WriteSet& step, Time now) {
     patients.push_back(decode<Identity>(key).value());
     return true;
   });
-  for (const Identity& patient : patients) review_key_holder(step, patient, now);
+  for (const Identity& patient : patients) {
+    review_key_holder(step, patient, now);
+    if (has_stranded_hold(step, patient, now)) set_key_holder(step, patient, KeyHolder::family, now);
+  }
   if (next.value != first.value) step.put(next_key_holder, Byte{0}, next);
 }
 
@@ -93,7 +138,13 @@ void note_invited_teenager(WriteSet& step, const NamePatient& entry, Time now) {
 
 void pass_key_holder_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   KeyHolder holder = has_representation_ended(step, before, now) ? KeyHolder::taken_over : key_holder_of(step, before, now);
-  if (is_desks_order) holder = KeyHolder::patient;
+  if (const auto since = birth_date_awaited(step, before)) {
+    await_birth_date(step, successor, *since);
+    step.erase(unknown_ages, before);
+  }
+  // Without a birth date, the clerk was not asked whose phone it is.
+  if (is_desks_order && (!birth_date_awaited(step, successor) || judge_wallet(step, successor, now).has_value()))
+    holder = KeyHolder::patient;
   // A move discloses none of the records that the successor has already.
   if (step.has_under(records_by_place, encode(successor))) holder = std::max(holder, key_holder_row(step, successor).holder);
   set_key_holder(step, successor, holder, now);
@@ -117,15 +168,19 @@ bool confirm_keys(WriteSet& step, const Identity& patient, Time now) {
 ConsolePage<FoundPatient> list_unconfirmed(WriteSet& step, const ListUnconfirmed& list, Time now) {
   std::vector<Identity> patients;
   ConsoleCursor next;
+  const std::size_t most = std::clamp<std::uint64_t>(list.most, 1, DescribePatients::most);
   if (list.patient) {
     patients.push_back(*list.patient);
+  } else if (list.is_about_age) {
+    for (const auto& row : read_page(step, unknown_ages, {}, list.cursor, next, most)) patients.push_back(row.first);
   } else {
     if (list.cursor.value.empty()) sweep_key_holders(step, now);
-    const std::size_t most = std::clamp<std::uint64_t>(list.most, 1, DescribePatients::most);
     for (const auto& row : read_page(step, unconfirmed_keys, {}, list.cursor, next, most)) patients.push_back(row.first.second);
   }
   for (const Identity& patient : patients) review_key_holder(step, patient, now);
-  std::erase_if(patients, [&](const Identity& patient) { return !has_unconfirmed_keys(step, patient); });
+  std::erase_if(patients, [&](const Identity& patient) {
+    return list.is_about_age ? !birth_date_awaited(step, patient) : !has_unconfirmed_keys(step, patient);
+  });
   return {describe_patients(step, patients).rows, next};
 }
 

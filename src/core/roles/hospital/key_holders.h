@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/register_search.h"
+#include "core/roles/record_hold.h"
 
 namespace caduceus::roles {
 
@@ -20,6 +21,14 @@ constexpr bool is_known(KeyHolder holder) { return holder <= KeyHolder::taken_ov
 [[nodiscard]] KeyHolder key_holder_of(const WriteSet& step, const Identity& patient, Time now);
 // Says whether the patient is on the front desk's list. That does not depend on what is held.
 [[nodiscard]] bool has_unconfirmed_keys(const WriteSet& step, const Identity& patient);
+
+// Says what becomes of a system's restricted record, which states this birth date or none.
+[[nodiscard]] RestrictedFate fate_of_restricted(const WriteSet& step, const Identity& patient, const Text<0, 10>& born, Time now);
+// Returns since when the wallet counts as a child's for lack of a registered birth date.
+[[nodiscard]] std::optional<Time> birth_date_awaited(const WriteSet& step, const Identity& patient);
+void await_birth_date(WriteSet& step, const Identity& patient, Time since);
+// Ends that wait if the age is known now, and delivers the records of somebody who was an adult when it began.
+void review_unknown_age(WriteSet& step, const Identity& patient, Time now);
 
 // Remembers a child's wallet beyond the birthday, and brings the patient's place on the list up to date.
 void review_key_holder(WriteSet& step, const Identity& patient, Time now);
@@ -41,10 +50,11 @@ struct ListUnconfirmed {
   std::optional<Identity> patient{};  // only this one
   std::uint64_t most = UINT64_MAX;
   ConsoleCursor cursor{};
+  bool is_about_age = false;  // instead those whose records wait for a birth date
 
-  static auto fields(auto& self, auto visit) { return visit(self.patient, self.most, self.cursor); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.most, self.cursor, self.is_about_age); }
 };
-// Returns those first who were listed last. REQUIRES: has_search_index().
+// Of unconfirmed keys, returns those first that were listed last. REQUIRES: has_search_index().
 [[nodiscard]] ConsolePage<FoundPatient> list_unconfirmed(WriteSet& step, const ListUnconfirmed& list, Time now);
 
 }  // namespace caduceus::roles

@@ -11,6 +11,7 @@
 #include "core/roles/hospital/rights.h"
 #include "core/roles/hospital/service_records.h"
 #include "core/roles/hospital/staff_log.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
@@ -132,10 +133,12 @@ std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Ident
   return all;
 }
 
-RecordHold hold_for(const clinical::SecurityLabels& labels, Time now, std::uint64_t days) {
-  RecordHold hold{.is_restricted = labels.is_restricted};
-  if (labels.awaits_release && days > 0) hold.mark.until = now + (std::min(days, most_hold_days) * hold_day);
-  return hold;
+AskedHold hold_for(std::string_view json, Time now, std::uint64_t days) {
+  const clinical::SecurityLabels labels = clinical::security_labels(json);
+  AskedHold asked{{.is_restricted = labels.is_restricted}};
+  if (labels.awaits_release && days > 0) asked.hold.mark.until = now + (std::min(days, most_hold_days) * hold_day);
+  if (labels.is_restricted) asked.born = birth_date_in(json);
+  return asked;
 }
 
 Text<0, 256> title_for_staff(const WriteSet& step, const TransactionHash& htxm, const HeldRecord& record) {
@@ -153,8 +156,14 @@ RecordHold backdated(RecordHold hold, std::string_view title, Time now) {
   return hold;
 }
 
-void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, RecordHold hold) {
+void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, const AskedHold& asked) {
   const Time now = record.terms.written;
+  RecordHold hold = asked.hold;
+  review_unknown_age(step, record.patient, now);
+  // A doctor whose record has no birth date is warned before signing, and decides. A system cannot be asked.
+  const bool is_judged = hold.is_restricted && (!asked.born.value.empty() || origin_of(record.terms.doctor) == RecordOrigin::system);
+  if (is_judged && fate_of_restricted(step, record.patient, asked.born, now) == RestrictedFate::kept_for_birth_date)
+    await_birth_date(step, record.patient, now);
   const auto before = version_before(record);
   if (auto earlier = before ? step.get(record_holds, *before) : std::nullopt) {
     if (earlier->mark.until.value_or(no_deadline) != no_deadline) hold.mark.until = earlier->mark.until;
@@ -237,6 +246,20 @@ void release_due_holds(WriteSet& step, Time now) {
     return key.first <= now && due.size() < at_once;
   });
   for (const TransactionHash& htxm : due) lift_hold(step, htxm, false, now);
+}
+
+ConsolePage<ListWaiting::Row> list_waiting(const WriteSet& step, const ListWaiting& list) {
+  ConsolePage<ListWaiting::Row> page;
+  const std::size_t most = std::clamp<std::uint64_t>(list.most, 1, console_page_rows);
+  for (const auto& row : read_page(step, hold_deadlines, {}, list.cursor, page.next, most)) {
+    const auto& [until, htxm] = row.first;
+    if (until == no_deadline) return {std::move(page.rows), {}};
+    const RecordHold hold = hold_of(step, htxm);
+    const auto record = hold.is_replaced ? std::nullopt : unerased_record(step, htxm);
+    if (record && (!hold.mark.is_confidential || birth_date_awaited(step, record->patient)))
+      page.rows.items.push_back({record->patient, record->terms.doctor, record->place, record->terms.written, until});
+  }
+  return page;
 }
 
 bool holds_await_analysis(const WriteSet& step, const Identity& patient) {

@@ -23,12 +23,11 @@ inline constexpr const char* confidential_title = "Confidential: do not mention 
 // Returns a patient's records that are or were held, or those that a doctor wrote and can release.
 [[nodiscard]] std::map<TransactionHash, RecordHold> holds_of(const WriteSet& step, const Identity& person);
 
-// Returns UploadedRecord::hold.
-[[nodiscard]] RecordHold hold_for(const clinical::SecurityLabels& labels, Time now, std::uint64_t days);
+[[nodiscard]] AskedHold hold_for(std::string_view json, Time now, std::uint64_t days);
 // Counts an imported record's deadline from the date that begins its title.
 [[nodiscard]] RecordHold backdated(RecordHold hold, std::string_view title, Time now);
 // Holds a record that has just been stored, if its labels or its earlier version call for that.
-void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, RecordHold hold);
+void place_hold(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record, const AskedHold& asked);
 // Keeps a closed hospital's hold, unless the record has a hold or a number here already.
 void adopt_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Time now);
 // Has to be called when a name is replaced.
@@ -43,6 +42,23 @@ void move_hold(WriteSet& step, const TransactionHash& htxm, const Identity& pati
 void lift_confidentiality(WriteSet& step, const Identity& patient, Time now);
 // Releases a bounded number of the records whose deadline has come.
 void release_due_holds(WriteSet& step, Time now);
+
+// Lists the records that a deadline will deliver, the nearest first.
+struct ListWaiting {
+  struct Row {
+    Identity patient{}, author{};
+    RecordPlace place{};
+    Time written{}, until{};
+
+    static auto fields(auto& self, auto visit) { return visit(self.patient, self.author, self.place, self.written, self.until); }
+  };
+
+  std::uint64_t most = UINT64_MAX;
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.most, self.cursor); }
+};
+[[nodiscard]] ConsolePage<ListWaiting::Row> list_waiting(const WriteSet& step, const ListWaiting& list);
 
 // Says whether a held record has yet to be analysed, without which hold_news_of() may miss a stop.
 [[nodiscard]] bool holds_await_analysis(const WriteSet& step, const Identity& patient);

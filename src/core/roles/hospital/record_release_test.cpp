@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/opaque_log.h"
+#include "core/roles/record_origin.h"
 #include "test/catalogue_tables.h"
 
 namespace caduceus::roles {
@@ -13,6 +14,16 @@ struct RecordReleaseTest : testing::Test, CatalogueTables {
   static std::string nopat() { return "'meta':{'security':[{'code':'NOPAT'}]},"; }
   void represent() { appoint(step, hospital, patient, {{{"Ann Lee"}}, now + (400 * day), true}, now); }
   [[nodiscard]] std::size_t in_history() const { return history_of(step, patient, {}).records.items.size(); }
+  // Stores a system's restricted result, whose Patient has this birth date.
+  TransactionHash feed(const std::string& born) {
+    author = service_signer(RecordOrigin::system, {});
+    return write(clinical::bundle({clinical::resource("Patient", "'birthDate':'" + born + "'"), result("Pregnancy test", label())}));
+  }
+  [[nodiscard]] std::size_t needing_birth_date() {
+    SeededRng rng(1);
+    while (!has_search_index(step)) build_search_index(step, rng);
+    return list_unconfirmed(step, {.is_about_age = true}, now).rows.items.size();
+  }
   // Returns all that the wallet can ask about its records, and how many messages were written to anybody.
   [[nodiscard]] std::vector<Bytes> told() {
     EXPECT_TRUE(analyse());
@@ -50,10 +61,11 @@ TEST_F(RecordReleaseTest, NothingExtendsTheDeadline) {
   EXPECT_EQ(in_history(), 2U);
   EXPECT_EQ(hold_news_of(step, patient).released.items.size(), 2U);
   EXPECT_TRUE(list_holds(step, author, {}).items.empty());
-  EXPECT_EQ(hold_for({true}, now, 365).mark.until, now + (30 * day));
-  EXPECT_FALSE(hold_for({true}, now, 0).mark.is_held());
-  EXPECT_FALSE(backdated(hold_for({true}, now, 14), "2019-03-01 Biopsy", now).mark.is_held());
-  EXPECT_EQ(backdated(hold_for({true}, now, 14), "2999-03-01 Biopsy", now).mark.until, now + (14 * day));
+  const auto held_for = [&](std::uint64_t days) { return hold_for(result("Biopsy", nopat()), now, days).hold; };
+  EXPECT_EQ(held_for(365).mark.until, now + (30 * day));
+  EXPECT_FALSE(held_for(0).mark.is_held());
+  EXPECT_FALSE(backdated(held_for(14), "2019-03-01 Biopsy", now).mark.is_held());
+  EXPECT_EQ(backdated(held_for(14), "2999-03-01 Biopsy", now).mark.until, now + (14 * day));
 }
 
 TEST_F(RecordReleaseTest, AResultThatIsWithdrawnUnseenNeverArrives) {
@@ -129,6 +141,105 @@ TEST_F(RecordReleaseTest, WithoutARepresentationTheBirthDateDecides) {
   pass_key_holder_on(step, patient, teenager, true, now);
   patient = teenager;
   EXPECT_FALSE(is_held(step, write(problem("Anxiety", label()))));
+}
+
+TEST_F(RecordReleaseTest, WithoutARegisteredBirthDateOnlyAnAdultsRecordIsDelivered) {
+  for (const char* born : {"2010-06-01", "2010-06", "2008", "", "1900-01-01", "9999-12-31"}) {
+    ++patient.version;
+    EXPECT_TRUE(is_held(step, feed(born))) << born;
+    EXPECT_TRUE(is_held(step, feed("1970-01-01"))) << "one message must not lift the doubt";
+    EXPECT_FALSE(has_unconfirmed_keys(step, patient));
+  }
+  for (const char* born : {"2008-12-26", "1970"}) {
+    ++patient.version;
+    EXPECT_FALSE(is_held(step, feed(born))) << born;
+  }
+  EXPECT_EQ(needing_birth_date(), 6U);
+}
+
+TEST_F(RecordReleaseTest, ADoctorsRecordWaitsForABirthDateIfItShowsAChild) {
+  const auto about = [](const std::string& born) {
+    return clinical::bundle({clinical::resource("Patient", "'birthDate':'" + born + "'"), problem("Depression", label())});
+  };
+  EXPECT_FALSE(is_held(step, write(about(""))));
+  EXPECT_TRUE(is_held(step, write(about("2010-06-01"))));
+}
+
+TEST_F(RecordReleaseTest, TheRegisterOverrulesARecordsBirthDate) {
+  set_registered_name(step, patient, PatientName{{"Kim Lee"}, {"2010-06-01"}});
+  EXPECT_EQ(fate_of_restricted(step, patient, {"1970-01-01"}, now), RestrictedFate::kept_from_parents);
+  EXPECT_TRUE(is_held(step, feed("1970-01-01")));
+}
+
+TEST_F(RecordReleaseTest, ASystemsRecordWaitsForAnUnknownAgeAndThenReachesAnAdult) {
+  EXPECT_EQ(fate_of_restricted(step, patient, {}, now), RestrictedFate::kept_for_birth_date);
+  grant({});
+  const auto before = told();
+  const auto secret = feed("unknown");
+  EXPECT_EQ(told(), before);
+  EXPECT_TRUE(ask()->hold_gaps.omits_confidential);
+  EXPECT_EQ(needing_birth_date(), 1U);
+  ASSERT_TRUE(name_patient(step, {patient, {{"Kim Lee"}, {}}}, now));
+  EXPECT_TRUE(is_held(step, secret));
+  ASSERT_TRUE(name_patient(step, {patient, {{"Kim Lee"}, {"1970-01-01"}}}, now));
+  EXPECT_FALSE(is_held(step, secret));
+  EXPECT_FALSE(ask()->hold_gaps.omits_confidential);
+  EXPECT_EQ(needing_birth_date(), 0U);
+  EXPECT_FALSE(has_unconfirmed_keys(step, patient));
+}
+
+TEST_F(RecordReleaseTest, ALateBirthDateDisclosesNothingOfAChildWhoHasGrownUp) {
+  const auto secret = feed("");
+  now = now + (900 * day);
+  ASSERT_TRUE(name_patient(step, {patient, {{"Kim Lee"}, {"2010-06-01"}}}, now));
+  EXPECT_TRUE(is_held(step, secret));
+  EXPECT_EQ(needing_birth_date(), 0U);
+  EXPECT_TRUE(has_unconfirmed_keys(step, patient));
+}
+
+TEST_F(RecordReleaseTest, NewKeysKeepTheWaitForABirthDate) {
+  const auto secret = feed("");
+  for (const bool is_desks_order : {false, true}) {
+    const Identity before = patient;
+    ++patient.version;
+    pass_key_holder_on(step, before, patient, is_desks_order, now);
+    move_hold(step, secret, patient, is_desks_order, now);
+    EXPECT_TRUE(is_held(step, secret));
+    EXPECT_FALSE(has_unconfirmed_keys(step, patient));
+    EXPECT_FALSE(birth_date_awaited(step, before));
+  }
+  ASSERT_TRUE(name_patient(step, {patient, {{"Kim Lee"}, {"2010-06-01"}}}, now));
+  EXPECT_TRUE(is_childs_wallet(step, patient, now));
+}
+
+TEST_F(RecordReleaseTest, ASuccessorKeepsTheWaitForABirthDate) {
+  feed("");
+  WriteSet successor(tables);
+  SeededRng rng(1);
+  ASSERT_TRUE(take_handed_patient(successor, licence.hospital, handed_patient(step, patient, false, now), now, rng));
+  EXPECT_EQ(birth_date_awaited(successor, patient), now);
+  EXPECT_FALSE(has_unconfirmed_keys(successor, patient));
+}
+
+TEST_F(RecordReleaseTest, TheFrontDeskSeesWhatADeadlineWillDeliver) {
+  represent();
+  author = service_signer(RecordOrigin::system, {});
+  const auto first = write(result("Biopsy", nopat()));
+  write(result("Scan", nopat()));
+  correct(first, result("Biopsy, final"));
+  withdraw(write(result("Misfiled biopsy", nopat())));
+  write(result("Pregnancy test", "'meta':{'security':[{'code':'NOPAT'},{'code':'R'}]},"));
+  EXPECT_TRUE(list_holds(step, licence.doctor, {}).items.empty());
+  const auto rows = list_waiting(step, {}).rows.items;
+  ASSERT_EQ(rows.size(), 2U);
+  EXPECT_EQ(rows[0].place, (RecordPlace{3, 1}));
+  EXPECT_EQ(rows[0].until, hold_of(step, first).mark.until);
+  EXPECT_EQ(rows[1].place, (RecordPlace{2, 1}));
+  ++patient.version;
+  write(result("HIV test", "'meta':{'security':[{'code':'NOPAT'},{'code':'R'}]},"));
+  EXPECT_EQ(list_waiting(step, {}).rows.items.size(), 3U) << "this one may be an adult's";
+  release_due_holds(step, now + (14 * day));
+  EXPECT_TRUE(list_waiting(step, {}).rows.items.empty());
 }
 
 TEST_F(RecordReleaseTest, ATeenagerWhoIsInvitedAloneGetsTheirOwnRecords) {

@@ -43,9 +43,9 @@ void take_hold_news(WriteSet& step, const Identity& hospital, const HoldNews& ne
   step.put(hospital_cursors, hospital, cursor);
 }
 
-void note_if_late(WriteSet& step, const RecordName& name) {
+void note_if_late(WriteSet& step, const RecordName& name, bool is_labelled) {
   if (step.has_under(opaque_entries, encode(name.hospital))) compare_soon(step, name.hospital);
-  if (cursor_at(step, name.hospital).after < name.place) return;
+  if (cursor_at(step, name.hospital).after < name.place && (!is_labelled || was_held_at(step, name, Time(0)))) return;
   HoldNews news = step.get(hold_news, name.hospital).value_or(HoldNews{});
   if (news.released.items.size() < HoldNews::most) news.released.items.emplace_back(name.place, Time(UINT64_MAX));
   step.put(hold_news, name.hospital, news);

@@ -23,8 +23,8 @@ inline constexpr Table<Identity, OpaqueCursor> opaque_cursors{patient_table::opa
 
 // Starts the comparison over if a record was released behind the cursor, and no message has brought it.
 void take_hold_news(WriteSet& step, const Identity& hospital, const HoldNews& news);
-// Counts a new record behind the cursor as just released, until the hospital says when that was.
-void note_if_late(WriteSet& step, const RecordName& name);
+// Counts a new record as just released if it is behind the cursor or has the label NOPAT, until the hospital says when that was.
+void note_if_late(WriteSet& step, const RecordName& name, bool is_labelled);
 [[nodiscard]] bool was_held_at(const WriteSet& step, const RecordName& name, Time time);
 
 // `doctor` is the key of the disclosed entry's reader. REQUIRES: verify_opaque_log() holds. Errors: access_log, signature_….

@@ -4,6 +4,8 @@
 
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/late_records.h"
+#include "core/roles/patient/lost_records.h"
+#include "core/roles/patient/patient_history.h"
 
 namespace caduceus::roles::patient {
 
@@ -13,6 +15,22 @@ bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now) {
   if (record.erased || step.get(seen_records, record.htxm()).has_value()) return false;
   // A record that was held arrives late, and may be bad news that nobody has told the patient.
   return is_news || was_held_at(step, record.name(), Time(0));
+}
+
+std::vector<HeldRecord> unseen_releases(const WriteSet& step, Time now) {
+  std::set<RecordName> released;
+  step.for_each_under(hold_news, {}, [&](const Identity& hospital, const HoldNews& news) {
+    for (const auto& one : news.released.items) released.insert({hospital, one.first});
+    return true;
+  });
+  std::vector<HeldRecord> all;
+  for (const RecordName& name : released) {
+    if (auto record = step.get(held_records, name); record && is_new_record(step, *record, now)) all.push_back(*std::move(record));
+  }
+  if (all.empty()) return all;
+  const Revisions revisions = revisions_of(step);
+  std::erase_if(all, [&](const HeldRecord& one) { return has_ended(state_of(step, revisions, one)); });
+  return all;
 }
 
 std::optional<TransactionHash> EmergencyGroup::main_request() const {

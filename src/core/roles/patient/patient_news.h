@@ -19,6 +19,8 @@ inline constexpr Table<Byte, Text<0, 256>> own_names{patient_table::own_names};
 // emergency never does.
 inline constexpr std::uint64_t record_news_period = std::uint64_t{90} * 86'400'000;  // ms
 [[nodiscard]] bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now);
+// Returns the new, current records that were held. Nobody may have explained them, so the app warns before it shows them.
+[[nodiscard]] std::vector<HeldRecord> unseen_releases(const WriteSet& step, Time now);
 
 // One doctor's lookups, unlocks and reads within 24 hours of the first.
 struct EmergencyGroup {

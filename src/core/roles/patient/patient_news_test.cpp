@@ -65,8 +65,19 @@ TEST_F(NewsTest, a_released_record_is_new_until_it_is_seen) {
   news.released.items.emplace_back(record.notice.place, record.notice.terms.written + 1);
   change([&](WriteSet& one) { take_hold_news(one, hospital_id, news); });
   EXPECT_TRUE(is_new_record(view(), record, later));
+  EXPECT_EQ(unseen_releases(view(), later).size(), 1U);
   change([&](WriteSet& one) { one.put(seen_records, record.htxm(), true); });
   EXPECT_FALSE(is_new_record(view(), record, later));
+  EXPECT_TRUE(unseen_releases(view(), later).empty());
+}
+
+TEST_F(NewsTest, a_labelled_record_gets_its_warning_before_the_hospital_has_answered) {
+  static_cast<void>(granted());
+  const HeldRecord record = records_of(view()).at(0);
+  change([&](WriteSet& one) { note_if_late(one, record.name(), false); });
+  EXPECT_TRUE(unseen_releases(view(), record.notice.terms.written).empty());
+  change([&](WriteSet& one) { note_if_late(one, record.name(), true); });
+  EXPECT_EQ(unseen_releases(view(), record.notice.terms.written).size(), 1U);
 }
 
 TEST_F(NewsTest, a_record_is_new_until_it_is_seen_or_old) {

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "core/base/sort_by.h"
+#include "core/clinical/security_labels.h"
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/earlier_logs.h"
@@ -71,6 +72,9 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   if (is_desk_notice(notice.terms.doctor) && notice.title.value == readmission_title) note_readmission(step, from, notice.terms.written);
   if (is_desk_notice(notice.terms.doctor) && notice.title.value == standing_title && step.get(hospital_cursors, from))
     compare_soon(step, from);
+  const bool is_labelled = !moved && notice.emr && clinical::security_labels(as_text(notice.emr->value)).awaits_release;
+  // Only its hospital can say whether a record without its bytes was held.
+  if (!moved && !notice.emr && step.get(hospital_cursors, from)) compare_soon(step, from);
   if (notice.emr) step.put(record_bytes, htxm, *std::exchange(notice.emr, std::nullopt));
   step.put(batch_sizes, batch, notice.batch_size);
   step.put(records_by_hash, htxm, name);
@@ -84,7 +88,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   }
   step.put(held_records, name, record);
   scan_for_record(step, from, htxm, moved || erased);
-  note_if_late(step, name);
+  note_if_late(step, name, is_labelled);
   return true;
 }
 
