@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { forTest } from '../../tools/devnet/world.mjs';
-import { exchangeOn, framed, order, oru, pid, result } from './feeds/hl7v2.mjs';
+import { exchangeOn, framed, messageCount, order, oru, pid, result } from './feeds/hl7v2.mjs';
 import { askSyncedWallet } from './feeds/patients.mjs';
 import { until } from './newcomers.mjs';
 import { goToDay } from './notes.mjs';
@@ -21,7 +21,7 @@ const year = new Date().getFullYear();
 const hasTest = async (wallet) => /Chlamydia/.test(JSON.stringify(await askSyncedWallet(net, 'h1', wallet, 'summary')));
 
 async function send(person, label, test) {
-  const text = oru([person, `ARV|1|A|${label}`, order(test), result(test, 7)]);
+  const text = oru([person, `ARV|1|A|${label}`, order(`${test} ${messageCount()}`), result(test, 7)]);
   assert.deepEqual(await exchangeOn(connect(port, '127.0.0.1'), framed(text)), ['AA stored']);
 }
 
@@ -73,7 +73,7 @@ async function withoutAnyTheDeskIsAsked(clerk) {
   await clerk.sees("Record this patient's birth date");
   await photograph(clerk, 'birth-date');
   await clerk.press('Edit name and date of birth');
-  await clerk.page.getByRole('dialog').getByLabel('Date of birth').fill('1980-02-03');
+  await clerk.fill('Born', '1980-02-03');
   await clerk.confirm('Save');
   await until('the adult has the result', () => hasTest('unknown'), 30_000);
   assert.deepEqual((await hospital('patients', '--birth-date-needed')).patients, []);
@@ -115,7 +115,7 @@ async function aDeadlineComesWithWarnings(clerk, newPhone, wrong) {
 }
 
 await runWithPhones(net, async (newPhone, wrong) => {
-  await hospital('identifiers', '--system', 'http://h1.example/mrn|H2');
+  await hospital('identifiers', '--system', 'urn:example:mrn|H2');
   const computer = await newPhone({ viewport: { width: 1280, height: 800 } });
   const clerk = new Person(await computer.newPage(), wrong, new URL(net.linkOf('h1')).origin);
   await onlyAnAdultsResultIsDelivered();

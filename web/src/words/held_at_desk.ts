@@ -15,7 +15,7 @@ export const { say, tell, table } = wordsOf({
   births: ["Birth dates to record", "待登记的出生日期"],
   birth: ["Record this patient's birth date", "请登记该患者的出生日期"],
   birth_why: [
-    "Without it, the patient may be a child. So their restricted records are kept from their app, and from doctors who have their consent. Do not mention these records.",
+    "Without a birth date, a patient may be a child. So their restricted records are kept from their app, and from doctors who have their consent. Do not mention these records.",
     "没有出生日期，就无法排除患者是未成年人，因此其受限病历暂不发给患者的应用和获其授权的医生。请勿提及这些病历。",
   ],
   birth_how: [
