@@ -97,16 +97,21 @@ async function aDeadlineComesWithWarnings(clerk, newPhone, wrong) {
   await net.waitForSup(await goToDay(net, 4));
   await until('the deadline has passed', async () => (await hospital('held')).records.length === 0, 30_000);
   const tab = await Tab.open(net, await newPhone({ profile }), wrong);
+  await tab.page.evaluate(() => {
+    const note = () => (globalThis.hasShown ||= document.body.innerText.includes('Tumour'));
+    new MutationObserver(note).observe(document.body, { childList: true, characterData: true, subtree: true });
+  });
   await tab.unlock();
   await tab.isOpen();
   for (const page of ['home', 'health/results', 'sharing/give', 'emergency/preview']) {
     await tab.page.evaluate((path) => location.assign(`#/${path}`), page);
     await tab.sees('Before you read on');
-    assert.doesNotMatch(await tab.page.innerText('body'), /Tumour/);
+    assert.equal(await tab.page.evaluate(() => globalThis.hasShown), false, 'not even for a moment');
     await look(tab, `warning-${page.split('/')[0]}`);
   }
   await tab.press('Show my records');
   await tab.to('Home');
+  await tab.sees('Held back at first');
   await tab.follow(/Tumour marker/);
   await tab.lastCall('seen');
   await tab.reopen();

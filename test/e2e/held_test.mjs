@@ -102,6 +102,8 @@ async function onScreens(newPhone, wrong) {
   await author.confirm('Release now');
   await author.page.getByRole('dialog').waitFor({ state: 'detached' });
   await author.page.close();
+  await tab.sees('Before you read on');
+  await tab.press('Show my records');
   await tab.sees(/biopsy/i);
   assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), /Pregnancy test|parents are not told/);
   await tab.page.close();
@@ -134,7 +136,7 @@ async function aChildTakesOver() {
   await writeNote(net, 'dr-lee', 'parent', 'check-up');
   await fetchAll(net, 'dr-chen', await consent(net, 'dr-chen', 'parent', { topics: 'allergies,results', options: ['--follow'] }));
   const consented = await chartOf('dr-chen', card);
-  assert.match(consented, /never included in a representative's consent/);
+  assert.match(consented, /leaves confidential records out for a child/);
   assert.doesNotMatch(consented, secret);
 
   await net.write(card, 'e.json', biopsy);

@@ -163,8 +163,10 @@ const busy = 429;
 
 // Returns a hook that asks for a report now, and again whenever there is news:
 // const { report } = useReport("records", { offline: true, newest: 20 }). Without input it does not ask.
-export function reports<All extends Operations>(party: Party) {
+// No other answer is shown while the `leading` report, a name and an input, is being asked for.
+export function reports<All extends Operations>(party: Party, leading?: [string, object]) {
   const call = client<All>(party);
+  const leadingWhat = leading && JSON.stringify([party, ...leading]);
   return function useReport<Name extends keyof All & string>(name: Name, input: All[Name]["input"] | undefined): Live<All[Name]["report"]> {
     // An answer stays until that in another language is there: a page that went blank would lose what was typed or ticked.
     const what = JSON.stringify([party, name, input]);
@@ -178,7 +180,11 @@ export function reports<All extends Operations>(party: Party) {
       if (!input) return;
       let error = "";
       try {
-        await askOnce(key, what, () => call(name, input));
+        await askOnce(key, what, async () => {
+          const answer = await call(name, input);
+          if (what !== leadingWhat) await underWay.get(language() + leadingWhat)?.catch(() => {}); // its own hook shows the error
+          return answer;
+        });
       } catch (reason) {
         const status = reason instanceof CallError ? reason.status : undefined;
         // While the program does not answer, the whole page says so, and there is news when it does.

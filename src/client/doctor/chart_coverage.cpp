@@ -66,7 +66,9 @@ void add_hospital_coverage(std::vector<clinical::Coverage>& all, const roles::ag
     all.push_back(
         {in_words(
              language,
-             Failure("{0}: confidential records are never included in a representative's consent. Ask the patient in private.", {name})),
+             Failure(
+                 "{0}: a consent leaves confidential records out for a child, or until the front desk records the birth date. Ask the patient in private.",
+                 {name})),
          true});
   const bool is_said_by_case = is_emergency && !one.is_granted;
   if (!one.has_answered()) {

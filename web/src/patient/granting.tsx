@@ -65,8 +65,11 @@ function RequestSentence({ of: request, hours, follows }: { of: PatientRequestRo
   );
 }
 
+const longestGrant = 24 * 366; // hours; a doctor may ask for more
+
 function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: (granted: GivenConsent) => void }) {
-  const { hours, question, uses } = request;
+  const { question, uses } = request;
+  const hours = Math.min(request.hours, longestGrant);
   const doctor = doctorName(request.doctor);
   const { report, ...rest } = useProposal({ question });
   const records = report?.records ?? [];

@@ -20,7 +20,8 @@ export type Recovery = Api.RecoveryCodeOutput;
 export type { PatientRequestRow as DoctorsRequest } from "../api_types.ts";
 
 export const call = client<Api.PatientOperations>("patient");
-export const useReport = reports<Api.PatientOperations>("patient");
+// The status says whether a warning has to come before the records.
+export const useReport = reports<Api.PatientOperations>("patient", ["status", { offline: true }]);
 
 export function nameOfRecord(record: HeldRecord): string {
   return `${record.hospital}:${record.place}`;

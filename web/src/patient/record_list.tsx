@@ -6,6 +6,7 @@ import { hospitalName } from "../names.ts";
 import { Button, Loading, Troubles } from "../parts/index.ts";
 import { OriginMark } from "../records/origin.tsx";
 import { say as sayCommon } from "../words/common.ts";
+import { say as sayLater } from "../words/later_records.ts";
 import { say } from "../words/patient.ts";
 import { Menu, MenuLink } from "./menu.tsx";
 import { described, type HeldRecord, isCurrent, isOrderNotice, nameOfRecord, recordAddress, useReport } from "./operations.ts";
@@ -13,10 +14,12 @@ import { described, type HeldRecord, isCurrent, isOrderNotice, nameOfRecord, rec
 const isWithdrawnUpload = (record: HeldRecord) => record.origin === "patient" && record.state === "erased";
 
 export function RecordList({ of: records }: { of: readonly HeldRecord[] }) {
-  return <Menu>{records.map((record) => !isWithdrawnUpload(record) && <RecordLink key={record.htxm} of={record} />)}</Menu>;
+  const released = useReport("status", { offline: true }).report?.unseen_releases ?? [];
+  const link = (record: HeldRecord) => <RecordLink key={record.htxm} of={record} wasHeld={released.includes(nameOfRecord(record))} />;
+  return <Menu>{records.map((record) => !isWithdrawnUpload(record) && link(record))}</Menu>;
 }
 
-function RecordLink({ of: record }: { of: HeldRecord }) {
+function RecordLink({ of: record, wasHeld }: { of: HeldRecord; wasHeld: boolean }) {
   const ending = record.state === "erased" ? "erased" : record.status === "withdrawn" ? "withdrawn" : "replaced";
   return (
     <MenuLink
@@ -27,6 +30,7 @@ function RecordLink({ of: record }: { of: HeldRecord }) {
     >
       {!isCurrent(record) && <span class="tag warning">{say(ending)}</span>}
       {isCurrent(record) && record.status === "unknown" && <span class="tag warning">{say("lost_by_hospital")}</span>}
+      {wasHeld && <span class="tag">{sayLater("was_held")}</span>}
       {record.excluded && <span class="tag warning">{say("excluded")}</span>}
       <OriginMark origin={record.origin} />
       {(record.excerpts.length > 0 ? record.excerpts : [record.contents]).map((text) => (

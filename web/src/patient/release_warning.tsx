@@ -23,7 +23,7 @@ export function useReleaseWarning(): { warning?: ComponentChildren; isKnown: boo
   };
   const warning = (
     <Notice tone="info" title={say("released")}>
-      <p>{say("released_why", { hospitals })}</p>
+      <p>{say("released_why", { hospitals, n: due.length })}</p>
       <p>{say("released_choice")}</p>
       <div class="actions">
         <Button onPress={accept}>{say("show_anyway")}</Button>

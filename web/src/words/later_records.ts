@@ -9,13 +9,14 @@ export const { say, tell, table } = wordsOf({
   ],
   released: ["Before you read on", "查看之前请留意"],
   released_why: [
-    "A new record has arrived that {hospitals} held back at first. Hospitals often do this so that a doctor can explain it, and that may not have happened yet.",
-    "{hospitals}有一份新病历曾暂缓发送，现已送达。医院这样做通常是为了先由医生向您解释，但医生可能还没有联系您。",
+    "You have {n} {n|record|records} that {hospitals} held back at first. Hospitals often do this so that a doctor can explain a result, and that may not have happened yet.",
+    "{hospitals}有 {n} 份病历曾暂缓发送，现已送达。医院这样做通常是为了先由医生向您解释，但医生可能还没有联系您。",
   ],
   released_choice: [
-    "You can read it now, or ask your doctor first. If nobody has talked to you about it, please contact the hospital either way.",
+    "You can read on now, or ask your doctor first. If nobody has talked to you, please contact the hospital either way.",
     "您可以现在查看，也可以先咨询医生。如果还没有人和您谈过，无论是否查看，都请联系医院。",
   ],
+  was_held: ["Held back at first", "曾暂缓发送"],
   show_anyway: ["Show my records", "显示我的病历"],
   and: [" and ", "、"],
   history_ends: ["Only the patient sees who has read the records from {day} on.", "自 {day}起的调阅记录仅向患者本人显示。"],
