@@ -21,11 +21,11 @@ struct SupChecked {
 };
 
 // Checks `store`. The check goes on where `work` is, if that is on this store's chain. `progress` is told now and then
-// which block is next. Blocks are not executed if the state before them is kept no more (pruned, or before a snapshot):
+// the last valid block. Blocks are not executed if the state before them is kept no more (pruned, or before a snapshot):
 // a quorum's certificates vouch for them. REQUIRES: `work` has SupReplay::columns. Failure: the first thing that is not
 // as it has to be, by its column and its key, or its block's hash and height.
 [[nodiscard]] Result<SupChecked> check_sup(const store::Store& store, store::Store& work, const sup::Genesis& genesis,
                                            const CommitteeChain& committees, const Identity& self, std::size_t threads,
-                                           const std::function<void(Height next)>& progress);
+                                           const std::function<void(Height valid)>& progress);
 
 }  // namespace caduceus

@@ -43,7 +43,7 @@ class sup_check : public SupHospitals {
   }
   Result<SupChecked> check(sup::Place place, store::Store& work) {
     return check_sup(*stores_[place], work, consortium_.genesis, consortium_.genesis.committees(), identity(place), 2,
-                     [&](Height next) { seen_ = next; });
+                     [&](Height valid) { seen_ = valid; });
   }
   Result<SupChecked> check(sup::Place place = 0) {
     store::MemoryStore work(SupReplay::columns.size());
@@ -110,7 +110,7 @@ TEST_F(sup_check, finds_each_changed_byte_and_lost_key) {
   EXPECT_EQ(good->transactions, 12);
   EXPECT_EQ(good->versions, std::min<std::size_t>(SupStore::most_versions, good->newest.value()));
   EXPECT_EQ(good->nodes, keys(2).size() + keys(3).size());
-  EXPECT_EQ(seen_, good->newest + 1);
+  EXPECT_EQ(seen_, good->newest);
   for (sup::Place place = 1; place < n; ++place) {
     const auto others = check(place);
     EXPECT_TRUE(others) << others.error().message;
@@ -254,7 +254,7 @@ TEST_F(sup_check, goes_on_where_it_was_unless_the_chain_is_another) {
   const Bytes fourth = value(1, blocks[3]);
   take_out(1, blocks[3]);
   EXPECT_FALSE(check(0, other));
-  EXPECT_EQ(seen_, whole->newest + 1);  // as the last one that went through left it
+  EXPECT_EQ(seen_, whole->newest);  // as the last one that went through left it
   put(1, blocks[3], fourth);
   EXPECT_TRUE(check(0, other));
 }
