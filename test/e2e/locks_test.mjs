@@ -2,6 +2,7 @@
 //   node locks_test.mjs BUILD [ENROLLED SCANNED STRANGERS]    three folders of touches, in the place of invented ones
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
@@ -146,6 +147,19 @@ async function hospitalsCompleteRenewal() {
   await assert.rejects(emergency('dr-chen', ...byCard('fourth')), /card_cancelled/);
 }
 
+// The doctor has fetched the keyslot and is asked for the PIN, while the patient's change becomes final.
+async function changeDuringAnUnlock({ scanned }) {
+  const prompt = net.path('prompt');
+  await run('mkfifo', ['-m', '600', prompt]);
+  const unlock = net.of('dr-lee', 'doctor', 'emergency', ...byScan(scanned), '--reason', '1', '--pin-file', prompt);
+  const typing = await Promise.race([open(prompt, 'w'), unlock]);
+  await net.of('next-phone', 'patient', 'emergency', 'remove', 'card');
+  await isActive('next-phone');
+  await typing.writeFile(readFileSync(net.path('pin')));
+  await typing.close();
+  assert.equal((await unlock).entries.length, 1);
+}
+
 async function main() {
   await net.up();
   const invented = async (finger, touches) => dirname((await net.touches(finger, touches))[0]);
@@ -162,6 +176,7 @@ async function main() {
     devicesAgree,
     changeOutlivesItsDevice,
     hospitalsCompleteRenewal,
+    changeDuringAnUnlock,
   ]) {
     await step({ enrolled, scanned, strangers });
     console.log(`ok ${step.name}`);

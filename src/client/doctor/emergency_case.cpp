@@ -320,14 +320,24 @@ bool has_all_catalogues(std::span<const roles::agent::Right> rights) {
   });
 }
 
+Result<OpenedVault> unlock_vault(DoctorSession& session, const WantedVault& wanted, const KnownVault& known, MatchingReport& report) {
+  TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, known, report));
+  if (vault) return *std::move(vault);
+  return open_by_helpers(session, wanted, known);
+}
+
 }  // namespace
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
   // Nothing is committed for a patient who has no index that could be opened.
-  TRY(const KnownVault known, find_vault(session, wanted.patient));
-  TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, known, report));
+  TRY(KnownVault known, find_vault(session, wanted.patient));
+  auto vault = unlock_vault(session, wanted, known, report);
   if (!vault) {
-    TRY(vault, open_by_helpers(session, wanted, known));
+    // Hospitals refuse a keyslot as soon as a change of the patient's locks is final, which may be in the middle of an unlock.
+    auto newer = find_vault(session, wanted.patient);
+    if (!newer || newer->slot.slot == known.slot.slot) return tl::unexpected(vault.error());
+    known = *std::move(newer);
+    TRY(vault, unlock_vault(session, wanted, known, report));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
   IndexReader index(session, std::move(vault->key), opened.account, known.entries);
