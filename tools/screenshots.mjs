@@ -96,7 +96,7 @@ class Reader {
     await sleep(3000); // lets the page finish refreshing
     await this.#page.evaluate(() => scrollTo(0, 0));
     const isPhone = this.#page.viewportSize().width === phone.width;
-    if (isPhone && (await this.#subject.isVisible())) await this.#subject.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+    if (isPhone && (await this.#subject.isVisible())) await this.#subject.evaluate(revealAboveTabs);
     const png = await this.#page.screenshot({ animations: 'disabled' });
     writeFileSync(join(pictures, file), await this.#page.evaluate(toWebp, png.toString('base64')), 'base64');
   }
@@ -130,6 +130,12 @@ function actionsOf(step) {
   assert(actions.length > 1, `nothing to do or see in: ${step}`);
   assert.equal(actions.at(-1).method, 'takePicture', `no picture for: ${step}`);
   return actions;
+}
+
+/** Runs in the browser. Leaves the page at its heading if the element shows there. */
+function revealAboveTabs(element) {
+  const tabsHeight = 60;
+  if (element.getBoundingClientRect().bottom > innerHeight - tabsHeight) element.scrollIntoView({ block: 'center' });
 }
 
 /** Runs in the browser. Both pictures are in base64. */

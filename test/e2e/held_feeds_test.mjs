@@ -98,7 +98,7 @@ async function aDeadlineComesWithWarnings(clerk, newPhone, wrong) {
   await until('the deadline has passed', async () => (await hospital('held')).records.length === 0, 30_000);
   const tab = await Tab.open(net, await newPhone({ profile }), wrong);
   await tab.page.evaluate(() => {
-    const note = () => (globalThis.hasShown ||= document.body.innerText.includes('Tumour'));
+    const note = () => (globalThis.hasShown ||= document.body.textContent.includes('Tumour'));
     new MutationObserver(note).observe(document.body, { childList: true, characterData: true, subtree: true });
   });
   await tab.unlock();

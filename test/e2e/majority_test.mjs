@@ -62,7 +62,9 @@ async function confirmAtTheDesk(child, clerk) {
   await child.press('Continue');
   await child.confirm('Use the code');
   await child.confirm('Done');
-  await seesRecords(child, 'Chlamydia');
+  await seesRecords(child, 'Before you read on');
+  await child.press('Show my records');
+  await child.sees('Chlamydia');
   await child.to('Home');
   await until('Home no longer asks', async () => !(await statusOf(child)).unconfirmed_at);
   assert.deepEqual((await net.of('h1', 'hospital', 'patients', '--unconfirmed')).patients, []);
