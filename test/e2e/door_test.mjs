@@ -117,6 +117,15 @@ async function checkOffline(somebody) {
   await somebody.page.context().setOffline(false);
 }
 
+async function checkBeforeTheListArrives(somebody) {
+  const asked = new Promise((done) => somebody.page.route('**/chain/genesis', done, { times: 1 }));
+  await somebody.page.reload();
+  await somebody.field("A patient's receipt").setInputFiles(receipt);
+  await somebody.sees('not loaded yet');
+  await (await asked).continue();
+  await somebody.sees('The record is unchanged');
+}
+
 async function lookAround(somebody, record, height) {
   await somebody.fill('Search', record.htxm);
   await somebody.type(somebody.button('Find'), 'Enter');
@@ -165,6 +174,7 @@ async function main() {
     somebody = await Person.open(browser, chain, wrong);
     await checkOffline(somebody);
   });
+  await step('a receipt that comes before the list of hospitals', () => checkBeforeTheListArrives(somebody));
   await step('both chains, block by block', () => lookAround(somebody, record, height));
   await step('in Chinese, on a wide and dark screen', async () => {
     const other = await Person.open(browser, chain, wrong, { width: 1280, locale: 'zh-CN', colorScheme: 'dark' });

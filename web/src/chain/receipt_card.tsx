@@ -34,6 +34,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
   const [outcome, setOutcome] = useState<Outcome>();
   const [trouble, setTrouble] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const [lacksBasis, setLacksBasis] = useState(false); // for the receipt in `text`
   const published = usePublicProfiles();
   // A reader who brings their own list of hospitals does not rely on this gateway for names.
   const nameOf = (id: string) => (basis?.isOwn ? id : published.nameOf(id));
@@ -50,6 +51,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
     setOutcome(undefined);
     setTrouble(on ? "" : say("needs_list"));
     setText(receipt);
+    setLacksBasis(!on);
     if (!on || !receipt) return;
     setBusy(true);
     const [, { checkReceipt }] = await load();
@@ -57,6 +59,9 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
     setOutcome(checkReceipt(receipt, on.genesis));
     setBusy(false);
   };
+  useEffect(() => {
+    if (basis && lacksBasis) void check(text, basis);
+  }, [basis, lacksBasis]);
   const takeReceipt = async ([file]: Blob[]) => {
     if (file) await check(await file.text(), basis);
   };
