@@ -205,7 +205,8 @@ void Parties::store_newest_record() {
   if (hold.mark.until) hold.mark.until = time_of(model_.now + hold_steps);
   if (bug_ == "deliver-held" && one.replaces) hold.mark.until.reset();
   if (bug_ == "tell-representative" && !one.author) hold.is_restricted = false;
-  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), {hold}},
+  const roles::AskedHold asked{hold, {"1970-01-01"}};  // In the model, only a representation makes a child.
+  const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), asked},
                                        now(),
                                        made.notice.title,
                                        made.notice.media_type,
