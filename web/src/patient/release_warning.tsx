@@ -1,6 +1,7 @@
 // Warns of a record that was held and may not have been explained, before any page shows what is in it.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Loading, Notice, Page } from "../parts/index.ts";
 import { say } from "../words/later_records.ts";
@@ -16,7 +17,7 @@ export function useReleaseWarning(): { warning?: ComponentChildren; isKnown: boo
   const keyOf = (record: string) => `${report?.identity} ${record}`;
   const due = report?.unseen_releases.filter((one) => !accepted.has(keyOf(one))) ?? [];
   if (due.length === 0) return { isKnown: !!report || !!error };
-  const hospitals = [...new Set(due.map((one) => hospitalName(one.split(":")[0] ?? "")))].join(say("and"));
+  const hospitals = formatList([...new Set(due.map((one) => hospitalName(one.split(":")[0] ?? "")))]);
   const accept = () => {
     for (const one of due) accepted.add(keyOf(one));
     draw((n) => n + 1);
