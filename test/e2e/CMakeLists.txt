@@ -72,12 +72,13 @@ caduceus_check(e2e.sup.kill_with_one_down SLICE faults ALONE COMMAND caduceus-la
 caduceus_check(e2e.sup.joins_through_a_snapshot SLICE faults ALONE COMMAND caduceus-lab kill sup --kills 0 --late-joiner)
 
 # The nodes of both chains. The selfish miner is the laboratory's. Tests on a bad network are skipped where network
-# namespaces or TAP devices are not allowed.
+# namespaces or TAP devices are not allowed. A block takes 2^19 hashes: at the default, a throttled miner without SHA instructions
+# needs 25 s for one, and an unlucky run would miss its deadline.
 caduceus_unit(of_chains chains_test bad_network_test.cpp both_test.cpp med_test.cpp verify_test.cpp)
 add_executable(chains_test ${of_chains})
 target_link_libraries(chains_test PRIVATE test_paths commands e2e GTest::gtest_main)
 target_include_directories(chains_test PRIVATE ${CMAKE_SOURCE_DIR})
-add_dependencies(chains_test caduceus caduceus-demo caduceus-lab)
+add_dependencies(chains_test caduceus caduceus-demo caduceus-lab cheap_argon2)
 caduceus_check(e2e.med SLICE chains ALONE COMMAND chains_test --gtest_filter=Med.*)
 caduceus_check(e2e.both SLICE chains ALONE COMMAND chains_test --gtest_filter=Both.*)
 caduceus_check(e2e.verify SLICE chains ALONE COMMAND chains_test --gtest_filter=Verify.*)
@@ -86,6 +87,7 @@ caduceus_check(e2e.med.bad_network SLICE chains ALONE COMMAND chains_test --gtes
 caduceus_check(e2e.both.bad_network SLICE chains ALONE COMMAND chains_test --gtest_filter=BothOnBadNetwork.*)
 caduceus_check(e2e.sup.bad_network SLICE chains ALONE COMMAND caduceus-lab kill sup --bad-network --seconds 15)
 set_tests_properties(e2e.bad_network e2e.med.bad_network e2e.both.bad_network PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED")
+set_tests_properties(e2e.med e2e.both e2e.verify e2e.med.bad_network e2e.both.bad_network PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 
 # The package, installed; and docs/operations.md, done on machines that are namespaces. Skipped where nobody may make them.
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)

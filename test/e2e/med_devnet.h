@@ -37,8 +37,8 @@ class MedDevnet : public AppWorld {
       ASSERT_EQ(token.status, 0) << token.output;
       ASSERT_EQ(enrol(light, light).status, 0);
     }
-    ASSERT_EQ(caduceus("consortium new --devnet --name demo --authority " + path("authority/authority") + " --hospital " + member("h1") +
-                       " --hospital " + member("h2") + " --out " + path("genesis"))
+    ASSERT_EQ(caduceus("consortium new --devnet --least-work 19 --name demo --authority " + path("authority/authority") + " --hospital " +
+                       member("h1") + " --hospital " + member("h2") + " --out " + path("genesis"))
                   .status,
               0);
   }
@@ -116,7 +116,7 @@ class MedDevnet : public AppWorld {
     const auto end = std::chrono::steady_clock::now() + patience;
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
-      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+      std::this_thread::sleep_for(std::chrono::milliseconds(300));
     }
     return true;
   }

@@ -27,7 +27,8 @@ class Verify : public AppWorld {
     }
     join("miner", "m1");
     join("doctor", "dr-lee", " --hospital h1");
-    ASSERT_EQ(caduceus("consortium new --devnet --name demo --authority " + path("authority/authority") + hospitals + " --out " + genesis())
+    ASSERT_EQ(caduceus("consortium new --devnet --least-work 19 --name demo --authority " + path("authority/authority") + hospitals +
+                       " --out " + genesis())
                   .status,
               0);
     for (std::size_t i = 0; i < n; ++i) init("sup", name(i), 0 + i, sup_nodes);
@@ -131,9 +132,9 @@ TEST_F(Verify, both_chains_from_nodes_and_from_disk) {
   Begun first;
   for (int i = 0; i < 50 && !first.is_killed; ++i) first = kill_after_a_line(of_nodes() + " --from-start");
   ASSERT_TRUE(first.is_killed);
-  EXPECT_EQ(first.height, 2);
+  EXPECT_EQ(first.height, 1);
   const Begun second = kill_after_a_line(of_nodes());
-  EXPECT_TRUE(second.height > 2 || second.is_of_med) << "the first may have got through SUP before it was killed";
+  EXPECT_TRUE(second.height > 1 || second.is_of_med) << "the first may have got through SUP before it was killed";
   const json rest = result(caduceus(of_nodes()));
   EXPECT_GE(rest.at("sup_height"), asked.at("sup_height"));
   EXPECT_EQ(rest.at("sup_executed"), rest.at("sup_height"));
