@@ -2,7 +2,7 @@
 // arrived, and a doctor with many grants. Its one miner runs only when it is asked to.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -62,11 +62,8 @@ export class OldNetwork extends Devnet {
     return work().finally(() => timer.kill());
   }
 
-  // A node's threads never end, so their clocks can be added up, which are finer than the 10 ms of cpuOf().
   get hospitalsCpu() {
-    const folders = hospitals.map((name) => `/proc/${this.daemon(name).pid}/task`);
-    const files = folders.flatMap((folder) => readdirSync(folder).map((thread) => join(folder, thread, 'schedstat')));
-    return files.reduce((sum, file) => sum + Number.parseInt(readFileSync(file, 'utf8'), 10) / 1e6, 0);
+    return hospitals.reduce((sum, name) => sum + cpuOf(this.daemon(name).pid), 0);
   }
   /** Waits until the hospitals have done what they do in the background. Their sweeps are two seconds apart. */
   async untilQuiet() {
