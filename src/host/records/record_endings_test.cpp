@@ -20,10 +20,13 @@ class RecordEndingsTest : public RecordsWorld {
     hashes_ = record_hashes(hospital().identity(), made.group.group);
     granted_ = grant(policy({{1, 1}, {1, 2}}, 9), 2);
     const auto level = [](ChainAccess& chains) { return sup::network_level(TrieDraft(chains.sup().state())); };
-    ASSERT_TRUE(until([&] { return ask_chains(level) == sup::newest_level; }));
+    const auto has_newest_level = [&] { return ask_chains(level) == sup::newest_level; };
+    ASSERT_TRUE(until(has_newest_level));
     stop();
     for_each_row([&](ByteView key, ByteView value) { backup_.put(RecordContext::tables_column, key, value); });
     start();
+    // The stop can lose the commit that raised the level. Until it is back, an ending is acknowledged without SUP.
+    ASSERT_TRUE(until(has_newest_level));
   }
   void for_each_row(const auto& take) {
     ASSERT_TRUE(store_.for_each_from(RecordContext::tables_column, {}, [&](ByteView key, ByteView value) {
