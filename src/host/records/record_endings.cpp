@@ -58,8 +58,11 @@ void RecordEndings::when_applied(const RecordCall& call, std::function<void()> s
 void RecordEndings::acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response) {
   const std::uint64_t newest = roles::position_in_journal(step).queued;
   context_.write(step, [this, call, newest, response = std::move(response)] {
-    waiting_.push_back({call, [this, newest] { return !context_.step().get(roles::queued_endings, newest) || !has_journal(); },
-                        [this, call, response] { context_.answer(call, response); }});
+    // After a restore, SUP may still be at a height from before the journal began.
+    const auto is_ready = [this, newest] {
+      return !context_.step().get(roles::queued_endings, newest) || (applied_at_ == context_.chains().heights().sup && !has_journal());
+    };
+    waiting_.push_back({call, is_ready, [this, call, response] { context_.answer(call, response); }});
     advance();
   });
 }

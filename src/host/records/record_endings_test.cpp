@@ -146,6 +146,17 @@ TEST_F(RecordEndingsTest, ARestoredHospitalServesOnlyItsOperatorUntilItHasANewBl
   EXPECT_EQ(refusal(patient(), roles::AskOwn{{1, 1}, {}}), "");
 }
 
+TEST_F(RecordsWorld, ARestoredHospitalAcknowledgesNoEndingByAnOldLevel) {
+  sup_is_late_ = hour;  // also keeps the level from rising
+  stop();
+  change_tables([&](roles::WriteSet& step) { roles::after_restore(step, {.net = net()}, NodeClock::wall()); });
+  start();
+  const roles::UpdateDirectory change{{}, {}, {std::pair(doctor().identity(), roles::Profession::nurse)}};
+  EXPECT_EQ(refusal(hospital().identity(), change), name_of(Reject::sup_behind));
+  sup_is_late_ = 0;
+  EXPECT_EQ(refusal(hospital().identity(), change), "");
+}
+
 TEST_F(RecordEndingsTest, RecordsFollowTwoReplacementsOfTheKeysOverARestore) {
   const Identity stolen = patient();
   for (int i = 0; i < 2; ++i) {
