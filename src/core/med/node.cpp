@@ -8,6 +8,9 @@
 namespace caduceus::med {
 namespace {
 
+// In ms. Every deadline counts from the last tick, so it comes early by up to this much.
+constexpr std::uint64_t longest_sleep = 1000;
+
 // Returns true if the peer is not to blame: it may know more, or less, than this node does.
 bool is_no_fault(Reject reason) {
   return reason == Reject::mblock_known || reason == Reject::mblock_below_root || reason == Reject::mblock_parent ||
@@ -107,9 +110,9 @@ void Node::tick(Tick now) {
 }
 
 std::optional<Tick> Node::next_tick() const {
-  std::optional<Tick> next = sync_.next();
-  for (const auto& [peer, state] : peers_) next = next ? std::min(*next, state.headers_due) : state.headers_due;
-  return next;
+  Tick next = now_ + longest_sleep;
+  for (const auto& [peer, state] : peers_) next = std::min(next, state.headers_due);
+  return std::min(next, sync_.next().value_or(next));
 }
 
 Output Node::take_output() { return std::exchange(output_, {}); }
@@ -172,7 +175,9 @@ void Node::on(Peer peer, const HeaderList& message) {
     leads_on = leads_on || header.height > least;  // known headers lead on, too, but not for ever
     sync_.heard_of(peer, header.height);
   }
-  if (was_asked && tree.find(message.tip) != nullptr) {
+  const HeldHeader* tip = tree.find(message.tip);
+  if (tip != nullptr) sync_.heard_of(peer, tip->height());  // the list is empty if this node has all headers
+  if (was_asked && tip != nullptr) {
     state.last.reset();
   } else if (was_asked) {  // the peer has more
     if (last) state.last = last;

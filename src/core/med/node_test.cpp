@@ -27,6 +27,10 @@ struct med_node : testing::Test {
   [[nodiscard]] SignedBundle bundle(const DrivenNode& at, std::size_t hospital, std::uint16_t slot) {
     return world.round(hospital, at.wall, slot);
   }
+  // Lets time pass as a host does, which wakes the node only when it has asked for that.
+  void sleep_until(Tick end) {
+    for (auto next = a.node.next_tick(); next && *next <= end; next = a.node.next_tick()) a.wait(next->value() - a.now.value());
+  }
   // Makes a block as b would mine it, but changed, with its work done.
   MblockHeader changed(MedBody& body, const std::function<void(MblockHeader&)>& change) {
     b.wall = b.wall + 1000;
@@ -107,6 +111,28 @@ TEST_F(med_node, who_withholds_three_bodies_is_given_up) {
   EXPECT_TRUE(a.banned.empty());
   a.hear(p, body_of(b, headers[0]));  // too late
   EXPECT_EQ(a.jobs, 0U);
+}
+
+TEST_F(med_node, a_peer_has_its_time_for_a_body_after_a_quiet_period) {
+  const std::vector headers{b.mine(), b.mine(), b.mine()};
+  const Peer p = a.connect();
+  const Tick asked = a.now + 20'500;
+  sleep_until(asked);
+  a.hear(p, list(headers));
+  sleep_until(asked + 9000);
+  EXPECT_THAT(a.given_up, IsEmpty());
+  sleep_until(asked + Sync::patience);
+  EXPECT_THAT(a.given_up, ElementsAre(p));
+}
+
+TEST_F(med_node, a_new_peer_is_asked_for_bodies_whose_headers_are_known) {
+  const MblockHeader header = b.mine();
+  const Peer p = a.connect();
+  a.hear(p, list({header}));
+  a.node.disconnected(p);
+  wire.connect(a, b);
+  wire.run();
+  EXPECT_EQ(a.best().hash, mblock_hash(header));
 }
 
 TEST_F(med_node, a_body_changed_on_the_way_is_the_senders_fault_and_not_the_headers) {
