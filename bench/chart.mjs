@@ -16,7 +16,7 @@ function compile() {
   const sources = [
     ...clinical.map((name) => `src/core/clinical/${name}`),
     ...["json_limits", "result", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
-    ...["src/client/operation/chart_report.cpp", "bench/chart.cpp"],
+    ...["src/client/operation/chart_report.cpp", "src/client/operation/output.cpp", "bench/chart.cpp"],
   ];
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "unit.cpp"), sources.map((source) => `#include "${source}"\n`).join(""));
