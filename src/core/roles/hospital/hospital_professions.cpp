@@ -9,7 +9,8 @@ namespace caduceus::roles {
 
 void set_profession(WriteSet& step, const Identity& member, Profession profession, Time now) {
   const auto before = step.get(professions, member.name);
-  if (before && before->profession == profession) return;
+  // After a restore, the unread part of the journal may still have another one.
+  if (before && before->profession == profession && !position_in_journal(step).is_restored) return;
   const ProfessionSet set{member.name, profession, before ? std::max(now, before->time + 1) : now};
   step.put(professions, set.name, set);
   queue_ending(step, set);

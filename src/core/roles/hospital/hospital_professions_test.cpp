@@ -54,6 +54,14 @@ TEST_F(ProfessionsTest, TheLatestOneHoldsForEveryKeyVersionAndIsJournalledOnce) 
   EXPECT_TRUE(may_prescribe(step, ann));
 }
 
+TEST_F(ProfessionsTest, OneThatRepeatsTheBackupsOutranksTheUnreadJournal) {
+  set_profession(step, ann, Profession::nurse, now);
+  set_restored(step, true);
+  set_profession(step, ann, Profession::nurse, now + 2);
+  restore_profession(step, {ann.name, Profession::doctor, now + 1});
+  EXPECT_FALSE(may_prescribe(step, ann));
+}
+
 TEST_F(ProfessionsTest, ANurseAddsNotesAndAllergiesAndNothingElse) {
   const std::string allergy = R"({"resourceType":"AllergyIntolerance","code":{"text":"Latex"})";
   const std::string note = R"({"resourceType":"DocumentReference","status":"current","docStatus":"final","description":"Night shift")";
