@@ -14,8 +14,8 @@ const module = join(folder, "chart.wasm");
 function compile() {
   const clinical = readdirSync(join(root, "src/core/clinical")).filter((name) => name.endsWith(".cpp") && !name.endsWith("_test.cpp"));
   const sources = [
-    ...clinical.map((name) => `src/core/clinical/${name}`),
-    ...["json_limits", "result", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
+    ...clinical.map((name) => (name === "unicode.cpp" ? "src/browser/unicode.cpp" : `src/core/clinical/${name}`)),
+    ...["check", "json_limits", "result", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
     ...["src/client/operation/chart_report.cpp", "src/client/operation/output.cpp", "bench/chart.cpp"],
   ];
   mkdirSync(folder, { recursive: true });
@@ -31,8 +31,12 @@ const browser = await openBrowser();
 const page = await browser.newPage();
 await page.evaluate(async (base64) => {
   const bytes = Uint8Array.from(atob(base64), (one) => one.charCodeAt(0));
-  // The chart makes no system call.
-  const { instance } = await WebAssembly.instantiate(bytes, { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 0 }) });
+  // The chart makes no system call, and these records need none of the browser's Unicode data.
+  const refuse = () => {
+    throw new Error("the chart has called the wallet's worker, which this benchmark lacks");
+  };
+  const imports = { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 0 }), worker: new Proxy({}, { get: () => refuse }) };
+  const { instance } = await WebAssembly.instantiate(bytes, imports);
   instance.exports._initialize();
   globalThis.chart = instance.exports.chart;
 }, readFileSync(module).toString("base64"));
