@@ -28,6 +28,8 @@ struct SharedChains final : ChainAccess {
   Fate fate = Fate::absent;  // of every record
   mutable std::size_t fates_asked = 0;
   std::size_t published = 0;
+  Reject pools_answer = Reject::pool_known;
+  bool are_slots_over = false;
 
   [[nodiscard]] const sup::SupState& sup() const override { return *state; }
   [[nodiscard]] Heights heights() const override { return {height, now, {}, {}, {}}; }
@@ -36,7 +38,7 @@ struct SharedChains final : ChainAccess {
   [[nodiscard]] Identity account_of(const NetworkId& /*net*/, const Identity& /*patient*/) const override { return account; }
   [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem /*item*/) override {
     ++published;
-    return reject(Reject::pool_known);
+    return reject(pools_answer);
   }
   [[nodiscard]] Fate fate_of(const TransactionHash& /*htxm*/) const override {
     ++fates_asked;
@@ -47,7 +49,9 @@ struct SharedChains final : ChainAccess {
     return std::vector(calls.begin(), calls.end());
   }
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& /*account*/) const override { return named; }
-  [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return fate == Fate::final; }
+  [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override {
+    return are_slots_over || fate == Fate::final;
+  }
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity&, std::uint8_t, Epoch) const override { return std::nullopt; }
 };
 

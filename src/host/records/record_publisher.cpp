@@ -9,7 +9,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::uint64_t time_of_doubt = 30'000;  // ms, for which a refused bundle may still turn out to be in a block
-constexpr std::uint64_t time_in_pool = 20'000;  // ms, for which a bundle that the pool has is not verified again
+constexpr std::uint64_t time_in_pool = 20'000;  // ms, for which a bundle that is in the pool, or out of its time, is not verified again
 
 SlotMark mark_of(const RecordContext& context) { return context.step().get(roles::hospital_slots, Byte{0}).value_or(SlotMark{}); }
 
@@ -24,6 +24,16 @@ SlotLedger ledger_of(const RecordContext& context) {
 ChainAccess::Fate fate_of(RecordContext& context, const RecordGroup& group) {
   const RecordLine& line = group.records.items.front();
   return context.chains().fate_of(hash_of(RecordTerms{group.doctor, context.self(), line.record, line.written}));
+}
+
+// Says whether all slots are unspent and none is ahead of the clock. If MED refuses such an epoch, its own time is behind.
+bool has_good_slots(RecordContext& context, const Bundle& bundle) {
+  const Epoch now(context.now().value() / context.genesis().med.epoch_length);
+  const auto is_good = [&](const Identity& signer, const Slot& slot) {
+    return slot.epoch <= now && !context.chains().is_spent(signer, slot);
+  };
+  return is_good(bundle.hospital, bundle.slot) &&
+         std::ranges::all_of(bundle.groups.items, [&](const RecordGroup& group) { return is_good(group.doctor, group.slot); });
 }
 
 // Returns the service signers' records for the next bundle. After a restore, MED may have some of them already.
@@ -94,7 +104,8 @@ void RecordPublisher::hand_in(std::uint64_t number, const med::SignedBundle& bun
                   if (!verified) return refused(number, verified.error());
                   context_.journal().when_durable([this, number, item = *std::move(verified)](Durability /*reached*/) {
                     const auto taken = context_.chains().publish(item);
-                    if (taken || taken.error() == Reject::pool_known) pooled_until_[number] = context_.now() + time_in_pool;
+                    if (taken || taken.error() == Reject::pool_known || taken.error() == Reject::slot_epoch)
+                      pooled_until_[number] = context_.now() + time_in_pool;
                     if (!taken) refused(number, taken.error());
                   });
                 });
@@ -119,6 +130,8 @@ void RecordPublisher::dissolve(std::uint64_t number, Reject reason) {
   roles::WriteSet step = context_.step();
   const auto open = step.get(roles::open_bundles, number);
   if (!open) return;
+  // MED stands still, and would refuse a new bundle too.
+  if (reason == Reject::slot_epoch && has_good_slots(context_, open->bundle.bundle)) return;
   // Another bundle that has one of the groups has to be final, or gone, first.
   const auto is_in_block = [this](const RecordGroup& group) { return fate_of(context_, group) == ChainAccess::Fate::in_block; };
   if (std::ranges::any_of(open->bundle.bundle.groups.items, is_in_block)) return;

@@ -99,5 +99,17 @@ TEST_F(publisher_backlog, a_bundle_in_the_pool_is_not_verified_at_every_look) {
   EXPECT_EQ(chains_.published, 6U) << "the pool may have dropped them";
 }
 
+TEST_F(publisher_backlog, a_bundle_that_is_ahead_of_a_stalled_med_waits_and_one_that_has_expired_does_not) {
+  const auto is_open = [&] { return holder(1).context().step().get(roles::open_bundles, std::uint64_t{0}).has_value(); };
+  chains_.pools_answer = Reject::slot_epoch;
+  start_with(1);
+  for (int i = 0; i < 100; ++i) look();
+  EXPECT_TRUE(is_open());
+  EXPECT_EQ(chains_.published, 6U);
+  chains_.are_slots_over = true;
+  for (int i = 0; i < 60; ++i) look();
+  EXPECT_FALSE(is_open());
+}
+
 }  // namespace
 }  // namespace caduceus
