@@ -69,7 +69,7 @@ TEST_F(FeedWritesTest, AfterLeavingOnlyCorrectionsAreStoredAndARepeatWithdrawsNo
     return "{'resourceType':'AllergyIntolerance','code':{'text':'" + to + "'},'patient':" + to_nora + "}";
   };
   send("PUT", "AllergyIntolerance/a", allergy("Latex"));
-  ASSERT_TRUE(roles::remove_patient(view, {nora}, now));
+  ASSERT_TRUE(roles::remove_patient(view, node.hospital, {nora}, now));
   roles::complete_leaves(view, node.hospital, now + roles::leave_wait);
   send("PUT", "AllergyIntolerance/a", allergy("Latex"));
   send("PUT", "AllergyIntolerance/b", allergy("Iodine"));

@@ -44,6 +44,7 @@ caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim co
 caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden COMMAND ${lab} sim consent --seed 500940)
 caduceus_check(sim.consent.a_lost_correction_leaves_a_gap_after_an_erasure COMMAND ${lab} sim consent --seed 733035)
 caduceus_check(sim.consent.a_partly_listed_lost_correction_keeps_its_warning COMMAND ${lab} sim consent --seed 733742)
+caduceus_check(sim.consent.a_return_after_a_restore_reopens_emergencies COMMAND ${lab} sim consent --seed 122859158)
 caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim consent --seed 8300069)
 caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)

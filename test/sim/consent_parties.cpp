@@ -359,8 +359,9 @@ bool Parties::leave(Id hospital, bool leaves, bool is_by_desk) {
   const Time taken = leaves ? Time(time_of(model_.now + leave_steps).value() - roles::leave_wait) : now();
   {
     Step step(*hospitals_.at(hospital).disk, &hospitals_.at(hospital).stamps);
-    const auto done = is_by_desk ? roles::remove_patient(step, {the_patient(), leaves}, taken)
-                                 : roles::choose_leave(step, the_patient(), {roles::LeaveScope::hospital, leaves, now()}, taken);
+    const auto done = is_by_desk ? roles::remove_patient(step, people().hospital(hospital), {the_patient(), leaves}, taken)
+                                 : roles::choose_leave(step, people().hospital(hospital), the_patient(),
+                                                       {roles::LeaveScope::hospital, leaves, now()}, taken);
     if (!done) return false;
   }
   write_journal(hospital);

@@ -294,7 +294,7 @@ bool Hospital::link(Id wallet) {
   std::optional<Responder> fresh;
   if (*is_new) fresh = decode<Responder>(encode_secret(people().links[wallet]).expose()).value();
   if (!roles::take_meeting(step, people().meetings[wallet], std::move(fresh))) return false;
-  roles::bring_waiting_records(step, patient, now());
+  roles::bring_waiting_records(step, self(), patient, now());
   return write_if(true, step);
 }
 

@@ -121,7 +121,7 @@ void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
     // From a backup, a patient's records come together, and the notice is the last.
     const bool is_last = mine.caller == context_.self() && handed.record.terms.doctor == roles::desk();
     if (is_last || context_.chains().sup().departure(mine.caller))
-      roles::bring_waiting_records(step, handed.record.patient, context_.now());
+      roles::bring_waiting_records(step, context_.self(), handed.record.patient, context_.now());
     context_.write(step, [this, mine] {
       letters_.send_soon();
       context_.answer(mine, roles::Done{});

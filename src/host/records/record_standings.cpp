@@ -49,7 +49,7 @@ Checked<void> RecordStandings::take(const RecordCall& call, const roles::Leave& 
   roles::WriteSet step = context_.step();
   const bool is_undo =
       !request.choice.leaves && roles::patient_standing(step, patient).leaving(request.choice.scope).state != roles::LeaveState::none;
-  TRY_VOID(roles::choose_leave(step, patient, request.choice, context_.now()));
+  TRY_VOID(roles::choose_leave(step, context_.self(), patient, request.choice, context_.now()));
   if (!step.writes().empty() && !is_undo && !endings_.has_room_for(patient)) return reject(Reject::choice_limit);
   endings_.acknowledge(call, step, roles::HolderAnswer{{encode(roles::patient_standing(step, patient))}});
   return {};

@@ -114,7 +114,7 @@ void RecordVisits::keep(const RecordCall& call, roles::Visit visit, roles::Recor
       [this, call, now, records = std::move(records), answer = std::move(answer)](std::pair<roles::Visit, Factors> made) {
         roles::WriteSet step = context_.step();
         const std::uint64_t queued = roles::position_in_journal(step).queued;
-        const auto kept = roles::keep_visit(step, std::move(made.first), records, std::move(made.second), now);
+        const auto kept = roles::keep_visit(step, context_.self(), std::move(made.first), records, std::move(made.second), now);
         if (!kept) return context_.refuse(call, kept.error());
         context_.visit_changed(call.caller);
         if (roles::position_in_journal(step).queued != queued) return endings_.acknowledge(call, step, answer);
@@ -169,7 +169,7 @@ void RecordVisits::end_unknown_name(const RecordCall& call, const roles::Readmit
         const bool is_wanted = step.get(roles::wanted_records, order.patient) == order.before;
         const bool is_new = !step.get(roles::replaced_patients, order.before);
         if ((is_signed || call.is_registered) && is_wanted && is_new && roles::check_own_order(step, order, context_.now())) {
-          roles::replace_name(step, order.before, order.patient, context_.now(), true);
+          roles::replace_name(step, context_.self(), order.before, order.patient, context_.now(), true);
           if (signer) step.put(roles::med_accounts, order.before, *signer);
           roles::queue_ending(step, roles::NameReplaced{order.before, order.patient});
         }

@@ -180,10 +180,10 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
   // So does that of a patient whose records came from another hospital, and who has lost the keys before linking here.
   if (code.is_returning() && step.has_under(inherited_by_patient, encode(code.patient))) {
     put_readmission(step, code.patient, {user, {code.reason.value}, now + readmission_life, {}});
-    return bring_waiting_records(step, user, now);
+    return bring_waiting_records(step, hospital, user, now);
   }
   pass_entry_on(step, code.patient, user, true, now);
-  pass_standing_on(step, code.patient, user, true, now);
+  pass_standing_on(step, hospital, code.patient, user, true, now);
   forget_invited_person(step, code.patient);
 }
 

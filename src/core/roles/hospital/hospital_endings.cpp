@@ -45,7 +45,7 @@ struct EndingRepeater {
   std::uint64_t position = 0;  // in the journal
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
-  void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
+  void operator()(const NameReplaced& ending) const { replace_name(step, hospital.identity, ending.before, ending.successor, now); }
   void operator()(const StandingChanged& ending) const { restore_standing(step, ending.patient, ending.standing); }
   void operator()(const PaperEnrolled& ending) const { restore_paper_entry(step, ending, now); }
   void operator()(const ProfessionSet& ending) const { restore_profession(step, ending); }

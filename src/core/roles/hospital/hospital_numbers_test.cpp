@@ -241,7 +241,7 @@ TEST_F(RecordNumbersTest, NewKeysKeepTheNumberAndJoinAgain) {
   const JoinedPage first = ask(ListJoined{0, 1}), second = ask(ListJoined{first.cursor, 1});
   EXPECT_TRUE(!first.is_all && second.is_all);
   EXPECT_EQ(second.patients.items.at(0).member.patient, tom);
-  replace_name(view, ann, renewed, now);
+  replace_name(view, hospital.signing.identity, ann, renewed, now);
   EXPECT_EQ(whose("A"), renewed) << "the old keys get nothing more";
   EXPECT_EQ(ask(ListJoined{second.cursor, 9}).cursor, second.cursor);
   pass_entry_on(view, ann, renewed, false, now);

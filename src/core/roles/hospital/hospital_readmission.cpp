@@ -333,8 +333,8 @@ std::vector<Secret<Scalar>> new_factors(const InitialFactors& initial, std::uint
   return all;
 }
 
-Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const TransactionHash> records, std::vector<Secret<Scalar>> factors,
-                         Time now) {
+Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, std::span<const TransactionHash> records,
+                         std::vector<Secret<Scalar>> factors, Time now) {
   CHECK(records.size() == factors.size());
   const Identity patient = visit.card.patient.identity;
   if (!std::ranges::equal(records_to_move(step, visit, now), records)) return reject(Reject::hospital_busy);
@@ -347,7 +347,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     step.erase(ended_agreements, patient);
     erase_readmission(step, patient);
     record_move(step, {patient, patient}, now);
-    pass_standing_on(step, patient, patient, true, now);
+    pass_standing_on(step, hospital, patient, patient, true, now);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   bool is_desks_order = false;
@@ -360,7 +360,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     const bool is_own = step.get(readmissions, one).value().reason.value == own_order;
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(keep_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, !is_own, now);
-    pass_standing_on(step, one, patient, !is_own, now);
+    pass_standing_on(step, hospital, one, patient, !is_own, now);
     pass_key_holder_on(step, one, patient, !is_own, now);
     pass_holds_on(step, one, patient);
     is_desks_order = is_desks_order || !is_own;
@@ -387,12 +387,12 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   return {};
 }
 
-void bring_waiting_records(WriteSet& step, const Identity& patient, Time now) {
+void bring_waiting_records(WriteSet& step, const Identity& hospital, const Identity& patient, Time now) {
   auto visit = active_visit_of(step, patient);
   if (!visit) return;
   const auto records = records_to_move(step, *visit, now);
   auto factors = new_factors(visit->agreement.factors(), next_batch(step, patient), records.size());
-  CHECK(keep_visit(step, *std::move(visit), records, std::move(factors), now));
+  CHECK(keep_visit(step, hospital, *std::move(visit), records, std::move(factors), now));
 }
 
 void end_agreement(WriteSet& step, const Identity& patient) {
@@ -404,7 +404,7 @@ void end_agreement(WriteSet& step, const Identity& patient) {
   erase_readmission(step, patient);
 }
 
-void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now, bool is_own) {
+void replace_name(WriteSet& step, const Identity& hospital, const Identity& before, const Identity& successor, Time now, bool is_own) {
   constexpr Time never(UINT64_MAX / 2);
   if (step.get(replaced_patients, before) == successor) return;
   forget_lost_paper_entry(step, before);
@@ -417,7 +417,7 @@ void replace_name(WriteSet& step, const Identity& before, const Identity& succes
     if (one != successor) put_readmission(step, one, Readmission{successor, {std::string(own_order)}, never, {}});
   }
   record_move(step, {before, successor, is_own}, now);
-  if (!owners.empty()) bring_waiting_records(step, successor, now);
+  if (!owners.empty()) bring_waiting_records(step, hospital, successor, now);
 }
 
 }  // namespace caduceus::roles

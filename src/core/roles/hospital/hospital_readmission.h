@@ -83,16 +83,17 @@ void give_desk_notice(WriteSet& step, const Identity& hospital, const Identity& 
 // Keeps a confirmed visit. The records get their new places and factors, and she is told of each; grants by the old places end; orders that
 // are carried out go. REQUIRES: `factors` are those of `records` from next_batch() on.
 // Errors: Reject::hospital_busy, if records_to_move() returns others by now; agreement_pinned, if the order ended meanwhile.
-[[nodiscard]] Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const TransactionHash> records,
+[[nodiscard]] Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, std::span<const TransactionHash> records,
                                        std::vector<Secret<Scalar>> factors, Time now);
 
 // Does the same for a patient who has a visit already, and nothing for any other.
-void bring_waiting_records(WriteSet& step, const Identity& patient, Time now);
+void bring_waiting_records(WriteSet& step, const Identity& hospital, const Identity& patient, Time now);
 
 // Ends all that rests on the patient's agreement, until the front desk re-admits the patient.
 void end_agreement(WriteSet& step, const Identity& patient);
 // Ends a name at once, whether or not it has ever been here. Its records wait for the successor's visit, however long
 // that takes. REQUIRES: the two names differ.
-void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now, bool is_own = false);
+void replace_name(WriteSet& step, const Identity& hospital, const Identity& before, const Identity& successor, Time now,
+                  bool is_own = false);
 
 }  // namespace caduceus::roles

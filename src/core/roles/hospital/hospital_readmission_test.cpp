@@ -56,7 +56,7 @@ struct readmission : testing::Test, HospitalTables {
     const auto records = records_to_move(read(), visit, at);
     auto factors = new_factors(visit.agreement.factors(), next_batch(read(), visit.card.patient.identity), records.size());
     WriteSet writes(tables);
-    const auto kept = keep_visit(writes, std::move(visit), records, std::move(factors), at);
+    const auto kept = keep_visit(writes, hospital.signing.identity, std::move(visit), records, std::move(factors), at);
     if (kept) tables.apply(writes);
     return kept;
   }
@@ -189,7 +189,8 @@ TEST_F(readmission, does_not_lose_a_record_that_comes_while_it_computes) {
   auto factors = new_factors(visit.agreement.factors(), 1, records.size());
   deliver(1, 1);
   WriteSet writes(tables);
-  EXPECT_EQ(keep_visit(writes, std::move(visit), records, std::move(factors), now).error(), Reject::hospital_busy);
+  EXPECT_EQ(keep_visit(writes, hospital.signing.identity, std::move(visit), records, std::move(factors), now).error(),
+            Reject::hospital_busy);
   EXPECT_TRUE(writes.writes().empty());
 }
 

@@ -54,34 +54,20 @@ void store_standing(WriteSet& step, const Identity& patient, const PatientStandi
   end_notifications(step, patient);
 }
 
-std::set<Bytes32> hospital_subjects_of(const WriteSet& step, const Identity& patient) {
-  std::set<Bytes32> all;
-  step.for_each_under(records_by_place, encode(patient), [&](const auto& /*key*/, const TransactionHash& htxm) {
-    all.insert(subject_of(step.get(held_records, htxm).value().terms.hospital));
-    return true;
-  });
-  return all;
-}
-
-// A choice that the patient has made since has another time, and stays.
-void end_absence(WriteSet& step, const Identity& patient, PatientStanding& standing, Time now) {
+// Does nothing unless the patient has just returned. A choice that they have made since leaving has another time, and stays.
+void end_absence(WriteSet& step, const Identity& hospital, const Identity& patient, PatientStanding& standing, Time now) {
+  const bool was_absent = standing.note.absent_from != Time(0) && standing.note.absent_until == Time(0);
+  if (!was_absent || standing.has_left()) return;
   standing.note.absent_until = std::max(now, standing.note.absent_from);
   const Time made = std::exchange(standing.excluded, Time(0));
-  std::vector<Exclusion> ending = exclusions_of(step, patient);
-  std::erase_if(ending, [&](const Exclusion& one) { return made == Time(0) || one.time != made; });
-  // The patient may have hidden or taken back a record in the same millisecond.
-  if (ending.size() > 1) {
-    const std::set<Bytes32> hospitals = hospital_subjects_of(step, patient);
-    std::erase_if(ending, [&](const Exclusion& one) { return !hospitals.contains(one.subject); });
-  }
-  for (const Exclusion& one : ending) CHECK(set_exclusion(step, patient, {one.subject, false, made + 1}).has_value());
+  const auto chosen = step.get(excluded_subjects, {patient, subject_of(hospital)});
+  if (made != Time(0) && chosen && chosen->time == made)
+    CHECK(set_exclusion(step, patient, {chosen->subject, false, made + 1}).has_value());
 }
 
 void change_standing(WriteSet& step, const Identity& patient, PatientStanding standing, Time now) {
   const PatientStanding before = patient_standing(step, patient);
   if (standing == before) return;
-  const bool was_absent = standing.note.absent_from != Time(0) && standing.note.absent_until == Time(0);
-  if (was_absent && !standing.has_left()) end_absence(step, patient, standing, now);
   standing.changed = std::max({now, before.changed + 1, standing.changed + 1});
   store_standing(step, patient, standing);
   queue_ending(step, StandingChanged{patient, standing});
@@ -159,7 +145,7 @@ Checked<void> check_still_shared(const WriteSet& step, const Identity& patient, 
   return {};
 }
 
-Checked<void> choose_leave(WriteSet& step, const Identity& patient, const LeaveChoice& choice, Time now) {
+Checked<void> choose_leave(WriteSet& step, const Identity& hospital, const Identity& patient, const LeaveChoice& choice, Time now) {
   PatientStanding standing = patient_standing(step, patient);
   Leaving& leaving = standing.leaving(choice.scope);
   if (choice.decided <= leaving.decided) return {};
@@ -170,11 +156,12 @@ Checked<void> choose_leave(WriteSet& step, const Identity& patient, const LeaveC
   if (choice.leaves && acting.appointment()) return reject(Reject::leave_represented);
   if (choice.scope == LeaveScope::hospital && !has_link_or_records(step, patient)) return reject(Reject::visit_unknown);
   decide_leaving(leaving, choice.leaves, choice.decided, false, now);
+  end_absence(step, hospital, patient, standing, now);
   change_standing(step, patient, standing, now);
   return {};
 }
 
-Checked<void> remove_patient(WriteSet& step, const RemovePatient& order, Time now) {
+Checked<void> remove_patient(WriteSet& step, const Identity& hospital, const RemovePatient& order, Time now) {
   if (!is_in_register(step, order.patient) && paper_state_of(step, order.patient) != PaperState::lost)
     return reject(Reject::patient_unregistered);
   PatientStanding standing = patient_standing(step, order.patient);
@@ -182,6 +169,7 @@ Checked<void> remove_patient(WriteSet& step, const RemovePatient& order, Time no
   const bool is_leaving = leaving.state != LeaveState::none;
   if (!order.leaves && (is_leaving ? !leaving.is_by_desk : standing.state() != LeaveState::none)) return reject(Reject::leave_own);
   if (order.leaves != is_leaving) decide_leaving(leaving, order.leaves, std::max(now, leaving.decided + 1), true, now);
+  end_absence(step, hospital, order.patient, standing, now);
   change_standing(step, order.patient, standing, now);
   return {};
 }
@@ -260,7 +248,8 @@ void inherit_standing(WriteSet& step, const Identity& patient, const PatientStan
   change_standing(step, patient, standing, now);
 }
 
-void pass_standing_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
+void pass_standing_on(WriteSet& step, const Identity& hospital, const Identity& before, const Identity& successor, bool is_desks_order,
+                      Time now) {
   auto standing = step.get(patient_standings, before);
   if (!standing || patient_standing(step, successor).changed > standing->changed) return;
   if (const auto reporter = step.get(stated_deaths, before)) step.put(stated_deaths, successor, *reporter);
@@ -270,6 +259,7 @@ void pass_standing_on(WriteSet& step, const Identity& before, const Identity& su
     const bool is_doubtful = one.state == LeaveState::pending && !one.is_by_desk;
     if (is_doubtful || (is_desks_order && one.state != LeaveState::none)) one = {LeaveState::none, std::max(now, one.decided + 1)};
   }
+  end_absence(step, hospital, successor, *standing, now);
   change_standing(step, successor, *standing, now);
 }
 

@@ -19,9 +19,10 @@ inline constexpr Table<Identity, PatientStanding> untold_standings{hospital_tabl
 
 // Ignores a choice that is not later than the one in force. REQUIRES: the patient's signature was verified.
 // Errors: request_time, representation_ended, leave_represented; visit_unknown if there is no link to end.
-[[nodiscard]] Checked<void> choose_leave(WriteSet& step, const Identity& patient, const LeaveChoice& choice, Time now);
+[[nodiscard]] Checked<void> choose_leave(WriteSet& step, const Identity& hospital, const Identity& patient, const LeaveChoice& choice,
+                                         Time now);
 // Errors: patient_unregistered; leave_own if it would undo the patient's own choice.
-[[nodiscard]] Checked<void> remove_patient(WriteSet& step, const RemovePatient& order, Time now);
+[[nodiscard]] Checked<void> remove_patient(WriteSet& step, const Identity& hospital, const RemovePatient& order, Time now);
 // Completes a few of the leaves whose seven days are over. REQUIRES: the tables have all endings.
 void complete_leaves(WriteSet& step, const Identity& hospital, Time now);
 
@@ -44,7 +45,8 @@ void inherit_standing(WriteSet& step, const Identity& patient, const PatientStan
 
 // Passes the standing on to new keys, which may have the same name. That cancels a pending leave, since a thief may have chosen it.
 // The front desk's re-admission also undoes a completed one. REQUIRES: the successor has the exclusions.
-void pass_standing_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);
+void pass_standing_on(WriteSet& step, const Identity& hospital, const Identity& before, const Identity& successor, bool is_desks_order,
+                      Time now);
 // Repeats an ending, unless the tables have a later standing.
 void restore_standing(WriteSet& step, const Identity& patient, const PatientStanding& standing);
 

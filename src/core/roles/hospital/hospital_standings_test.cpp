@@ -20,7 +20,7 @@ struct StandingsTest : testing::Test, HospitalTables {
 
   Checked<void> choose(bool leaves, LeaveScope scope = LeaveScope::hospital) {
     today = today + 1;
-    return choose_leave(view, ann, {scope, leaves, today}, today);
+    return choose_leave(view, here, ann, {scope, leaves, today}, today);
   }
   void pass(std::uint64_t time) {
     today = today + time;
@@ -75,22 +75,40 @@ TEST_F(StandingsTest, AReturnKeepsARecordHiddenThatWasHiddenAtTheMomentOfLeaving
   const TransactionHash record = file.write("note");
   file.step.put(visits, file.patient, view.get(visits, ann).value());
   const Time left = file.now + leave_wait;
-  ASSERT_TRUE(choose_leave(file.step, file.patient, {LeaveScope::hospital, true, file.now}, file.now));
+  ASSERT_TRUE(choose_leave(file.step, file.hospital, file.patient, {LeaveScope::hospital, true, file.now}, file.now));
   complete_leaves(file.step, file.hospital, left);
   ASSERT_TRUE(has_choice(file.step, file.patient, subject_of(file.hospital)));
   ASSERT_TRUE(set_exclusion(file.step, file.patient, {record, true, left}));
-  ASSERT_TRUE(choose_leave(file.step, file.patient, {LeaveScope::hospital, false, left + 1}, left + 1));
+  ASSERT_TRUE(choose_leave(file.step, file.hospital, file.patient, {LeaveScope::hospital, false, left + 1}, left + 1));
   EXPECT_TRUE(has_choice(file.step, file.patient, record));
   EXPECT_FALSE(has_choice(file.step, file.patient, subject_of(file.hospital)));
 }
 
+TEST_F(StandingsTest, AReturnReopensEmergenciesAtAHospitalThatHasLostAllRecords) {
+  const TransactionHash lost{1};
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait);
+  ASSERT_TRUE(set_exclusion(view, ann, {lost, true, today}) && choose(false));
+  EXPECT_FALSE(is_out_of_emergencies());
+  EXPECT_TRUE(has_choice(view, ann, lost));
+}
+
+TEST_F(StandingsTest, AReturnUnhidesNoRecordAfterThePatientHasLiftedTheExclusion) {
+  const TransactionHash record{1};
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait);
+  ASSERT_TRUE(set_exclusion(view, ann, {record, true, today}) && set_exclusion(view, ann, {subject_of(here), false, today + 1}));
+  ASSERT_TRUE(choose(false));
+  EXPECT_TRUE(has_choice(view, ann, record));
+}
+
 TEST_F(StandingsTest, EveryChoiceCanBeUndoneAndNoRepeatRevivesIt) {
   const LeaveChoice latest{LeaveScope::hospital, true, now + leave_wait};
-  EXPECT_EQ(choose_leave(view, ann, {latest.scope, true, latest.decided + 1}, now), reject(Reject::request_time));
-  EXPECT_EQ(choose_leave(view, renamed, latest, now), reject(Reject::visit_unknown));
-  ASSERT_TRUE(choose_leave(view, ann, latest, now));
-  ASSERT_TRUE(choose_leave(view, ann, {latest.scope, false, latest.decided + 1}, now));
-  ASSERT_TRUE(choose_leave(view, ann, latest, now));
+  EXPECT_EQ(choose_leave(view, here, ann, {latest.scope, true, latest.decided + 1}, now), reject(Reject::request_time));
+  EXPECT_EQ(choose_leave(view, here, renamed, latest, now), reject(Reject::visit_unknown));
+  ASSERT_TRUE(choose_leave(view, here, ann, latest, now));
+  ASSERT_TRUE(choose_leave(view, here, ann, {latest.scope, false, latest.decided + 1}, now));
+  ASSERT_TRUE(choose_leave(view, here, ann, latest, now));
   EXPECT_TRUE(old_grant());
 }
 
@@ -113,19 +131,19 @@ TEST_F(StandingsTest, ClosingDeletesKeyslotAndLookupAndItsUndoAddsNoHospital) {
 
 TEST_F(StandingsTest, ARepresentativeNeedsTheDeskWhichCannotOverruleThePatient) {
   ASSERT_TRUE(choose(true));
-  EXPECT_EQ(remove_patient(view, {ann, false}, today), reject(Reject::leave_own));
+  EXPECT_EQ(remove_patient(view, here, {ann, false}, today), reject(Reject::leave_own));
   appoint(view, here, ann, {{{"Mary Lee"}}}, today);
   EXPECT_TRUE(choose(false));
   EXPECT_EQ(choose(true), reject(Reject::leave_represented));
-  ASSERT_TRUE(remove_patient(view, {ann, true}, today));
+  ASSERT_TRUE(remove_patient(view, here, {ann, true}, today));
   EXPECT_EQ(old_grant(), reject(Reject::patient_left));
-  EXPECT_TRUE(remove_patient(view, {ann, false}, today) && old_grant());
+  EXPECT_TRUE(remove_patient(view, here, {ann, false}, today) && old_grant());
 }
 
 TEST_F(StandingsTest, NewKeysCancelAPendingLeaveAndKeepADeath) {
   feed(died);
   ASSERT_TRUE(choose(true, LeaveScope::account));
-  pass_standing_on(view, ann, renamed, false, today);
+  pass_standing_on(view, here, ann, renamed, false, today);
   retire_name(view, ann, {renamed, here});
   pass(leave_wait);
   EXPECT_EQ(patient_standing(view, renamed).state(), LeaveState::none);
@@ -136,9 +154,9 @@ TEST_F(StandingsTest, NewKeysCancelAPendingLeaveAndKeepADeath) {
 TEST_F(StandingsTest, OnlyTheDesksReadmissionUndoesACompletedLeave) {
   ASSERT_TRUE(choose(true));
   pass(leave_wait);
-  pass_standing_on(view, ann, renamed, false, today);
+  pass_standing_on(view, here, ann, renamed, false, today);
   EXPECT_TRUE(patient_standing(view, renamed).has_left());
-  pass_standing_on(view, ann, ann, true, today);
+  pass_standing_on(view, here, ann, ann, true, today);
   EXPECT_FALSE(patient_standing(view, ann).has_left() || is_out_of_emergencies());
 }
 

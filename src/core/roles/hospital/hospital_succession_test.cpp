@@ -40,7 +40,7 @@ TEST_F(HospitalSuccessionTest, AllPatientsTogetherHaveALimit) {
 }
 
 TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrder) {
-  replace_name(step, before, after, now);
+  replace_name(step, hospital, before, after, now);
   for (const RecordRequest& request : one_of_each(std::make_index_sequence<std::variant_size_v<RecordRequest::Variant>>())) {
     EXPECT_EQ(check_not_replaced(step, before, request, now).has_value(), std::holds_alternative<Readmit>(request)) << request.index();
     EXPECT_TRUE(check_not_replaced(step, after, request, now));
@@ -48,14 +48,14 @@ TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrder) {
 }
 
 TEST_F(HospitalSuccessionTest, TheFrontDeskCanLetAReplacedNameBackIn) {
-  replace_name(step, before, after, now);
+  replace_name(step, hospital, before, after, now);
   step.put(readmissions, after, Readmission{before, {"passport shown"}, now + readmission_life, {}});
   EXPECT_TRUE(check_not_replaced(step, before, Collect{}, now));
   EXPECT_EQ(check_not_replaced(step, before, Collect{}, now + readmission_life), reject(Reject::name_replaced));
 }
 
 TEST_F(HospitalSuccessionTest, ADoctorIsToldThatNobodyReadsTheMailbox) {
-  replace_name(step, before, after, now);
+  replace_name(step, hospital, before, after, now);
   Deposit deposit;
   deposit.envelope.to = before;
   EXPECT_EQ(check_not_replaced(step, {Role::doctor, {"lee"}, 1}, deposit, now), reject(Reject::patient_moved));

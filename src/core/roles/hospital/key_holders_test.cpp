@@ -40,7 +40,7 @@ struct KeyHoldersTest : testing::Test, CatalogueTables {
     visit.card.patient.identity = patient;
     step.put(visits, patient, visit);
     put_readmission(step, before, {patient, {std::string(reason)}, now + day, {}});
-    bring_waiting_records(step, patient, now);
+    bring_waiting_records(step, hospital, patient, now);
   }
   void use_code(bool is_for_entry, const std::optional<Appointment>& appointment = {}) {
     const Identity newcomer = stranger();

@@ -176,7 +176,7 @@ struct ChangeMaker {
     return {};
   }
   Checked<NumberChange> operator()(const RemovePatient& change) const {
-    TRY_VOID(remove_patient(step, change, context.now));
+    TRY_VOID(remove_patient(step, context.hospital, change, context.now));
     return {};
   }
   Checked<NumberChange> operator()(const ResetPinKey& change) const {

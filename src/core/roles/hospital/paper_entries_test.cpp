@@ -48,8 +48,8 @@ struct PaperOrders : testing::Test, HospitalTables {
     Visit visit{card(), copy(hospital_side)};
     visit.card.patient.identity = keys;
     const auto moving = records_to_move(view, visit, now);
-    EXPECT_TRUE(
-        keep_visit(view, std::move(visit), moving, new_factors(hospital_side.factors(), next_batch(view, keys), moving.size()), now));
+    EXPECT_TRUE(keep_visit(view, hospital.signing.identity, std::move(visit), moving,
+                           new_factors(hospital_side.factors(), next_batch(view, keys), moving.size()), now));
   }
   Checked<void> finish(OrderId id, const Identity& printed) {
     TRY_VOID(finish_paper_order(view, context, {colin, id, printed}));
@@ -139,7 +139,7 @@ TEST_F(PaperOrders, TheKeysGetNothingAndAPhoneNeedsApproval) {
 
 TEST_F(PaperOrders, ACardThatARestoreHasLostCanBeMadeAgain) {
   const Identity backed_up = enrol({ann, {"passport"}});
-  replace_name(view, backed_up, somebody(), now, false);
+  replace_name(view, hospital.signing.identity, backed_up, somebody(), now, false);
   EXPECT_EQ(cards_needed(), 1U);
   EXPECT_TRUE(view.has_under(records_by_place, encode(enrol({backed_up, {"passport"}}))));
   EXPECT_EQ(cards_needed(), 0U);

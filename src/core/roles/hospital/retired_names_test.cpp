@@ -31,7 +31,7 @@ struct RetiredNamesTest : testing::Test, HospitalTables {
     step([&](WriteSet& writes) {
       order_readmission(writes, here, order, {rng.bytes<32>(), rng.bytes<32>(), 300}, now);
       writes.put(visits, order.patient, link);
-      bring_waiting_records(writes, order.patient, now);
+      bring_waiting_records(writes, here, order.patient, now);
     });
   }
   void log_emergencies(EmergencyKind kind, std::size_t count) {
