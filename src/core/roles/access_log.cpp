@@ -106,9 +106,7 @@ std::vector<LogEntry> AccessLog::entries_of(const Identity& patient, std::uint64
   for (std::uint64_t n = after + 1; found.size() < most; ++n) {
     const auto number = step_.get(log_of_patients, {patient, n});
     if (!number) break;
-    auto entry = step_.get(log_entries, *number);
-    CHECK(entry.has_value());
-    found.push_back(*std::move(entry));
+    if (auto entry = step_.get(log_entries, *number)) found.push_back(*std::move(entry));  // The wallet notices a gap.
   }
   return found;
 }

@@ -46,6 +46,15 @@ TEST_F(AccessLogTest, is_one_chain_for_all_and_one_for_each_patient) {
   EXPECT_EQ(log.entries_of(eve, 2, 10).size(), 0U);
 }
 
+TEST_F(AccessLogTest, a_patient_gets_the_entries_around_a_missing_one) {
+  for (int i = 0; i < 3; ++i) add(ann);
+  WriteSet step(tables);
+  step.erase(log_entries, std::uint64_t{2});
+  const auto entries = AccessLog(step).entries_of(ann, 0, 10);
+  ASSERT_EQ(entries.size(), 2U);
+  EXPECT_EQ(follows_of_patient({1, entry_hash(entries[0])}, entries[1]), reject(Reject::access_log));
+}
+
 TEST_F(AccessLogTest, an_entry_that_is_left_out_or_changed_shows) {
   const LogEntry first = add(ann);
   const LogEntry second = add(ann);

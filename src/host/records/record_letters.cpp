@@ -342,7 +342,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   if (const auto* access = std::get_if<roles::NewAccess>(&notice.what)) {
     if (auto at_hand = entries_.extract(access->number)) return Draft{number, *std::move(to), std::move(at_hand.mapped())};
     auto entry = step.get(roles::log_entries, access->number);
-    CHECK(entry.has_value());
+    if (!entry) return Draft{number, *std::move(to), std::monostate{}};
     return Draft{number, *std::move(to), *std::move(entry)};
   }
   if (const auto* receipt = std::get_if<roles::ErasureReceipt>(&notice.what)) return Draft{number, *std::move(to), *receipt};

@@ -34,6 +34,7 @@ export const { say, table } = wordsOf({
   "action dismiss-merge": ["Merge of two entries dismissed", "忽略档案合并"],
   "action erase": ["Erasure of a record", "删除病历"],
   "action reject-erasures": ["Erasure reversed after a restore", "恢复备份后撤销删除"],
+  "action audit-entry-missing": ["An entry is missing from the audit log", "审计日志缺失一条记录"],
   "action enrol-on-paper": ["Enrolment without a smartphone", "无智能手机建档"],
   "action paper-card": ["Emergency card made at the front desk", "在服务台制作急救卡"],
   "action paper-done": ["Printed emergency card handed over", "纸质急救卡已交给患者"],

@@ -93,11 +93,11 @@ AuditEntry audit_entry(const LogEntry& entry) {
   return without_proofs(*skimmed);
 }
 
-AuditEntry index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number) {
+std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number) {
   const Table<std::uint64_t, SkimmedEntry> skimmed{chain == LogChain::accesses ? hospital_table::log_entries
                                                                                : hospital_table::sent_entries};
   const auto logged = step.get(skimmed, number);
-  CHECK(logged.has_value());
+  if (!logged) return std::nullopt;
   AuditEntry entry = without_proofs(*logged);
   const auto list_under = [&](const std::optional<Identity>& who) {
     step.put(audit_entries, {{chain, who}, {~entry.time.value(), ~number}}, entry);

@@ -44,8 +44,8 @@ struct AuditEntry {
 };
 [[nodiscard]] AuditEntry audit_entry(const LogEntry& entry);
 
-// Adds an entry to the index, and returns it. REQUIRES: the log has it.
-AuditEntry index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number);
+// Adds an entry to the index, and returns it, unless it is missing from the log.
+std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number);
 
 // A name selects all key versions of who has it. A text that is nobody's whole name selects the names that begin with it.
 struct AuditFilter {

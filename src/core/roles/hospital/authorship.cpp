@@ -47,14 +47,20 @@ void record_author_read(WriteSet& step, const AuthorRequest& request, Time now) 
 }
 
 std::vector<LogEntry> author_reads_of(const WriteSet& step, const Identity& patient, const AskAuthorReads& ask) {
-  std::vector<std::uint64_t> numbers;
-  step.for_each_from(author_reads, encode(patient), encode(std::pair(patient, ask.after)), [&](const auto& key, Byte /*value*/) {
-    if (key.second != ask.after) numbers.push_back(key.second);
-    return numbers.size() <= AuthorReads::most;
-  });
   std::vector<LogEntry> entries;
-  entries.reserve(numbers.size());
-  for (const std::uint64_t number : numbers) entries.push_back(step.get(log_entries, number).value());
+  // A gap in the log must not make a full page look like the last one.
+  for (std::uint64_t after = ask.after; entries.size() <= AuthorReads::most;) {
+    std::vector<std::uint64_t> numbers;
+    step.for_each_from(author_reads, encode(patient), encode(std::pair(patient, after)), [&](const auto& key, Byte /*value*/) {
+      if (key.second != after) numbers.push_back(key.second);
+      return entries.size() + numbers.size() <= AuthorReads::most;
+    });
+    if (numbers.empty()) break;
+    for (const std::uint64_t number : numbers) {
+      if (auto entry = step.get(log_entries, number)) entries.push_back(*std::move(entry));
+    }
+    after = numbers.back();
+  }
   return entries;
 }
 

@@ -148,7 +148,7 @@ TEST_F(CataloguesTest, EachMemberOfATeamShowsTheGrantAndIsLoggedOnce) {
   EXPECT_TRUE(show() && show());
   EXPECT_EQ(states(), "x");
   EXPECT_EQ(AccessLog(step).head().number, 2U);
-  const AuditEntry entry = index_log_entry(step, LogChain::accesses, 2);
+  const AuditEntry entry = index_log_entry(step, LogChain::accesses, 2).value();
   EXPECT_TRUE(entry.kind == AuditKind::listed && entry.licence->doctor == licence.doctor && entry.records.items.empty());
   choose(taken_back_subject(licence.hospital, letter));
   EXPECT_EQ(states(), "g");
@@ -237,7 +237,7 @@ TEST_F(CataloguesTest, AuthorsGetTheirOwnRecordsAtTheirOwnHospital) {
   EXPECT_EQ(authored_records(step, request(3)).error(), Reject::grant_records);
   EXPECT_TRUE(authored_records(step, request(2)));
   record_author_read(step, request(2), now);
-  const AuditEntry entry = index_log_entry(step, LogChain::accesses, 1);
+  const AuditEntry entry = index_log_entry(step, LogChain::accesses, 1).value();
   EXPECT_TRUE(entry.kind == AuditKind::authored && entry.patient == patient);
 }
 

@@ -93,14 +93,22 @@ class ConsoleService {
     std::uint64_t& done = progress_.entries.at(static_cast<std::size_t>(chain));
     const std::uint64_t end = AccessLog(step_).head(chain).number;
     for (; done < end && work_ < most_work; ++work_) {
-      const AuditEntry entry = index_log_entry(step_, chain, ++done);
-      if (!is_emergency(entry.kind) || !concerns_hospital(entry)) continue;
-      const auto committed = chain_.emergency(entry.htxu());
-      EmergencyAct act{entry.htxu(), committed ? committed->committed.time : entry.time, entry.kind, true, {}, entry.records};
-      if (entry.patient.role == Role::patient) act.patients.items.push_back(entry.patient);
-      note(entry.licence->doctor, entry.licence->hospital, act);
+      const auto entry = index_log_entry(step_, chain, ++done);
+      if (!entry) {
+        const std::string log = chain == LogChain::accesses ? "log=audit" : "log=sent";
+        log_node_action(step_, "audit-entry-missing", hospital_, now_, log + " number=" + std::to_string(done));
+      } else if (is_emergency(entry->kind) && concerns_hospital(*entry)) {
+        note_logged(*entry);
+      }
     }
     return done >= end;
+  }
+
+  void note_logged(const AuditEntry& entry) {
+    const auto committed = chain_.emergency(entry.htxu());
+    EmergencyAct act{entry.htxu(), committed ? committed->committed.time : entry.time, entry.kind, true, {}, entry.records};
+    if (entry.patient.role == Role::patient) act.patients.items.push_back(entry.patient);
+    note(entry.licence->doctor, entry.licence->hospital, act);
   }
 
   // Every member answers lookups and helps to open indexes, also of patients whom it has never seen.

@@ -150,6 +150,19 @@ TEST(EmergencyReviews, CoverOnlyWhatTheReviewerSawAndAreAllKept) {
   EXPECT_TRUE(flagged.reviews.items[0].is_justified);
 }
 
+TEST(ConsoleLists, GoOnAfterAMissingLogEntryAndNameItOnce) {
+  ConsoleWorld world;
+  world.log(world.commit(EmergencyKind::open), "ann");
+  world.put(log_head, Byte{0}, {2, {}});
+  world.log(world.commit(EmergencyKind::read), "ann");
+  EXPECT_EQ(world.emergencies(), "ann 2, ");
+  EXPECT_EQ(world.list(SearchLog()).size(), 2U);
+  const auto told = world.ask<StaffLogList>(ReadStaffLog{}).entries.items;
+  ASSERT_EQ(told.size(), 1U);
+  EXPECT_EQ(told[0].event.action.value, "audit-entry-missing");
+  EXPECT_EQ(told[0].event.details.value, "log=audit number=2");
+}
+
 TEST(ConsoleLists, AWholeNameDoesNotSelectLongerOnes) {
   ConsoleWorld world;
   for (const char* const doctor : {"li", "lin"}) world.log(world.commit(EmergencyKind::read, doctor), "ann");

@@ -62,8 +62,10 @@ OpaqueLog opaque_log_of(const WriteSet& step, const Identity& patient, const Ask
     auto& [opaque, disclosed] = page.entries.items.emplace_back(OpaqueEntry{patient, head, row->entry.hash}, std::nullopt);
     head = opaque.head();
     if (std::ranges::any_of(row->records.items, [&](const TransactionHash& htxm) { return is_held(step, htxm); })) continue;
+    auto entry = step.get(log_entries, row->entry.number);
+    if (!entry) continue;
     disclosed.emplace().records = row->records;
-    disclosed->logged.entry = step.get(log_entries, row->entry.number).value();
+    disclosed->logged.entry = *std::move(entry);
   }
   return page;
 }

@@ -22,7 +22,7 @@ Readings readings_of(const WriteSet& step, const Identity& patient) {
   Readings all;
   for (const std::uint64_t number : numbers) {
     const auto entry = step.get(unverified_entries, number);
-    CHECK(entry.has_value());
+    if (!entry) continue;
     if (const auto* const granted = std::get_if<LoggedGrantRequest>(&entry->request)) {
       if (is_catalogue_grant(granted->policy)) continue;  // A status would name a version that is held back.
       for (const RecordPlace& place : granted->records.items) all[place][granted->licence.licence.doctor] = Time(0);
