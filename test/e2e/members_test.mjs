@@ -172,6 +172,7 @@ async function closeFounder() {
 async function replaceKeys(grant) {
   const { code } = await net.of('sleeper', 'patient', 'recovery');
   writeFileSync(net.path('code'), `${code}\n`);
+  await net.of('sleeper', 'patient', 'exclude', '--hospital', 'h1', '--yes');
   await net.of('h3', 'hospital', 'invite', '--role', 'patient', '--out', net.path('new.invitation'));
   await net.of('new', 'patient', 'start', net.path('new.invitation'));
   const replace = ['patient', 'replace-keys', '--old', net.path('recovered'), '--code-file', net.path('code')];
@@ -187,6 +188,14 @@ async function replaceKeys(grant) {
   const stolen = await share(net, { patient: 'sleeper', hospital: 'h7', records: [record.place] }).catch(() => undefined);
   expect(!stolen || (await fetch(net, stolen)).status !== 0, 'the thief still grants');
   tell('her keys are replaced');
+}
+
+// The new keys were never linked to h1, whose records h7 now has.
+async function includeClosedHospital() {
+  const { exclusions } = await net.of('new', 'patient', 'exclusions');
+  expect(exclusions.map((one) => `${one.hospital} ${one.stored_at} ${one.is_confirmed}`).join() === 'h1 h7 true', JSON.stringify(exclusions));
+  const lifted = await net.attemptOf('new', 'patient', 'include', '--hospital', 'h1');
+  expect(lifted.json?.exclusions.length === 0 && !lifted.err.includes('h7'), `h1 stays hidden from emergencies: ${lifted.err}`);
 }
 
 async function verifyChains() {
@@ -219,6 +228,7 @@ try {
   await net.up();
   await net.start('h7');
   await replaceKeys(await closeFounder());
+  await includeClosedHospital();
   const epochs = await verifyChains();
   console.log(JSON.stringify({ epochs, kills, records: load.written.length, reads: load.reads, pauses_ms: paused }));
 } catch (error) {

@@ -112,7 +112,8 @@ class RecordRecovery {
       for (const roles::HeldRecord& record : records) note_missing(record, RecoveryGap::undecided);
       return {};
     }
-    const roles::HandedPatient person = roles::handed_patient(source_.tables, holder, source_.with_numbers, wall_clock());
+    const roles::HandedPatient person =
+        roles::handed_patient(source_.tables, source_.gone.hospital, holder, source_.with_numbers, wall_clock());
     TRY(const bool has_numbers, transfer_.tell(person));
     if (!has_numbers) output_.without_numbers.push_back(to_string(person.patient));
     for (std::size_t next = 0; next < records.size();) {

@@ -48,7 +48,8 @@ struct ExclusionRow {
   std::string hospital;
   std::string record, title;  // empty for a whole hospital
   bool is_confirmed = false;
-  CADUCEUS_KEYS(ExclusionRow, hospital, record, title, is_confirmed);
+  std::string stored_at;  // the hospital, or its successor
+  CADUCEUS_KEYS(ExclusionRow, hospital, record, title, is_confirmed, stored_at);
 };
 
 struct ExclusionsOutput {
@@ -64,14 +65,21 @@ struct ExclusionListOutput {
   CADUCEUS_KEYS(ExclusionListOutput, current, effects, as_of);
 };
 
+// Returns the hospital itself, or its last successor.
+Identity present_keeper(const roles::WriteSet& step, Identity hospital) {
+  while (const auto successor = step.get(pat::departures, hospital).value_or(pat::Departure{}).successor) hospital = *successor;
+  return hospital;
+}
+
 ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   const roles::WriteSet step = wallet.step();
   std::vector<ExclusionRow> all;
   std::vector<std::vector<std::string>> rows;
   const auto add = [&](const Identity& hospital, const Bytes32& subject, const std::string& record, const std::string& title) {
-    if (!pat::is_excluded(step, hospital, subject)) return;
-    const bool is_confirmed = std::ranges::count(pat::exclusions_to_tell(step, hospital), subject, &roles::Exclusion::subject) == 0;
-    all.push_back({short_name(hospital), record, title, is_confirmed});
+    const Identity keeper = present_keeper(step, hospital);
+    if (!pat::is_excluded(step, keeper, subject)) return;
+    const bool is_confirmed = std::ranges::count(pat::exclusions_to_tell(step, keeper), subject, &roles::Exclusion::subject) == 0;
+    all.push_back({short_name(hospital), record, title, is_confirmed, short_name(keeper)});
     rows.push_back({record.empty() ? short_name(hospital) : record, is_confirmed ? "" : wallet.say(Phrase::exclusion_waits),
                     record.empty() ? wallet.say(Phrase::exclusion_whole) : title});
   };
@@ -104,7 +112,9 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
     return ExclusionTarget{record.name().hospital, pat::revisions_of(wallet.step()).first_version(record.htxm()), record};
   }
   TRY(const Identity hospital, wallet.hospital(input.hospital));
-  if (!pat::visit_at(wallet.step(), hospital)) return wallet.fail(Phrase::exclusion_not_linked, {short_name(hospital)});
+  const roles::WriteSet step = wallet.step();
+  if (!pat::visit_at(step, hospital) && !step.get(pat::held_exclusions, roles::subject_of(hospital)))
+    return wallet.fail(Phrase::exclusion_not_linked, {short_name(hospital)});
   return ExclusionTarget{hospital, roles::subject_of(hospital), std::nullopt};
 }
 

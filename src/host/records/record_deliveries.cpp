@@ -85,7 +85,7 @@ Checked<Bytes> RecordDeliveries::answer_transfer(roles::WriteSet& step, const Id
   const Time now = context_.now();
   if (const auto* const wanted = std::get_if<roles::AskHandedPatient>(&question)) {
     if (caller != context_.self()) return reject(Reject::caller_other);
-    return encode(roles::answer_handed_patient(step, wanted->patient, now));
+    return encode(roles::answer_handed_patient(step, context_.self(), wanted->patient, now));
   }
   const auto* const absent = std::get_if<roles::AbsentRecord>(&question);
   TRY_VOID(check_transfer(caller, absent != nullptr ? absent->record.terms.hospital : ask.from));

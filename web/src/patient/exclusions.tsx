@@ -62,11 +62,14 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
   );
 }
 
-function Confirmation({ of: { is_confirmed, hospital, record } }: { of: Exclusion }) {
+const hidesWholeHospital = ({ record, hospital, stored_at }: Exclusion) => !record && hospital === stored_at;
+
+function Confirmation({ of: exclusion }: { of: Exclusion }) {
+  const { is_confirmed, stored_at: hospital } = exclusion;
   return (
     <>
       <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>
-      {!is_confirmed && record && <p>{tell("may_miss_hospital", { hospitals: hospitalName(hospital) })}</p>}
+      {!is_confirmed && !hidesWholeHospital(exclusion) && <p>{tell("may_miss_hospital", { hospitals: hospitalName(hospital) })}</p>}
     </>
   );
 }
@@ -74,8 +77,8 @@ function Confirmation({ of: { is_confirmed, hospital, record } }: { of: Exclusio
 // The index leaves out a hospital that has not confirmed an exclusion. One that is `unloaded` may have such an exclusion, too.
 export function MissedHospitals({ unloaded }: { unloaded: readonly string[] }) {
   const exclusions = useReport("exclusions", { offline: true }).report?.exclusions ?? [];
-  const missed = new Set([...unloaded, ...exclusions.filter((one) => !one.is_confirmed).map((one) => one.hospital)]);
-  for (const one of exclusions) if (!one.record) missed.delete(one.hospital);
+  const missed = new Set([...unloaded, ...exclusions.filter((one) => !one.is_confirmed).map((one) => one.stored_at)]);
+  for (const one of exclusions) if (hidesWholeHospital(one)) missed.delete(one.hospital);
   if (missed.size === 0) return null;
   return <Notice tone="warning">{tell("may_miss_hospital", { hospitals: formatList([...missed].map(hospitalName)) })}</Notice>;
 }
@@ -87,7 +90,8 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
   if (!report) return <Troubles of={{ error }} />;
   const target = { record: nameOfRecord(record) };
   const ofHospital = report.exclusions.find((one) => !one.record && one.hospital === record.hospital);
-  const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record);
+  const ofPredecessor = report.exclusions.find((one) => record.excluded && !one.record && one.stored_at === record.hospital);
+  const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record) ?? ofPredecessor;
   return (
     <section class="year no-print">
       {exclusion ? (
@@ -96,7 +100,7 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
           title={ofHospital ? tell("hospital_is_excluded", { hospital: hospitalName(record.hospital) }) : say("record_is_excluded")}
         >
           <Confirmation of={exclusion} />
-          {ofHospital ? (
+          {!exclusion.record ? (
             <a class="button" href={addressOf("emergency", "hidden")}>
               {say("see_exclusions")}
             </a>

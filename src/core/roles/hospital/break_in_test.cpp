@@ -133,7 +133,7 @@ TEST_F(BreakIn, AnErasureCountsByItsBlockAndNotByItsOwnTime) {
 
 TEST_F(BreakIn, ALaterChangeToAPatientWithholdsAndAppliesOnlyIfAccepted) {
   const std::vector<Ending> changes{ChoiceMade{ann, {{5}, true, now}}, RepresentationEnded{ann, now}, NameReplaced{ann, other}};
-  const auto described = [&] { return encode(handed_patient(backup, ann, false, now)); };
+  const auto described = [&] { return encode(handed_patient(backup, old.identity, ann, false, now)); };
   for (const Ending& change : changes) {
     const Bytes before = described();
     EXPECT_TRUE(judged(change, now).withholds(ann));
@@ -144,7 +144,7 @@ TEST_F(BreakIn, ALaterChangeToAPatientWithholdsAndAppliesOnlyIfAccepted) {
   }
   EXPECT_TRUE(judged(RepresentationEnded{other, now}, now).withholds(ann));
   static_cast<void>(judged(ChoiceMade{ann, {{5}, false, now + 1}}, now, EndingVerdict::accepted));
-  take(handed_patient(backup, ann, false, now));
+  take(handed_patient(backup, old.identity, ann, false, now));
   EXPECT_TRUE(has_choice(here, other, {5})) << "nothing after the break-in lifts an exclusion";
 }
 
@@ -169,7 +169,7 @@ TEST_F(BreakIn, ALaterMoveInAnUnprovenBackupGivesNothingUnlessAccepted) {
 TEST_F(BreakIn, AnEndedRepresentationAndTheRegisterEntryArrive) {
   backup.put(names_of_patients, ann, PatientName{{"Ann Holm"}, {"1955-04-03"}});
   end_representation(backup, old.identity, ann, trusted);
-  take(handed_patient(backup, ann, false, now));
+  take(handed_patient(backup, old.identity, ann, false, now));
   EXPECT_TRUE(has_representation_ended(here, ann, now));
   take({ann, PatientName{{"Somebody Else"}, {}}});
   EXPECT_EQ(here.get(names_of_patients, ann)->known_as.value, "Ann Holm");
@@ -187,7 +187,7 @@ TEST_F(BreakIn, ANumberNeedsItsSystemAndGoesToOnePatient) {
 TEST_F(BreakIn, AnErasedCorrectionStillEndsItsRecord) {
   const TransactionHash first = store(ann), correction = store(ann, first, true);
   store(ann, {}, true);
-  const auto erased = answer_handed_patient(backup, ann, now).second.items;
+  const auto erased = answer_handed_patient(backup, old.identity, ann, now).second.items;
   ASSERT_EQ(erased.size(), 1U);
   take_absent(hash_of(erased[0].terms), true);
   EXPECT_EQ(here.get(inherited_records, correction)->note.value->replaces, first);

@@ -1,5 +1,7 @@
 #include "core/roles/hospital/handed_patients.h"
 
+#include <set>
+
 #include "core/roles/hospital/damaged_records.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_numbers.h"
@@ -31,13 +33,28 @@ bool take_handed_numbers(WriteSet& step, const Identity& patient, const HandedPa
   return true;
 }
 
+Exclusion latest_about(std::span<const Exclusion> choices, const Identity& hospital) {
+  Exclusion latest{subject_of(hospital), false, {}};
+  for (const Exclusion& one : choices) {
+    if (one.subject == latest.subject && one.time >= latest.time) latest = one;
+  }
+  return latest;
+}
+
+// A keeper's exclusion covers the records that it inherited. Its successor knows those only by where they were written.
+void extend_exclusion(std::vector<Exclusion>& choices, const Identity& keeper, const Identity& origin) {
+  const Exclusion whole = latest_about(choices, keeper), part = latest_about(choices, origin);
+  if (whole.is_excluded && !part.is_excluded && choices.size() < Exclusion::most)
+    choices.push_back({part.subject, true, std::max(whole.time, part.time + 1)});
+}
+
 }  // namespace
 
 HandedRecord handed_record(const HeldRecord& record) {
   return {record.patient, record.terms, record.title, record.media_type, record.proof, record.note.value};
 }
 
-HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool with_numbers, Time now) {
+HandedPatient handed_patient(const WriteSet& step, const Identity& hospital, const Identity& holder, bool with_numbers, Time now) {
   const Identity patient = present_name(step, holder);
   HandedPatient handed{patient, step.get(names_of_patients, holder), step.get(representations, patient), {exclusions_of(step, patient)}};
   if (patient != holder) {
@@ -50,12 +67,15 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
   handed.key_holder = key_holder_of(step, holder, now);
   handed.birth_date_awaited = birth_date_awaited(step, holder);
   handed.standing = patient_standing(step, step.get(patient_standings, patient) ? patient : holder);
+  std::set<Identity> origins;
   for (const HeldRecord& record : records_to_transfer(step, holder)) {
+    origins.insert(record.terms.hospital);
     constexpr std::size_t most_unheld = 2048;  // so that a long file of restricted records fits the message
     const TransactionHash htxm = hash_of(record.terms);
     const RecordHold hold = hold_of(step, htxm);
     if (hold.mark.is_held() || (hold.is_restricted && handed.holds.items.size() < most_unheld)) handed.holds.items.emplace_back(htxm, hold);
   }
+  for (const Identity& origin : origins) extend_exclusion(handed.exclusions.items, hospital, origin);
   if (with_numbers) {
     HeldNumbers held = NumberTable(step).held_by(holder);
     handed.numbers = std::move(held.numbers);
@@ -64,8 +84,8 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool 
   return handed;
 }
 
-AskHandedPatient::Answer answer_handed_patient(const WriteSet& step, const Identity& patient, Time now) {
-  AskHandedPatient::Answer answer{handed_patient(step, patient, false, now), {}};
+AskHandedPatient::Answer answer_handed_patient(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now) {
+  AskHandedPatient::Answer answer{handed_patient(step, hospital, patient, false, now), {}};
   for (HeldRecord& record : records_to_transfer(step, patient)) {
     record.proof = {};
     if (record.is_erased && answer.second.items.size() < AskHandedPatient::most_erased)

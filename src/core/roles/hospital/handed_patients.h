@@ -53,8 +53,10 @@ using TransferQuestion = std::variant<AskHandedPatient, HandedPatient, AbsentRec
 
 [[nodiscard]] HandedRecord handed_record(const HeldRecord& record);
 // Describes the person whose records are under this name, by their present name.
-[[nodiscard]] HandedPatient handed_patient(const WriteSet& step, const Identity& holder, bool with_numbers, Time now);
-[[nodiscard]] AskHandedPatient::Answer answer_handed_patient(const WriteSet& step, const Identity& patient, Time now);
+[[nodiscard]] HandedPatient handed_patient(const WriteSet& step, const Identity& hospital, const Identity& holder, bool with_numbers,
+                                           Time now);
+[[nodiscard]] AskHandedPatient::Answer answer_handed_patient(const WriteSet& step, const Identity& hospital, const Identity& patient,
+                                                             Time now);
 // Returns the next name that has records, whether linked or not.
 [[nodiscard]] std::optional<Identity> next_record_holder(const WriteSet& step, const std::optional<Identity>& after);
 // Returns a name's records without notices, the newest first. An erased one is among them only if it ends another.

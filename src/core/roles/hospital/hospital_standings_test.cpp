@@ -165,9 +165,23 @@ TEST_F(StandingsTest, ASuccessorTakesOverDeathAndLeave) {
   ASSERT_TRUE(choose(true));
   const MemoryTables none;
   WriteSet successor(none);
-  ASSERT_TRUE(take_handed_patient(successor, employer.signing.identity, handed_patient(view, ann, false, today), today, rng));
+  ASSERT_TRUE(take_handed_patient(successor, employer.signing.identity, handed_patient(view, here, ann, false, today), today, rng));
   EXPECT_EQ(patient_standing(successor, ann).note.death.day.value, "1969-05-06");
   EXPECT_EQ(patient_standing(successor, ann).state(), LeaveState::pending);
+}
+
+TEST_F(StandingsTest, InheritedRecordsOfAnExcludedHospitalStayHiddenAtItsSuccessor) {
+  CatalogueTables file;
+  file.write("note");
+  const Identity second{Role::hospital, {"h7"}, 1}, third{Role::hospital, {"h8"}, 1};
+  for (const bool is_excluded : {true, false}) {
+    file.choose(subject_of(second), is_excluded);
+    file.choose(subject_of(file.hospital), false);
+    const MemoryTables none;
+    WriteSet successor(none);
+    ASSERT_TRUE(take_handed_patient(successor, third, handed_patient(file.step, second, file.patient, false, file.now), file.now + 1, rng));
+    EXPECT_EQ(has_choice(successor, file.patient, subject_of(file.hospital)), is_excluded);
+  }
 }
 
 TEST_F(StandingsTest, ALaterMemberInheritsAClosureAsALeaveAndNamesTheGap) {

@@ -118,7 +118,7 @@ TEST_F(KeyHoldersTest, ASuccessorListsThePatientToo) {
   now = now + (2 * year);
   const MemoryTables empty;
   WriteSet successor(empty);
-  ASSERT_TRUE(take_handed_patient(successor, licence.hospital, handed_patient(step, patient, false, now), now, linked.rng));
+  ASSERT_TRUE(take_handed_patient(successor, licence.hospital, handed_patient(step, hospital, patient, false, now), now, linked.rng));
   EXPECT_TRUE(has_unconfirmed_keys(successor, patient));
 }
 

@@ -191,7 +191,7 @@ TEST_F(PaperOrders, ARestoreListsWhoHasMovedFromTheAppToPaperSince) {
 }
 
 TEST_F(PaperOrders, ASuccessorListsThePatientAsNeedingACard) {
-  const HandedPatient handed = handed_patient(view, enrol(new_person()), false, now);
+  const HandedPatient handed = handed_patient(view, hospital.signing.identity, enrol(new_person()), false, now);
   WriteSet successor(tables);
   EXPECT_TRUE(take_handed_patient(successor, employer.signing.identity, handed, now, rng));
   EXPECT_EQ(listed(successor, PaperState::needs_card).at(0).known_as.value, nora.known_as.value);

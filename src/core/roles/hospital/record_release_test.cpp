@@ -216,7 +216,7 @@ TEST_F(RecordReleaseTest, ASuccessorKeepsTheWaitForABirthDate) {
   feed("");
   WriteSet successor(tables);
   SeededRng rng(1);
-  ASSERT_TRUE(take_handed_patient(successor, licence.hospital, handed_patient(step, patient, false, now), now, rng));
+  ASSERT_TRUE(take_handed_patient(successor, licence.hospital, handed_patient(step, hospital, patient, false, now), now, rng));
   EXPECT_EQ(birth_date_awaited(successor, patient), now);
   EXPECT_FALSE(has_unconfirmed_keys(successor, patient));
 }
@@ -298,7 +298,7 @@ TEST_F(RecordReleaseTest, ARestoreKeepsHoldsAndRepeatsALostReleaseByTheFirstDead
 
 TEST_F(RecordReleaseTest, ASuccessorKeepsTheDeadline) {
   const auto held = write(result("Biopsy", nopat()));
-  const HandedPatient handed = handed_patient(step, patient, false, now);
+  const HandedPatient handed = handed_patient(step, hospital, patient, false, now);
   WriteSet successor(tables);
   for (const auto& [htxm, hold] : handed.holds.items) adopt_hold(successor, htxm, hold, now + day);
   EXPECT_TRUE(is_held(successor, held));
