@@ -2,7 +2,7 @@
 //   node break_in_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
 import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
@@ -71,6 +71,7 @@ async function expel(height) {
   assert.deepEqual([last.done, last.succession.done], [true, false]);
   await net.daemon('h1').stop();
   await until('the wallet has another mailbox host', () => patient('sync'));
+  await untilIndexed();
   assert.match((await recover('h2', 'backup')).err, /have not named this hospital/);
   await vote('h2', ...naming(height));
   assert.ok((await vote('h3', ...naming(height))).succession.done);
@@ -106,7 +107,10 @@ await runAndReset(net, async () => {
   assert.match(readFileSync(net.path('old-log'), 'utf8'), /dr-okafor.*name-patient/s);
 
   const inWallet = async (htxm) => (await patient('sync')) && (await patient('records')).records.find((one) => one.htxm === htxm);
+  for (const miner of miners) await net.daemon(miner).stop();
   await until('the wallet has followed', async () => (await inWallet(warfarin)).hospital === 'h2');
+  assert.ok((await patient('sync')).not_in_index > 0, 'MED still names h1 as the place of the records');
+  for (const miner of miners) await net.start(miner);
   assert.equal((await inWallet(forged)).status, 'unknown');
   assert.match(JSON.stringify(await patient('summary')), periodWarning);
   await untilIndexed();

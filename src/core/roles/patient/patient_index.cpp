@@ -151,6 +151,15 @@ std::set<TransactionHash> replaced_records(const WriteSet& step) {
 // Whether a final block has the newest form of the entry.
 bool is_settled(const WriteSet& step, const IndexedRecord& record) { return record.is_on_med && !step.get(calls, record.call); }
 
+// An entry's earlier form serves until the new one is final, unless the record has moved to a successor or to a new link.
+bool is_found_by_entry(const WriteSet& step, const HeldRecord& record) {
+  const auto entry = step.get(indexed_records, record.htxm());
+  if (!entry || !entry->is_on_med) return false;
+  const Identity keeper = record.name().hospital;
+  const bool may_have_moved = keeper != record.notice.terms.hospital || step.get(hospital_entries, keeper) == Bytes32{};
+  return !may_have_moved || (entry->form.value && is_settled(step, *entry));
+}
+
 std::vector<std::pair<TransactionHash, IndexedRecord>> all_indexed(const WriteSet& step) {
   std::vector<std::pair<TransactionHash, IndexedRecord>> all;
   step.for_each_under(indexed_records, {}, [&](const TransactionHash& htxm, const IndexedRecord& record) {
@@ -360,8 +369,7 @@ std::size_t count_outside_index(const WriteSet& step) {
   const std::set<TransactionHash> replaced = replaced_records(step);
   const auto all = records_of(step);
   return static_cast<std::size_t>(std::ranges::count_if(all, [&](const HeldRecord& record) {
-    const auto entry = step.get(indexed_records, record.htxm());
-    return !(entry && entry->is_on_med) && !replaced.contains(record.htxm()) && !step.get(index_overflow, record.htxm());
+    return !is_found_by_entry(step, record) && !replaced.contains(record.htxm()) && !step.get(index_overflow, record.htxm());
   }));
 }
 

@@ -298,6 +298,18 @@ TEST_F(UpkeepTest, corrected_withdrawn_and_erased_records_leave_the_index) {
   EXPECT_EQ(entries_that_go(), all) << "what withdraws another says nothing else";
 }
 
+TEST_F(UpkeepTest, ARecordUnderANewLinkIsOutsideTheIndexUntilItsEntryIsFinal) {
+  change([&](WriteSet& one) {
+    settle_hospital_entry(one, account, 4, hospital_id, std::nullopt, world.rng);
+    patient::write_anew(one, htxm(1));
+  });
+  EXPECT_EQ(count_outside_index(view()), 1U);
+  write_anew(4, 16);
+  EXPECT_EQ(count_outside_index(view()), 1U);
+  are_final(6);
+  EXPECT_EQ(count_outside_index(view()), 0U);
+}
+
 TEST_F(UpkeepTest, AHospitalsEntryIsWrittenOnceEvenByARecoveredWallet) {
   const auto settle = [&](std::uint64_t next, const std::optional<SealedEntry>& stored) {
     change([&](WriteSet& one) { settle_hospital_entry(one, account, next, hospital_id, stored, world.rng); });
