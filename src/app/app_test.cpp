@@ -79,10 +79,10 @@ TEST_F(App, knows_nothing_of_the_laboratory) {
   for (const char* arguments : {"bench", "bench crypto", "sim", "--plant double-vote", "pkg --plant x"}) {
     EXPECT_EQ(run_program(arguments).status, 2) << arguments;
   }
-  std::ifstream binary(program_path(), std::ios::binary);
-  const std::string bytes((std::istreambuf_iterator<char>(binary)), {});
-  ASSERT_GT(bytes.size(), 100'000U);
-  for (const char* word : {"--plant", "caduceus-lab", "floor_us", "SeededRng"}) EXPECT_EQ(bytes.find(word), std::string::npos) << word;
+  // A sanitized program is too large to search with sanitized code.
+  const auto grep = [](const std::string& word) { return caduceus::run("LC_ALL=C grep -qF -e " + word + " " + program_path()).status; };
+  ASSERT_EQ(grep("--passphrase-file"), 0);
+  for (const char* word : {"--plant", "caduceus-lab", "floor_us", "SeededRng"}) EXPECT_EQ(grep(word), 1) << word;
 }
 
 }  // namespace
