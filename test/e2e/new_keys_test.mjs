@@ -114,7 +114,9 @@ async function lostPhone() {
   await app('new', 'use-code', await inviteAgain('h2', before.identity), '--yes');
   for (const record of [before.knee, later]) await has('new', record);
   const whole = await app('new', 'accesses');
-  const brief = (rows) => rows.map((one) => [one.kind, one.doctor, one.titles, one.signed, one.on_sup, one.reason, one.concern]);
+  // Two hospitals can log one emergency read in the same millisecond, and such rows have no fixed order.
+  const ordered = (rows) => [...rows].sort((a, b) => a.time - b.time || a.hospital.localeCompare(b.hospital));
+  const brief = (rows) => ordered(rows).map((one) => [one.kind, one.doctor, one.titles, one.signed, one.on_sup, one.reason, one.concern]);
   assert.deepEqual(brief(whole.accesses.slice(0, before.accesses.length)), brief(before.accesses));
   assert.equal(whole.complete, true);
   await app('new', 'dispute', '--htxu', whole.accesses.find((one) => one.htxu).htxu, '--words', 'I was at home.');
