@@ -168,6 +168,33 @@ TEST_F(CataloguesTest, OnlyARecordThatNobodyHasOrEndedIsLost) {
   EXPECT_EQ(ask(0, {{3}}).error(), Reject::too_long);
 }
 
+TEST_F(CataloguesTest, AfterAGapInTheLogAnOlderAgentIsNotToldThatItsCopyIsCurrent) {
+  const auto iron = write(result("Iron")), zinc = write(result("Zinc"));
+  grant({});
+  policy.records.items = {{1, 1}, {2, 1}};
+  for (const RecordPlace& place : policy.records.items)
+    AccessLog(step).add(patient, GrantRequest{policy, {{place}}, now, patient, {}, {}, {}, {licence, {}}}, now);
+  const auto stated = [&] { return statuses_for(step, hospital, licence.doctor, {patient, {{iron, zinc}}}); };
+  ASSERT_EQ(stated().size(), 2U);
+  step.erase(log_entries, AccessLog(step).head().number - 1);
+  correct(iron, result("Iron, amended"));
+  ASSERT_EQ(stated().size(), 1U) << "the agent marks an omitted record as unconfirmed";
+  EXPECT_EQ(hash_of(stated()[0].terms), zinc);
+}
+
+TEST_F(CataloguesTest, AGapInTheLogDoesNotHideLaterReadsByAuthors) {
+  write("A letter");
+  SeededRng rng(1);
+  const Signature any{G1::generator(), Scalar::random(rng), Scalar::random(rng)};
+  for (std::size_t i = 0; i < AuthorReads::most + 3; ++i)
+    record_author_read(step, {hospital, patient, {{{1, 1}}}, now, G1::generator(), {licence, any}, any}, now);
+  step.erase(log_entries, std::uint64_t{2});
+  const auto page = author_reads_of(step, patient, {});
+  ASSERT_EQ(page.size(), AuthorReads::most + 1);
+  EXPECT_EQ(page[1].number, 3U);
+  EXPECT_EQ(author_reads_of(step, patient, {page.back().number}).size(), 1U);
+}
+
 TEST_F(CataloguesTest, AReaderIsPromptedOnceAndOnlyOfTheirOwnCatalogue) {
   const auto first = write(result("Iron"));
   grant({{1, 1}});

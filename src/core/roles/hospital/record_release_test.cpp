@@ -274,6 +274,16 @@ TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
   EXPECT_EQ(opaque_log_of(step, patient, {{70, {1}}}).entries.items.at(0).first.previous, LogHead{});
 }
 
+TEST_F(RecordReleaseTest, AReadThatIsMissingFromTheLogStaysListedAsOpaque) {
+  const auto biopsy = write(result("Biopsy", nopat()));
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array{RecordPlace{1, 1}}, now));
+  step.erase(log_entries, AccessLog(step).head().number);
+  ASSERT_TRUE(release_hold(step, author, {biopsy}, now + day));
+  const auto page = opaque_log_of(step, patient, {}).entries.items;
+  ASSERT_EQ(page.size(), 1U);
+  EXPECT_FALSE(page[0].second);
+}
+
 TEST_F(RecordReleaseTest, ARestoreKeepsHoldsAndRepeatsALostReleaseByTheFirstDeadline) {
   represent();
   const auto secret = write(result("Pregnancy test", label())), biopsy = write(result("Biopsy", nopat()));
