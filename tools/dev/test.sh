@@ -187,8 +187,10 @@ sanitized_programs() {
   local names either
   mapfile -t names < <(test_programs "$1")
   either=$(IFS='|' && echo "${names[*]}")
-  # RapidCheck: fewer cases than its 100, since sanitizers are slow. A slow program's tests have its name as their slice.
-  if built "$2" "${names[@]/%/_test}"; then RC_PARAMS=${RC_PARAMS:-max_success=20} sanitized "$1-$2" "$2" -L "^(slice\\.)?($either)\$"; fi
+  # Sanitizers are slow, so RapidCheck tries fewer cases than its 100, and the journal on Ceph loses fewer disks than 50.
+  local -x RC_PARAMS=${RC_PARAMS:-max_success=20} CADUCEUS_LOSSES=${CADUCEUS_LOSSES:-5}
+  # A slow program's tests have its name as their slice.
+  if built "$2" "${names[@]/%/_test}"; then sanitized "$1-$2" "$2" -L "^(slice\\.)?($either)\$"; fi
 }
 
 # Which lines the tests reach.
