@@ -21,6 +21,7 @@ const recover = (at, from, ...args) =>
   net.attemptOf(at, 'hospital', 'recover-records', '--from', net.path(from), ...oldPassphrase, ...args, '--lang', 'en');
 const missing = ({ json, err }) => Object.fromEntries((json ?? assert.fail(err)).missing.map((one) => [one.htxm, one.reason]));
 const untilIndexed = () => until('the index is current', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
+const stranded = async () => (await patient('status', '--offline')).stranded_records;
 const periodWarning = /was restored from a backup\. Records, corrections/;
 
 async function beforeTheBreakIn() {
@@ -72,6 +73,7 @@ async function expel(height) {
   await net.daemon('h1').stop();
   await until('the wallet has another mailbox host', () => patient('sync'));
   await untilIndexed();
+  assert.equal(await stranded(), 4, 'no hospital has the prescriptions');
   assert.match((await recover('h2', 'backup')).err, /have not named this hospital/);
   await vote('h2', ...naming(height));
   assert.ok((await vote('h3', ...naming(height))).succession.done);
@@ -110,10 +112,12 @@ await runAndReset(net, async () => {
   for (const miner of miners) await net.daemon(miner).stop();
   await until('the wallet has followed', async () => (await inWallet(warfarin)).hospital === 'h2');
   assert.ok((await patient('sync')).not_in_index > 0, 'MED still names h1 as the place of the records');
+  assert.equal(await stranded(), 4);
   for (const miner of miners) await net.start(miner);
   assert.equal((await inWallet(forged)).status, 'unknown');
   assert.match(JSON.stringify(await patient('summary')), periodWarning);
   await untilIndexed();
+  assert.equal(await stranded(), 2, 'heparin and digoxin have not moved');
   const emergency = (...args) => net.attemptOf('dr-chen', 'doctor', 'emergency', ...args, ...net.withPin, '--lang', 'en');
   const opened = await until('the card works', async () => {
     const { json, err } = await emergency('open', '--card', net.path('emergency-card'), '--reason', 'unconscious');

@@ -211,6 +211,15 @@ async function anExclusionWaits() {
   await net.daemon('h2').stop();
   const { err } = await net.attemptOf('pat-a', 'patient', 'exclude', '--record', `h2:${notes.long.place}`, '--yes', ...english);
   assert.match(err, /an emergency may miss your records there/);
+  const stillHiddenAt = async () => (await net.of('pat-a', 'patient', 'exclusions', '--offline')).still_hidden_at;
+  assert.deepEqual(await stillHiddenAt(), []);
+  await net.attemptOf('pat-a', 'patient', 'include', '--record', `h2:${notes.long.place}`);
+  assert.deepEqual(await stillHiddenAt(), ['h2']);
+  await net.start('h2');
+  await until('h2 has confirmed', async () => {
+    await net.attemptOf('pat-a', 'patient', 'sync');
+    return (await stillHiddenAt()).length === 0;
+  });
 }
 
 await runAndReset(net, async () => {

@@ -55,7 +55,8 @@ struct ExclusionRow {
 struct ExclusionsOutput {
   std::vector<ExclusionRow> exclusions;
   std::string warning;
-  CADUCEUS_KEYS(ExclusionsOutput, exclusions, warning);
+  std::vector<std::string> still_hidden_at{};  // hospitals that have not confirmed the end of an exclusion
+  CADUCEUS_KEYS(ExclusionsOutput, exclusions, warning, still_hidden_at);
 };
 
 struct ExclusionListOutput {
@@ -75,10 +76,16 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   const roles::WriteSet step = wallet.step();
   std::vector<ExclusionRow> all;
   std::vector<std::vector<std::string>> rows;
+  std::map<Identity, std::vector<roles::Exclusion>> untold;
+  std::set<Identity> still_hiding;
   const auto add = [&](const Identity& hospital, const Bytes32& subject, const std::string& record, const std::string& title) {
     const Identity keeper = present_keeper(step, hospital);
-    if (!pat::is_excluded(step, keeper, subject)) return;
-    const bool is_confirmed = std::ranges::count(pat::exclusions_to_tell(step, keeper), subject, &roles::Exclusion::subject) == 0;
+    if (!untold.contains(keeper)) untold[keeper] = pat::exclusions_to_tell(step, keeper);
+    const bool is_confirmed = std::ranges::count(untold[keeper], subject, &roles::Exclusion::subject) == 0;
+    if (!pat::is_excluded(step, keeper, subject)) {
+      if (!is_confirmed) still_hiding.insert(keeper);
+      return;
+    }
     all.push_back({short_name(hospital), record, title, is_confirmed, short_name(keeper)});
     rows.push_back({record.empty() ? short_name(hospital) : record, is_confirmed ? "" : wallet.say(Phrase::exclusion_waits),
                     record.empty() ? wallet.say(Phrase::exclusion_whole) : title});
@@ -95,8 +102,16 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
     add(record.name().hospital, revisions.first_version(record.htxm()), to_string(record.name()), title_after_day(record.notice));
   }
   report.say_in_columns(rows);
-  if (rows.empty()) report.say(wallet.say(Phrase::exclusion_none));
-  return {std::move(all), wallet.say(Phrase::exclusion_warning)};
+  ExclusionsOutput output{std::move(all), wallet.say(Phrase::exclusion_warning)};
+  for (const Identity& hospital : pat::visited(step)) {
+    if (!still_hiding.contains(hospital)) continue;
+    output.still_hidden_at.push_back(short_name(hospital));
+    report.say(wallet.say(Failure(
+        "{0} may still hide records that you have stopped hiding, until this app has reached it. Keep the app open, or open it again soon.",
+        {wallet.display_name(hospital)})));
+  }
+  if (rows.empty() && output.still_hidden_at.empty()) report.say(wallet.say(Phrase::exclusion_none));
+  return output;
 }
 
 struct ExclusionTarget {

@@ -156,9 +156,10 @@ struct PatientStatusOutput {
   std::vector<std::string> damage{};  // those of the warnings that name damaged records
   std::vector<OwnStanding> standings{};
   std::vector<std::string> unseen_releases{};  // new records that were held
+  std::size_t stranded_records = 0;  // an emergency would seek them at a hospital that has gone
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases, stranded_records);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -168,7 +169,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   const WalletCounts counts = count(step);
   const auto vault = pat::vault_of(step);
   const bool can_be_opened = !pat::own_locks(step).empty();
-  const std::size_t missing = pat::count_outside_index(step);
+  const std::size_t missing = pat::count_outside_index(step), stranded = pat::count_stranded(step);
   const BackupStanding backup = backup_standing(wallet);
   const RecoveryStanding recovery = recovery_standing(wallet);
   std::vector<std::string> hospitals;
@@ -198,9 +199,16 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::open_questions), counts.questions)
       .say(wallet.say(Phrase::grants_in_force), counts.grants)
       .say(wallet.say(Phrase::letters_waiting), counts.unsent)
-      .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing))
+      .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, std::max(missing, stranded)))
       .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
+  report.output.stranded_records = stranded;
+  if (can_be_opened && stranded > 0) {
+    report.output.warnings.push_back(wallet.say(Failure(
+        "An emergency may miss {0} of your records, whose hospital has left the network. Keep the app open, so that it can follow them to another hospital. If this lasts, they may not have been taken over: ask your hospital, and carry a list of your allergies and medicines.",
+        {std::to_string(stranded)})));
+    report.say(report.output.warnings.back());
+  }
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   report.output.damage = damage_notices(step, wallet.language(), &wallet);
   for (const pat::HeldRecord& one : pat::unseen_releases(step, wall_clock()))

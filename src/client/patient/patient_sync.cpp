@@ -389,6 +389,7 @@ WalletStanding count_standing(const WriteSet& step) {
   }
   output.anchored = static_cast<std::size_t>(anchored);
   output.not_in_index = pat::count_outside_index(step);
+  output.stranded_records = pat::count_stranded(step);
   output.unsent = pat::letters_to_send(step).size() + count_unsent_reports(step);
   output.being_revoked = unconfirmed_revocations(step).size();
   return output;

@@ -12,7 +12,9 @@ using WalletVersion = std::uint64_t;
 
 struct WalletStanding {
   std::size_t anchored = 0, unconfirmed_exclusions = 0, not_in_index = 0, unsent = 0, being_revoked = 0, unconfirmed_sharing = 0;
-  CADUCEUS_KEYS(WalletStanding, anchored, unconfirmed_exclusions, not_in_index, unsent, being_revoked, unconfirmed_sharing);
+  std::size_t stranded_records = 0;
+  CADUCEUS_KEYS(WalletStanding, anchored, unconfirmed_exclusions, not_in_index, unsent, being_revoked, unconfirmed_sharing,
+                stranded_records);
 };
 
 struct RoundMemory {

@@ -4,7 +4,7 @@ import { useRef } from "preact/hooks";
 import { inBrowser } from "../api.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Card, List, Loading, Page, Troubles } from "../parts/index.ts";
+import { Button, Card, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
@@ -15,7 +15,7 @@ import { Exclusions, MissedHospitals } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
 import { EarlierGaps } from "./earlier_keys.tsx";
 import { Fingers } from "./fingers.tsx";
-import { type Setup, whyPending } from "./lock_change.tsx";
+import { isFollowingRecords, type Setup, whyPending } from "./lock_change.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, recordAddress, useChart, useReport } from "./operations.ts";
 import { PendingOrders, useReplacedAt } from "./orders.tsx";
@@ -39,6 +39,9 @@ export function EmergencyPage() {
       <EarlierGaps />
       <div ref={state} class="year">
         {status?.has_biometrics && <MissedHospitals unloaded={status.unloaded_hospitals} />}
+        {open?.has_biometrics && open.stranded_records > 0 && (
+          <Notice tone="warning">{say("stranded", { n: open.stranded_records })}</Notice>
+        )}
         {open && <State status={open} onChange={showChange} />}
       </div>
       {open?.has_biometrics && <EmergencyCard status={open} onChange={showChange} />}
@@ -83,6 +86,7 @@ function State({ status, onChange }: Setup) {
   }
   if (status.not_in_index > 0) {
     const step = <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>;
+    if (isFollowingRecords(status)) return warning(say("list_incomplete"), say("being_added", { n: status.not_in_index }), step);
     return (
       <Card tone="good" title={say("access_works")} actions={step}>
         <p role="status">{say("not_found_yet", { n: status.not_in_index })}</p>

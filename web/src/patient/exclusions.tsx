@@ -68,17 +68,27 @@ function Confirmation({ of: exclusion }: { of: Exclusion }) {
   const { is_confirmed, stored_at: hospital } = exclusion;
   return (
     <>
+      {hospital !== exclusion.hospital && (
+        <p>{tell("now_keeps", { successor: hospitalName(hospital), hospital: hospitalName(exclusion.hospital) })}</p>
+      )}
       <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>
       {!is_confirmed && !hidesWholeHospital(exclusion) && <p>{tell("may_miss_hospital", { hospitals: hospitalName(hospital) })}</p>}
     </>
   );
 }
 
+const stillHidden = (hospital: string) => (
+  <Notice key={hospital} tone="warning">
+    {tell("still_hidden", { hospital: hospitalName(hospital) })}
+  </Notice>
+);
+
 // The index leaves out a hospital that has not confirmed an exclusion. One that is `unloaded` may have such an exclusion, too.
 export function MissedHospitals({ unloaded }: { unloaded: readonly string[] }) {
-  const exclusions = useReport("exclusions", { offline: true }).report?.exclusions ?? [];
+  const { exclusions = [], still_hidden_at = [] } = useReport("exclusions", { offline: true }).report ?? {};
   const missed = new Set([...unloaded, ...exclusions.filter((one) => !one.is_confirmed).map((one) => one.stored_at)]);
   for (const one of exclusions) if (hidesWholeHospital(one)) missed.delete(one.hospital);
+  for (const hospital of still_hidden_at) missed.add(hospital);
   if (missed.size === 0) return null;
   return <Notice tone="warning">{tell("may_miss_hospital", { hospitals: formatList([...missed].map(hospitalName)) })}</Notice>;
 }
@@ -94,6 +104,7 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
   const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record) ?? ofPredecessor;
   return (
     <section class="year no-print">
+      {report.still_hidden_at.includes(record.hospital) && stillHidden(record.hospital)}
       {exclusion ? (
         <Notice
           tone="warning"
@@ -127,7 +138,9 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
   const included = hospitals.filter((name) => !report.exclusions.some((one) => !one.record && one.hospital === name));
   return (
     <section class="year exclusions">
-      {report.exclusions.length === 0 ? <p class="quiet">{say("no_exclusions")}</p> : <Notice tone="warning">{report.warning}</Notice>}
+      {report.still_hidden_at.map(stillHidden)}
+      {report.exclusions.length > 0 && <Notice tone="warning">{report.warning}</Notice>}
+      {report.exclusions.length + report.still_hidden_at.length === 0 && <p class="quiet">{say("no_exclusions")}</p>}
       <ul class="entries">
         {report.exclusions.map((one) => (
           <li key={one.record || one.hospital}>

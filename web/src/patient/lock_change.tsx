@@ -39,7 +39,9 @@ export function ConfirmedChange({ label, effect, change, children }: Change) {
 }
 
 export const whyStalled = ({ chain_stalled_since: since }: Status) => (since ? say("stalled_why", { date: formatDate(since) }) : "");
-export const whyPending = (status: Status) => whyStalled(status) || say(status.locks_handed_over ? "handed_over_why" : "not_active_why");
+export const isFollowingRecords = (status: Status) => status.stranded_records > 0 && status.not_in_index > 0;
+export const whyPending = (status: Status) =>
+  whyStalled(status) || say(status.locks_handed_over && !isFollowingRecords(status) ? "handed_over_why" : "not_active_why");
 
 // Stands wherever a change is made, since a phone shows only a part of the page.
 export function Pending({ status }: Pick<Setup, "status">) {

@@ -294,6 +294,8 @@ export const { say, tell, table } = wordsOf({
   is_set_up: ["Emergency access is set up.", "紧急授权已设置。"],
   access_works: ["Emergency access works.", "紧急授权已可使用。"],
   not_found_yet: ["{n} {n|record is|records are} still being added to your emergency list, while this app is open. Doctors need that list only if a hospital cannot list your records itself.", "还有 {n} 份病历正在加入急诊清单，本应用打开时会继续进行。只有医院无法列出您的病历时，医生才需要这份清单。"],
+  list_incomplete: ["Your emergency list is not complete yet", "急诊清单尚不完整"],
+  being_added: ["{n} {n|record is|records are} still being added, while this app is open.", "还有 {n} 份病历正在加入，本应用打开时会继续进行。"],
   add_now: ["Add them now", "立即加入"],
   purse_head: ["In an emergency", "紧急情况"],
   purse_text: [
@@ -324,6 +326,15 @@ export const { say, tell, table } = wordsOf({
   all_records_of: ["All records of {hospital}", "{hospital}的全部病历"],
   see_exclusions: ["See what is hidden", "查看隐藏的病历"],
   exclusion_confirmed: ["{hospital} has confirmed this.", "{hospital}已确认。"],
+  now_keeps: ["{successor} is now responsible for the records of {hospital}.", "{hospital}的病历现由{successor}负责。"],
+  still_hidden: [
+    "{hospital} may still hide records that you have stopped hiding, until this app has reached it. Keep the app open, or open it again soon.",
+    "在本应用连上{hospital}之前，您已取消隐藏的病历在该院可能仍处于隐藏状态。请保持应用打开，或尽快再次打开。",
+  ],
+  stranded: [
+    "An emergency may miss {n} of your records, whose hospital has left the network. Keep the app open, so that it can follow them to another hospital. If this lasts, they may not have been taken over: ask your hospital, and carry a list of your allergies and medicines.",
+    "有 {n} 份病历所在的医院已退出联盟，急救时可能看不到。请保持应用打开，以便在其他医院接管后更新急诊清单。如果此提示一直存在，这些病历可能未被接管：请咨询您的医院，并随身携带过敏和用药清单。",
+  ],
   may_miss_hospital: [
     "Until this app has reached {hospitals}, an emergency may miss your records there. Keep the app open, or open it again soon.",
     "在本应用连上{hospitals}之前，急救时可能看不到您在该院的病历。请保持应用打开，或尽快再次打开。",

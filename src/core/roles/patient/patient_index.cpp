@@ -373,6 +373,15 @@ std::size_t count_outside_index(const WriteSet& step) {
   }));
 }
 
+std::size_t count_stranded(const WriteSet& step) {
+  if (!step.has_under(departures, {})) return 0;
+  const std::set<TransactionHash> replaced = replaced_records(step);
+  return static_cast<std::size_t>(std::ranges::count_if(records_of(step), [&](const HeldRecord& record) {
+    if (!step.get(departures, record.notice.terms.hospital) || replaced.contains(record.htxm())) return false;
+    return step.get(departures, record.name().hospital) || (!is_found_by_entry(step, record) && !step.get(index_overflow, record.htxm()));
+  }));
+}
+
 bool has_room_for_entries(const WriteSet& step) {
   return bytes_of_calls(step) < most_waiting_bytes && waiting_operations(step).size() < first_index_page;
 }

@@ -142,6 +142,8 @@ void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize siz
 void write_anew(WriteSet& step, const TransactionHash& htxm);
 // Counts the records that a doctor would not find in an emergency, though he should.
 [[nodiscard]] std::size_t count_outside_index(const WriteSet& step);
+// Counts the records that an emergency would seek at a hospital that has gone.
+[[nodiscard]] std::size_t count_stranded(const WriteSet& step);
 
 struct RecordToIndex {
   HeldRecord record;
