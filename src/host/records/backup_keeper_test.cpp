@@ -70,9 +70,11 @@ TEST_F(backup_keeper, a_backup_in_the_blob_store_is_given_compared_and_replaced)
 
 TEST_F(backup_keeper, reading_does_not_use_up_what_a_network_may_add_in_a_day) {
   (void)get_nameless<roles::BackupKept>(roles::KeepBackup{*seal_backup(keys_, 1, Bytes(200'000, 7), world().rng)});
-  Client client = Client::connect({records_port(), std::nullopt, Anybody{}, roles::most_backup_answer, {}}, patience).value();
   const Bytes ask = encode(roles::BackupRequest(roles::AskBackup{keys_.locator()}));
-  for (int i = 0; i < 1024; ++i) ASSERT_GT(client.call(ask, patience).value().size(), 256U << 10U);
+  for (int visit = 0; visit < 32; ++visit) {  // the keeper ends each after a minute
+    Client client = Client::connect({records_port(), std::nullopt, Anybody{}, roles::most_backup_answer, {}}, patience).value();
+    for (int i = 0; i < 32; ++i) ASSERT_GT(client.call(ask, patience).value().size(), 256U << 10U);
+  }
   keys_ = BackupKeys::of(roles::RecoveryCode({4}));
   (void)get_nameless<roles::BackupKept>(roles::KeepBackup{backup(1)});
 }
