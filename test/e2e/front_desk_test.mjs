@@ -70,14 +70,26 @@ async function addHospitals(phone) {
   await phone.press('Cancel');
 }
 
+// Runs in the doctor's page. The open chart gets the grant first, so only a later round learns who gave it.
+async function collectGrant(known) {
+  const headers = { 'Content-Type': 'application/json' };
+  const call = (name, input) => fetch(`/api/v1/doctor/${name}`, { method: 'POST', headers, body: JSON.stringify(input) });
+  for (let tries = 0; tries < 300; ++tries) {
+    await call('refresh', { known, page: true });
+    if ((await (await call('grants', { offline: true })).json()).report.grants.length > 0) return;
+  }
+}
+
 async function grant(phone, physician) {
   await net.write(phone.card, 'Asthma plan.txt', 'Two puffs.\n');
   await net.ask(phone.card, 'treatment');
   await phone.to('Home');
+  const patient = (await phone.lastCall('status')).report.identity;
+  await physician.go('patients', patient, 'access');
   await phone.answer('Asthma plan');
+  await physician.page.evaluate(collectGrant, patient);
   await phone.to('Sharing');
   await phone.sees('Given by Mary Lee, parent');
-  await physician.go('patients', (await phone.lastCall('status')).report.identity, 'access');
   await physician.sees('Given by Mary Lee, parent');
 }
 
