@@ -198,12 +198,14 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::records_confirmed), counts.anchored)
       .say(wallet.say(Phrase::open_questions), counts.questions)
       .say(wallet.say(Phrase::grants_in_force), counts.grants)
-      .say(wallet.say(Phrase::letters_waiting), counts.unsent)
-      .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, std::max(missing, stranded)))
-      .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
+      .say(wallet.say(Phrase::letters_waiting), counts.unsent);
+  const bool warns_of_stranded = can_be_opened && stranded > 0;
+  // "Has all your records" would contradict that warning.
+  if (missing > 0 || !warns_of_stranded) report.say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing));
+  report.say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
   report.output.stranded_records = stranded;
-  if (can_be_opened && stranded > 0) {
+  if (warns_of_stranded) {
     report.output.warnings.push_back(wallet.say(Failure(
         "An emergency may miss {0} of your records, whose hospital has left the network. Keep the app open, so that it can follow them to another hospital. If this lasts, they may not have been taken over: ask your hospital, and carry a list of your allergies and medicines.",
         {std::to_string(stranded)})));

@@ -40,8 +40,10 @@ export function ConfirmedChange({ label, effect, change, children }: Change) {
 
 export const whyStalled = ({ chain_stalled_since: since }: Status) => (since ? say("stalled_why", { date: formatDate(since) }) : "");
 export const isFollowingRecords = (status: Status) => status.stranded_records > 0 && status.not_in_index > 0;
+const whyHandedOver = (status: Status) =>
+  say("handed_over_why", { next: say(isFollowingRecords(status) ? "not_active_why" : "may_close") });
 export const whyPending = (status: Status) =>
-  whyStalled(status) || say(status.locks_handed_over && !isFollowingRecords(status) ? "handed_over_why" : "not_active_why");
+  whyStalled(status) || (status.locks_handed_over ? whyHandedOver(status) : say("not_active_why"));
 
 // Stands wherever a change is made, since a phone shows only a part of the page.
 export function Pending({ status }: Pick<Setup, "status">) {
