@@ -8,6 +8,7 @@ import { addLaboratory, sendHistory } from './history/laboratory.mjs';
 
 const records = Number(process.argv[3] ?? process.env.RECORDS ?? 20_000);
 const net = new Devnet(forTest('sickest'));
+net.commandTimeout = 900_000; // One sync loads the whole history.
 
 async function fallIll(patient, count) {
   await net.of(patient, 'patient', 'visit', '--hospital', 'h1');

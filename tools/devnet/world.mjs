@@ -33,12 +33,14 @@ export const forTest = (name) => (
 
 export class CommandFailed extends Error {
   constructor(args, outcome) {
-    super(`caduceus ${args.join(' ')}: ${outcome.err || outcome.out || `status ${outcome.status}`}`);
+    const ending = outcome.signal ? ` was ended by ${outcome.signal}` : '';
+    super(`caduceus ${args.join(' ')}${ending}: ${outcome.err || outcome.out || `status ${outcome.status}`}`);
     this.outcome = outcome;
   }
 }
 
 export class Devnet {
+  commandTimeout; // ms, in place of run()'s default
   serveOptions = {}; // by hospital: more options for its next start
 
   // `keepsAuthority`: up() stops short of the hand-over, which is left to the caller.
@@ -73,7 +75,7 @@ export class Devnet {
   }
 
   // As somebody would type it, with --json; whatever comes of it.
-  attempt(...args) { return run(this.program, [...args, '--json']); }
+  attempt(...args) { return run(this.program, [...args, '--json'], { timeout: this.commandTimeout }); }
   async call(...args) {
     const outcome = await this.attempt(...args);
     if (outcome.status !== 0) throw new CommandFailed(args, outcome);
