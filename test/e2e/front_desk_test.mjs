@@ -70,7 +70,7 @@ async function addHospitals(phone) {
   await phone.press('Cancel');
 }
 
-// Runs in the doctor's page. The open chart gets the grant first, so only a later round learns who gave it.
+// Runs in the doctor's page. Tries to get the grant before a round does, so that its giver becomes known only later.
 async function collectGrant(known) {
   const headers = { 'Content-Type': 'application/json' };
   const call = (name, input) => fetch(`/api/v1/doctor/${name}`, { method: 'POST', headers, body: JSON.stringify(input) });
