@@ -178,7 +178,8 @@ up() {
   if [[ ! -f $dir/ready ]]; then
     [[ ! -e $dir/ceph.conf ]] || die "$dir has a cluster that was not made to its end: remove that folder first"
     is_new=1
-    make_cluster "${1:-24000}" >"$dir/made.log" 2>&1 || die "no cluster: $(tail -n 3 "$dir/made.log")"
+    # In a subshell, so that the reason is printed when a step gives up.
+    (make_cluster "${1:-24000}") >"$dir/made.log" 2>&1 || die "no cluster: $(tail -n 3 "$dir/made.log")"
   fi
   start
   until_true 'HEALTH_OK' is_healthy
