@@ -179,8 +179,24 @@ async function theDeadlineReleases() {
   assert.doesNotMatch(chart, /not yet discussed/i);
 }
 
+async function aWithdrawnResultHidesNoOtherRead() {
+  const card = net.path('pat-a', 'card');
+  const hold = (title) => as(doctor, 'note', card, '--hold', '--title', title, '--text', `${title}: to be discussed.`);
+  const [misfiled] = (await hold('Misfiled scan')).records;
+  await hold('Own scan');
+  await fetchAll(net, 'dr-garcia', await consent(net, 'dr-garcia', 'pat-a', { topics: 'notes', options: ['--follow'] }));
+  await as(doctor, 'withdraw', card, '--record', misfiled.place, '--reason', 'Wrong patient');
+  await net.waitForSup(await goToDay(net, 8));
+  await until('the scan arrives', async () => /Own scan/.test(await summaryOf('pat-a')), 30_000);
+  const history = await app('pat-a', 'accesses');
+  assert.doesNotMatch(JSON.stringify(history), /Misfiled/);
+  const read = history.accesses.find((one) => one.doctor.startsWith('dr-garcia') && /Own scan/.test(one.titles.join()));
+  assert.ok(read && !read.concern && read.records.length === 2, JSON.stringify(history.accesses));
+  console.log(`        ${read.sentence}`);
+}
+
 await runWithPhones(net, async (newPhone, wrong) => {
-  for (const step of [onScreens, aConsentedDoctorReadsMeanwhile, aChildTakesOver, theDeadlineReleases]) {
+  for (const step of [onScreens, aConsentedDoctorReadsMeanwhile, aChildTakesOver, theDeadlineReleases, aWithdrawnResultHidesNoOtherRead]) {
     await step(newPhone, wrong).then(
       () => console.log(`ok      ${step.name}`),
       (error) => wrong.push(`${step.name}: ${error.stack}`),

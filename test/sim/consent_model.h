@@ -61,6 +61,7 @@ struct Permit {
 
 // These stand for a hospital's deadline, and for the seven days after a choice to leave.
 constexpr std::uint64_t hold_steps = 16, leave_steps = 12;
+constexpr std::uint64_t never_released = UINT32_MAX;
 
 struct Membership {
   bool is_dead = false;

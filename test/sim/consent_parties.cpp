@@ -700,6 +700,7 @@ void Parties::read_chart(const agent::ChartBasis& basis, ReaderChart& found) con
     if (input.sources.back().is_left_out()) found.unread.insert(ids.back());
     if (one.row.hold.until) found.undiscussed.insert(ids.back());
     if (one.is_damaged) found.damaged.insert(ids.back());
+    if (input.sources.back().lacks_correction) found.without_correction.insert(ids.back());
     if (one.is_unconfirmed) found.unconfirmed.insert(ids.back());
   }
   const clinical::Chart chart = clinical::chart_of(std::move(input));

@@ -31,6 +31,7 @@ struct ReaderChart {
   std::set<Id> unread{};  // that the chart names as not fetched
   std::set<Id> unconfirmed{};
   std::set<Id> damaged{};
+  std::set<Id> without_correction{};  // that the chart counts as corrected, with the correction missing
   std::set<Id> hospitals_with_unreadable{};
   std::set<Id> current_medicines{};
   std::set<Id> outdated{};

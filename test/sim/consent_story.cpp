@@ -81,7 +81,7 @@ class Story {
     one.is_delayed = has_holds_ && !one.is_imported && (one.topic == Topic::results || one.topic == Topic::allergies) && one_in(2);
     model_.hold(one);
     if (one.withdraws && model_.now < model_.first(*one.replaces).released) {  // It was withdrawn unseen.
-      one.released = UINT32_MAX;
+      one.released = never_released;
       for (auto version = one.replaces; version; version = at(*version).replaces) at(*version).released = one.released;
     }
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
@@ -358,7 +358,9 @@ class Story {
     check_pages(reader, chart);
     for (Id r = 0; r < count; ++r) {
       if (!parties_.is_up(at(r).hospital) || !model_.is_current(r) || model_.is_replaced(r, true) || !model_.may_see(reader, r)) continue;
-      const bool is_counted = !had_.at(reader).contains(r) && chart.hospitals_with_unreadable.contains(at(r).hospital);
+      // A labelled correction waits while nobody can tell whether the damaged version had a label, too.
+      const bool is_missed = model_.first_version(r) == model_.first_version(damaged) && chart.without_correction.contains(damaged);
+      const bool is_counted = !had_.at(reader).contains(r) && (is_missed || chart.hospitals_with_unreadable.contains(at(r).hospital));
       expect(chart.shown.contains(r) || (r == damaged && chart.damaged.contains(r)) || is_counted,
              "damage takes no record from a reader, and what it keeps back is named or counted", r);
     }
@@ -386,7 +388,11 @@ class Story {
     check_pages(reader, chart);
     std::erase_if(partly_listed_.at(reader), [&](Id r) { return !at(r).is_lost && parties_.is_up(at(r).hospital); });
     for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
-    for (const Id h : chart.cut_off_hospitals) expect(!follows(reader, h), "a grant that follows has no cutoff", h);
+    for (const Id h : chart.cut_off_hospitals) {
+      // Only the hospital can tell the reader that a suspension has ended.
+      const bool seems_suspended = !parties_.is_up(h) && chart.suspended_hospitals.contains(h);
+      expect(!follows(reader, h) || seems_suspended, "a grant that follows has no cutoff", h);
+    }
     for (Id r = 0; r < model_.records.size(); ++r) {
       check_record(reader, chart, r);
       if (at(r).topic == Topic::medicines && !at(r).stops && chart.shown.contains(r)) check_medicine(reader, chart, r);
@@ -503,6 +509,12 @@ class Story {
     const std::map<Read, bool> history = parties_.access_history();
     const std::set<Read> served = parties_.served_reads();
     for (const Read& read : served) {
+      // The signed request for a released record also has the numbers of those that were withdrawn unseen.
+      const auto discloses_it = [&](const Read& other) {
+        return other.reader == read.reader && other.time == read.time && at(other.record).released != 0 && !model_.is_held(other.record);
+      };
+      if (at(read.record).released == never_released && !at(read.record).is_confidential && std::ranges::any_of(served, discloses_it))
+        continue;
       const bool is_held = model_.is_held(read.record);
       expect(history.contains(read) != is_held, is_held ? "the read of a held record stays opaque" : "the patient's history has every read",
              read.record);

@@ -57,11 +57,14 @@ OpaqueLog opaque_log_of(const WriteSet& step, const Identity& patient, const Ask
   const auto last = step.get(opaque_rows, {patient, ask.after.number});
   OpaqueLog page;
   for (LogHead head = last && last->entry.hash == ask.after.hash ? ask.after : LogHead{}; page.entries.items.size() < OpaqueLog::most;) {
-    const auto row = step.get(opaque_rows, {patient, head.number + 1});
+    auto row = step.get(opaque_rows, {patient, head.number + 1});
     if (!row) break;
     auto& [opaque, disclosed] = page.entries.items.emplace_back(OpaqueEntry{patient, head, row->entry.hash}, std::nullopt);
     head = opaque.head();
-    if (std::ranges::any_of(row->records.items, [&](const TransactionHash& htxm) { return is_held(step, htxm); })) continue;
+    // A record that never arrives must not hide the reading of others for good.
+    std::vector<TransactionHash>& records = row->records.items;
+    std::erase_if(records, [&](const TransactionHash& htxm) { return is_withdrawn_unseen(step, htxm); });
+    if (records.empty() || std::ranges::any_of(records, [&](const TransactionHash& htxm) { return is_held(step, htxm); })) continue;
     auto entry = step.get(log_entries, row->entry.number);
     if (!entry) continue;
     disclosed.emplace().records = row->records;

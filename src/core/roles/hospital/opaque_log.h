@@ -12,7 +12,7 @@ namespace caduceus::roles {
 [[nodiscard]] LogHead opaque_head_of(const WriteSet& step, const Identity& patient);
 // Returns LogEntry::number of the emergency reads under this name.
 [[nodiscard]] std::vector<std::uint64_t> opaque_emergency_reads(const WriteSet& step, const Identity& patient);
-// Returns an unsigned page. An entry is disclosed once none of its records is held.
+// Returns an unsigned page. An entry is disclosed once none of its records is held, apart from some that were withdrawn unseen.
 [[nodiscard]] OpaqueLog opaque_log_of(const WriteSet& step, const Identity& patient, const AskOpaqueLog& ask);
 void move_opaque_log(WriteSet& step, const Identity& before, const Identity& successor);
 

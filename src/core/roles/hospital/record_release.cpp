@@ -118,6 +118,8 @@ void add_outdated_by(const WriteSet& step, const HeldRecord& held, std::set<std:
 
 RecordHold hold_of(const WriteSet& step, const TransactionHash& htxm) { return step.get(record_holds, htxm).value_or(RecordHold{}); }
 
+bool is_withdrawn_unseen(const WriteSet& step, const TransactionHash& htxm) { return hold_of(step, htxm).mark == HoldMark{no_deadline}; }
+
 Checked<std::pair<TransactionHash, HeldRecord>> record_for_wallet(const WriteSet& step, const Identity& patient, const RecordPlace& place) {
   const auto htxm = step.get(records_by_place, {patient, place});
   if (!htxm || is_held(step, *htxm)) return reject(Reject::record_unknown);

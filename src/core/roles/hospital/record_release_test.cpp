@@ -274,6 +274,29 @@ TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
   EXPECT_EQ(opaque_log_of(step, patient, {{70, {1}}}).entries.items.at(0).first.previous, LogHead{});
 }
 
+TEST_F(RecordReleaseTest, AResultThatIsWithdrawnUnseenHidesNoReadOfAnother) {
+  const auto misfiled = write(result("Misfiled biopsy", nopat())), biopsy = write(result("Biopsy", nopat()));
+  const std::array<RecordPlace, 2> both{{{1, 1}, {2, 1}}};
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, both, now));
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::span(both).first(1), now));
+  withdraw(misfiled);
+  EXPECT_FALSE(opaque_log_of(step, patient, {}).entries.items.at(0).second);
+  release_due_holds(step, now + (14 * day));
+  const auto page = opaque_log_of(step, patient, {}).entries.items;
+  EXPECT_EQ(page.at(0).second.value().records.items, std::vector{biopsy});
+  EXPECT_FALSE(page.at(1).second);
+}
+
+TEST_F(RecordReleaseTest, AWithdrawnConfidentialResultKeepsItsReadOpaque) {
+  represent();
+  const auto secret = correct(write(result("Pregnancy test", nopat())), result("Pregnancy test, amended", label()));
+  write(result("Biopsy", nopat()));
+  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array<RecordPlace, 2>{{{2, 1}, {3, 1}}}, now));
+  withdraw(secret);
+  release_due_holds(step, now + (14 * day));
+  EXPECT_FALSE(opaque_log_of(step, patient, {}).entries.items.at(0).second);
+}
+
 TEST_F(RecordReleaseTest, AReadThatIsMissingFromTheLogStaysListedAsOpaque) {
   const auto biopsy = write(result("Biopsy", nopat()));
   ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array{RecordPlace{1, 1}}, now));
