@@ -243,9 +243,13 @@ Result<void> ExamplePeople::have_emergency() {
   TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
   TRY(const json scanned, draw_touches(folder, 5, 6));
   TRY_VOID(write_durably(folder / "emergency-card.txt", as_bytes(made.at("code").get<std::string>()), IfExists::replace));
-  TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", scanned}, {"reason", "1"}}));
-  TRY_VOID(as_doctor("emergency-read", {{"case", opened.at("case")}, {"all", true}, {"out", "emergency"}}));
-  return {};
+  const auto open_and_read = [&]() -> Result<void> {
+    TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", scanned}, {"reason", "1"}}));
+    TRY_VOID(as_doctor("emergency-read", {{"case", opened.at("case")}, {"all", true}, {"out", "emergency"}}));
+    return {};
+  };
+  // The card's keyslot may become final meanwhile, which ends an access under the finger's earlier one (R20).
+  return open_and_read().or_else([&](const Failure& /*why*/) { return open_and_read(); });
 }
 
 Result<void> ExamplePeople::live() {
