@@ -30,6 +30,12 @@ struct RecordReleaseTest : testing::Test, CatalogueTables {
     return {encode(history_of(step, patient, {})), encode(hold_news_of(step, patient)), encode(titles_of_damaged(step, patient)),
             encode(held_back(step, policy, now).value()), encode(counts_of(step).next_notice)};
   }
+  // Returns whether the read is opaque.
+  bool log_read(const std::vector<RecordPlace>& places) {
+    const Signature signature{G1::generator(), {}, {}};
+    const AuthorRequest request{hospital, patient, {places}, now, G1::generator(), {licence, signature}, signature};
+    return log_if_held(step, patient, request, places, now);
+  }
 };
 
 TEST_F(RecordReleaseTest, AWalletIsToldTheSameWithAndWithoutHeldRecords) {
@@ -276,9 +282,7 @@ TEST_F(RecordReleaseTest, OnlyAReadOfNothingButHeldRecordsIsOpaque) {
 
 TEST_F(RecordReleaseTest, AResultThatIsWithdrawnUnseenHidesNoReadOfAnother) {
   const auto misfiled = write(result("Misfiled biopsy", nopat())), biopsy = write(result("Biopsy", nopat()));
-  const std::array<RecordPlace, 2> both{{{1, 1}, {2, 1}}};
-  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, both, now));
-  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::span(both).first(1), now));
+  ASSERT_TRUE(log_read({{1, 1}, {2, 1}}) && log_read({{1, 1}}));
   withdraw(misfiled);
   EXPECT_FALSE(opaque_log_of(step, patient, {}).entries.items.at(0).second);
   release_due_holds(step, now + (14 * day));
@@ -291,7 +295,7 @@ TEST_F(RecordReleaseTest, AWithdrawnConfidentialResultKeepsItsReadOpaque) {
   represent();
   const auto secret = correct(write(result("Pregnancy test", nopat())), result("Pregnancy test, amended", label()));
   write(result("Biopsy", nopat()));
-  ASSERT_TRUE(log_if_held(step, patient, EmergencyRequest{}, std::array<RecordPlace, 2>{{{2, 1}, {3, 1}}}, now));
+  ASSERT_TRUE(log_read({{2, 1}, {3, 1}}));
   withdraw(secret);
   release_due_holds(step, now + (14 * day));
   EXPECT_FALSE(opaque_log_of(step, patient, {}).entries.items.at(0).second);
