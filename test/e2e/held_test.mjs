@@ -181,11 +181,11 @@ async function theDeadlineReleases() {
 
 async function aWithdrawnResultHidesNoOtherRead() {
   const card = net.path('pat-a', 'card');
-  const hold = (title) => as(doctor, 'note', card, '--hold', '--title', title, '--text', `${title}: to be discussed.`);
+  const hold = (title) => as('dr-lee', 'note', card, '--hold', '--title', title, '--text', `${title}: to be discussed.`);
   const [misfiled] = (await hold('Misfiled scan')).records;
   await hold('Own scan');
   await fetchAll(net, 'dr-garcia', await consent(net, 'dr-garcia', 'pat-a', { topics: 'all', options: ['--follow'] }));
-  await as(doctor, 'withdraw', card, '--record', misfiled.place, '--reason', 'Wrong patient');
+  await as('dr-lee', 'withdraw', card, '--record', misfiled.place, '--reason', 'Wrong patient');
   await net.waitForSup(await goToDay(net, 8));
   await until('the scan arrives', async () => /Own scan/.test(await summaryOf('pat-a')), 30_000);
   const history = await app('pat-a', 'accesses');
