@@ -108,18 +108,23 @@ wallet_unit(linked client
 
 if(CADUCEUS_TOGETHER)
   target_link_options(linked PRIVATE LINKER:--strip-debug,--keep-section=name,--keep-section=target_features)
+  # With reference types, Debian 13's wasm-split would put the placeholders into a second table.
+  set(wasm_features --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd)
+  # It also shortens the name under which it exports the table, and module.ts needs that name.
+  set(export_table [[/"table"/! s/^ [(]export "[^"]+" ([(]table .*)/& (export "table" \1/]])
   add_custom_command(OUTPUT wallet_unordered.wasm later_unordered.wasm
     COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
-            --print-function-map -o small.wasm > function_names.txt
+            --strip-target-features --print-function-map -o small.wasm > function_names.txt
     COMMAND ${WASM_DIS} small.wasm -o small.wat
     COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/later_functions.mjs small.wat function_names.txt later_functions.txt
-    COMMAND ${WASM_SPLIT} small.wasm --split-funcs=@later_functions.txt -o1 wallet_unordered.wasm -o2 later_unordered.wasm
+    COMMAND ${WASM_SPLIT} ${wasm_features} small.wasm --split-funcs=@later_functions.txt -o1 wallet_unordered.wasm -o2 later_unordered.wasm
     DEPENDS linked later_functions.mjs VERBATIM)
   foreach(part wallet later)
     add_custom_command(OUTPUT ${part}.wasm
       COMMAND ${WASM_DIS} ${part}_unordered.wasm -o ${part}_unordered.wat
       COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs ${part}_unordered.wat ${part}.wat
-      COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ${part}.wat -o ${part}.wasm
+      COMMAND sed -E -i "${export_table}" ${part}.wat
+      COMMAND ${WASM_AS} ${wasm_features} ${part}.wat -o ${part}.wasm
       DEPENDS ${CMAKE_CURRENT_BINARY_DIR}/${part}_unordered.wasm order_functions.mjs VERBATIM)
   endforeach()
 else()
