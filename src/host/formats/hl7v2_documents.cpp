@@ -112,7 +112,8 @@ void translate_document(Translation& to, Segments document) {
   to.add(txa, std::move(reference));
   // Some senders count each patient's documents from 1, and one patient's must not replace another's.
   const std::string scope = to.sender + "/" + (heading.patient.identifiers.empty() ? "" : heading.patient.identifiers.front().value) + "/";
-  if (!number.empty()) (status == "current" ? heading.identity : heading.replaces) = {issuer_uri(issuer), scope + number, {}};
+  if (!number.empty())
+    (status == "current" ? heading.identity : heading.replaces) = clinical::Identifier{issuer_uri(issuer), scope + number, {}};
   if (replaces) heading.replaces = {issuer_uri(parents_issuer), scope + parent, {}};
 }
 
