@@ -52,6 +52,12 @@ function(caduceus_library name)
   target_link_libraries(${name} ${kind} ${ARG_USES} caduceus_flags)
 endfunction()
 
+set(unit_test_seconds 600)
+# A sanitized command takes a second to start, and some tests start hundreds.
+if(CADUCEUS_SANITIZE)
+  set(unit_test_seconds 3600)
+endif()
+
 # A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME, in the quick tier.
 # CHEAP_ARGON2: ctest runs them with a stand-in for Argon2id (cmake/tiers.cmake).
 function(caduceus_test name)
@@ -61,12 +67,7 @@ function(caduceus_test name)
   add_executable(${name}_test ${sources})
   target_link_libraries(${name}_test PRIVATE ${ARG_USES} test_paths vectors GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_include_directories(${name}_test PRIVATE ${CMAKE_SOURCE_DIR})
-  set(seconds 600)
-  # A sanitized command takes a second to start, and some tests start hundreds.
-  if(CADUCEUS_SANITIZE)
-    set(seconds 3600)
-  endif()
-  set(properties TIMEOUT ${seconds} LABELS ${name})
+  set(properties TIMEOUT ${unit_test_seconds} LABELS ${name})
   if(ARG_CHEAP_ARGON2)
     list(APPEND properties ENVIRONMENT_MODIFICATION ${cheap_argon2})
     add_dependencies(${name}_test cheap_argon2)

@@ -65,4 +65,5 @@ add_executable(app_test ${app_tests})
 target_link_libraries(app_test PRIVATE test_paths commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
 add_dependencies(app_test caduceus caduceus-demo cheap_argon2)
-gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app ENVIRONMENT_MODIFICATION ${cheap_argon2})
+gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60
+  PROPERTIES TIMEOUT ${unit_test_seconds} LABELS app ENVIRONMENT_MODIFICATION ${cheap_argon2})
