@@ -58,6 +58,11 @@ async function opens(when, patient, hasFirst, by = doctors) {
       when,
     );
   }
+  const search = ['--case', opened.case, '--keyword', 'penicillin', '--out', net.path('none'), ...net.withPin];
+  const { status, err } = await net.attemptOf(by.at(-1), 'doctor', 'emergency', 'read', ...search);
+  assert.notEqual(status, 0);
+  assert.match(err, /no entry has the keyword penicillin/);
+  assert.equal(/may be missing\. h1 has not listed its records/.test(err), !hasFirst, err);
   console.log(`${when}: ${seconds.join(', ')} s`);
   return opened;
 }

@@ -314,6 +314,18 @@ bool has(std::string_view text, std::string_view part) {
   return !std::ranges::search(text, part, same).empty();
 }
 
+// An empty result must not pass for "no such record" while a list is missing.
+tl::unexpected<Failure> nothing_found(const DoctorSession& session, const roles::EmergencyCase& opened, const std::string& finding) {
+  std::string gaps;
+  for (const HospitalStanding& one : standings_of(session.step(), opened, session.language())) {
+    if (one.coverage.is_gap) gaps += one.coverage.text + " ";
+  }
+  if (const auto unlisted = lists_of(session, opened, {}).unlisted)
+    gaps += session.say(Phrase::chart_waiting, {std::to_string(unlisted)}) + " ";
+  if (gaps.empty()) return failure(finding);
+  return failure("{0}, but records may be missing. {1}To ask the hospitals again, use caduceus doctor emergency refresh.", {finding, gaps});
+}
+
 Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
   PlacesByHospital wanted;
   for (const std::string& text : input.records) TRY_VOID(add_named(session, trimmed_id(text) + ",", wanted));
@@ -331,10 +343,10 @@ Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, 
     if (is_meant && !known.has_ended()) wanted[entry.hospital].push_back(entry.place);
   }
   if (!wanted.empty()) return wanted;
-  if (input.all) return session.fail(Phrase::index_is_empty);
   std::string words;
   for (const std::string& word : input.keywords) words += (words.empty() ? "" : ", ") + word;
-  return words.empty() ? session.fail(Phrase::which_records) : session.fail(Phrase::no_keyword, {words});
+  if (!input.all && words.empty()) return session.fail(Phrase::which_records);
+  return nothing_found(session, opened, input.all ? session.say(Phrase::index_is_empty) : session.say(Phrase::no_keyword, {words}));
 }
 
 Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInput& input) {
