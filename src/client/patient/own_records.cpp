@@ -121,7 +121,6 @@ void describe_row(const Wallet& wallet, const pat::HeldRecord& record, const Lon
 
 PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections,
                             roles::RecordState state, bool is_excluded) {
-  const auto indexed = step.get(pat::indexed_records, record.htxm());
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
   return {.place = to_string(notice.place),
@@ -142,7 +141,7 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .withdrawn = correction != corrections.end() && correction->second.withdraws,
           .status = pat::status_in_wallet(step, record, state),
           .excluded = is_excluded,
-          .indexed = indexed && indexed->is_on_med};
+          .indexed = pat::is_found_by_entry(step, record)};
 }
 
 // The title is the doctor's text: it comes last.

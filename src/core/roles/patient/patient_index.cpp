@@ -151,15 +151,6 @@ std::set<TransactionHash> replaced_records(const WriteSet& step) {
 // Whether a final block has the newest form of the entry.
 bool is_settled(const WriteSet& step, const IndexedRecord& record) { return record.is_on_med && !step.get(calls, record.call); }
 
-// An entry's earlier form serves until the new one is final, unless the record has moved to a successor or to a new link.
-bool is_found_by_entry(const WriteSet& step, const HeldRecord& record) {
-  const auto entry = step.get(indexed_records, record.htxm());
-  if (!entry || !entry->is_on_med) return false;
-  const Identity keeper = record.name().hospital;
-  const bool may_have_moved = keeper != record.notice.terms.hospital || step.get(hospital_entries, keeper) == Bytes32{};
-  return !may_have_moved || (entry->form.value && is_settled(step, *entry));
-}
-
 std::vector<std::pair<TransactionHash, IndexedRecord>> all_indexed(const WriteSet& step) {
   std::vector<std::pair<TransactionHash, IndexedRecord>> all;
   step.for_each_under(indexed_records, {}, [&](const TransactionHash& htxm, const IndexedRecord& record) {
@@ -363,6 +354,14 @@ void write_anew(WriteSet& step, const TransactionHash& htxm) {
   if (!entry) return;
   entry->form.value.reset();
   step.put(indexed_records, htxm, *entry);
+}
+
+bool is_found_by_entry(const WriteSet& step, const HeldRecord& record) {
+  const auto entry = step.get(indexed_records, record.htxm());
+  if (!entry || !entry->is_on_med) return false;
+  const Identity keeper = record.name().hospital;
+  const bool may_have_moved = keeper != record.notice.terms.hospital || step.get(hospital_entries, keeper) == Bytes32{};
+  return !may_have_moved || (entry->form.value && is_settled(step, *entry));
 }
 
 std::size_t count_outside_index(const WriteSet& step) {

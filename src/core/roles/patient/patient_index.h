@@ -140,6 +140,8 @@ void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize siz
 [[nodiscard]] bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older);
 // Marks the entry of a record whose place changed, so that it is written anew: its token was of the old place.
 void write_anew(WriteSet& step, const TransactionHash& htxm);
+// An entry's earlier form serves until the new one is final, unless the record has moved to a successor or to a new link.
+[[nodiscard]] bool is_found_by_entry(const WriteSet& step, const HeldRecord& record);
 // Counts the records that a doctor would not find in an emergency, though he should.
 [[nodiscard]] std::size_t count_outside_index(const WriteSet& step);
 // Counts the records that an emergency would seek at a hospital that has gone.

@@ -299,10 +299,11 @@ TEST_F(UpkeepTest, corrected_withdrawn_and_erased_records_leave_the_index) {
 }
 
 TEST_F(UpkeepTest, ARecordUnderANewLinkIsOutsideTheIndexUntilItsEntryIsFinal) {
-  change([&](WriteSet& one) {
-    settle_hospital_entry(one, account, 4, hospital_id, std::nullopt, world.rng);
-    patient::write_anew(one, htxm(1));
-  });
+  RecordNotice moved = notice({1, 1});
+  moved.place = {2, 1};
+  ASSERT_TRUE(read(world.hospital, hospital, moved));
+  EXPECT_EQ(count_outside_index(view()), 1U) << "even before MED is reached";
+  change([&](WriteSet& one) { settle_hospital_entry(one, account, 4, hospital_id, std::nullopt, world.rng); });
   EXPECT_EQ(count_outside_index(view()), 1U);
   write_anew(4, 16);
   EXPECT_EQ(count_outside_index(view()), 1U);

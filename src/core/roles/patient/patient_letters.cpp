@@ -122,9 +122,13 @@ struct Receiver {
 
   Checked<LetterOutcome> operator()(const RecordNotice& notice) {
     if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
+    const TransactionHash htxm = hash_of(notice.terms);
+    const bool was_indexed = step.get(records_by_hash, htxm) && step.get(indexed_records, htxm);
     TRY(const bool is_new, take_notice(step, letter.from, notice));
     if (!is_new) return LetterOutcome::nothing_new;
-    write_anew(step, hash_of(notice.terms));
+    write_anew(step, htxm);
+    // The record has moved to a new link, so the hospital's entry is in doubt until it has been compared with MED.
+    if (was_indexed) step.put(hospital_entries, letter.from, Bytes32{});
     return LetterOutcome::record;
   }
 
