@@ -359,7 +359,10 @@ class Story {
     for (Id r = 0; r < count; ++r) {
       if (!parties_.is_up(at(r).hospital) || !model_.is_current(r) || model_.is_replaced(r, true) || !model_.may_see(reader, r)) continue;
       // A labelled correction waits while nobody can tell whether the damaged version had a label, too.
-      const bool is_missed = model_.first_version(r) == model_.first_version(damaged) && chart.without_correction.contains(damaged);
+      bool has_label = false;
+      for (std::optional version = r; version > damaged; version = at(*version).replaces) has_label = has_label || at(*version).has_label();
+      const bool is_missed =
+          has_label && model_.first_version(r) == model_.first_version(damaged) && chart.without_correction.contains(damaged);
       const bool is_counted = !had_.at(reader).contains(r) && (is_missed || chart.hospitals_with_unreadable.contains(at(r).hospital));
       expect(chart.shown.contains(r) || (r == damaged && chart.damaged.contains(r)) || is_counted,
              "damage takes no record from a reader, and what it keeps back is named or counted", r);
