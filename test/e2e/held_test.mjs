@@ -195,8 +195,35 @@ async function aWithdrawnResultHidesNoOtherRead() {
   console.log(`        ${read.sentence}`);
 }
 
+async function aLateWithdrawalDisclosesTheRead() {
+  const { invitation } = await invite('--known-as', 'Sam Lee', ...asChild);
+  await app('guardian', 'start', invitation);
+  const card = net.path('guardian', 'card');
+  const hold = async (title) => (await as('dr-lee', 'note', card, '--hold', '--title', title, '--text', title)).records[0].place;
+  await as('dr-lee', 'allergy', card, '--substance', 'Latex');
+  const [misfiled, own] = [await hold('Misfiled scan'), await hold('Own scan')];
+  await fetchAll(net, 'dr-garcia', await consent(net, 'dr-garcia', 'guardian', { topics: 'all', options: ['--follow'] }));
+  await as('dr-lee', 'release', card, '--record', own);
+  await until('the scan arrives', async () => /Own scan/.test(await summaryOf('guardian')), 30_000);
+  const readAfterSync = async () => {
+    await app('guardian', 'sync');
+    const { accesses } = await app('guardian', 'accesses', '--offline');
+    return accesses.find((one) => one.doctor.startsWith('dr-garcia') && /Own scan/.test(one.titles.join()));
+  };
+  assert.equal(await readAfterSync(), undefined);
+  await as('dr-lee', 'withdraw', card, '--record', misfiled, '--reason', 'Wrong patient');
+  assert.deepEqual((await readAfterSync())?.records, [`h1:${own}`]);
+}
+
 await runWithPhones(net, async (newPhone, wrong) => {
-  for (const step of [onScreens, aConsentedDoctorReadsMeanwhile, aChildTakesOver, theDeadlineReleases, aWithdrawnResultHidesNoOtherRead]) {
+  for (const step of [
+    onScreens,
+    aConsentedDoctorReadsMeanwhile,
+    aChildTakesOver,
+    theDeadlineReleases,
+    aWithdrawnResultHidesNoOtherRead,
+    aLateWithdrawalDisclosesTheRead,
+  ]) {
     await step(newPhone, wrong).then(
       () => console.log(`ok      ${step.name}`),
       (error) => wrong.push(`${step.name}: ${error.stack}`),

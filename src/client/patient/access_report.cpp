@@ -67,11 +67,15 @@ std::string reason_in_words(Language language, std::uint16_t code) {
 }
 
 // "h2:1.2 (2016-03-11 Emergency admission), h2:1.3"
-std::string accessed_in_words(const roles::WriteSet& step, const pat::Access& access) {
+std::string accessed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access) {
   const std::vector<std::string> titles = titles_of(step, access);
   std::string all;
   for (std::size_t i = 0; i < titles.size(); ++i) {
-    all += (i == 0 ? "" : ", ") + to_string(access.records[i]);
+    const pat::RecordName& name = access.records[i];
+    all += i == 0 ? "" : ", ";
+    // A number under earlier keys means nothing under the new ones.
+    all += name.place.batch == 0 ? in_words(language, Failure("a record at {0} that is not in this wallet", {short_name(name.hospital)}))
+                                 : to_string(name);
     if (const std::string title = one_line(titles[i]); !title.empty()) all += " (" + title + ")";
   }
   return all;
@@ -81,15 +85,16 @@ std::string accessed_in_words(const roles::WriteSet& step, const pat::Access& ac
 std::string deed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access, const std::string& doctor) {
   const std::string hospital = short_name(access.hospital);
   if (access.is_listing()) return say(language, Phrase::access_listed, {doctor, hospital, one_line(access.purpose)});
-  if (access.is_by_author()) return say(language, Phrase::access_authored, {doctor, hospital, accessed_in_words(step, access)});
+  if (access.is_by_author()) return say(language, Phrase::access_authored, {doctor, hospital, accessed_in_words(language, step, access)});
   if (!access.emergency)
-    return say(language, Phrase::access_consented, {doctor, hospital, one_line(access.purpose), accessed_in_words(step, access)});
+    return say(language, Phrase::access_consented, {doctor, hospital, one_line(access.purpose), accessed_in_words(language, step, access)});
   const std::string reason = access.is_on_sup ? reason_in_words(language, access.reason) : say(language, Phrase::no_reason_known);
   if (access.is_lookup) return say(language, Phrase::access_looked_up, {doctor, reason});
   if (*access.emergency == EmergencyKind::open && access.lock.kind != threshold::ScanKind::file)
     return say(language, Phrase::access_opened_by, {doctor, reason, locks_in_words(language, {&access.lock, 1})});
   if (*access.emergency == EmergencyKind::open) return say(language, Phrase::access_opened, {doctor, reason});
-  return say(language, access.is_in_log ? Phrase::access_read : Phrase::access_asked, {doctor, reason, accessed_in_words(step, access)});
+  return say(language, access.is_in_log ? Phrase::access_read : Phrase::access_asked,
+             {doctor, reason, accessed_in_words(language, step, access)});
 }
 
 constexpr std::size_t shown_digits = 8;  // of a request's hash: enough for caduceus patient dispute
@@ -203,16 +208,17 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
 }
 
 // An emergency reads held records together with others. Their numbers show once the records are here.
-void omit_unreleased(const WriteSet& step, pat::Access& access) {
-  if (access.emergency != EmergencyKind::read) return;
+// A parent gets no such number from any read: the record may have a confidential version.
+void omit_unreleased(const WriteSet& step, pat::Access& access, bool is_parents) {
+  if (access.emergency != EmergencyKind::read && !is_parents) return;
   const bool has_all = pat::cursor_at(step, access.hospital).complete >= access.time && !pat::is_partly_loaded(step, access.hospital);
-  if ((!has_all || access.concern != pat::AccessConcern::none) && !may_be_parents_wallet(step)) return;
+  if ((!has_all || access.concern != pat::AccessConcern::none) && !is_parents) return;
   const auto is_unknown = [&](const pat::RecordName& name) { return !pat::record_at(step, name); };
   if (!std::ranges::all_of(access.records, is_unknown)) std::erase_if(access.records, is_unknown);
 }
 
-void leave_out_numbers(const WriteSet& step, const pat::Access& access, PatientAccessRow& row) {
-  const std::string numbered = accessed_in_words(step, access);
+void leave_out_numbers(Language language, const WriteSet& step, const pat::Access& access, PatientAccessRow& row) {
+  const std::string numbered = accessed_in_words(language, step, access);
   if (const std::size_t at = row.sentence.rfind(numbered); at != std::string::npos)
     row.sentence.replace(at, numbered.size(), one_line(clinical::joined(row.titles, "; ")));
   row.records.clear();
@@ -233,8 +239,9 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   const WriteSet step = wallet.step();
   const Askers askers(step);
   Reported<PatientAccessesOutput> report;
-  for (pat::Access& access : shown) omit_unreleased(step, access);
-  const bool has_numbers = !input.is_saved || !may_be_parents_wallet(step);
+  const bool is_parents = may_be_parents_wallet(step);
+  for (pat::Access& access : shown) omit_unreleased(step, access, is_parents);
+  const bool has_numbers = !input.is_saved || !is_parents;
   report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
   if (input.newest) {
     std::ranges::reverse(shown);
@@ -243,7 +250,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   report.output.complete = is_complete;
   for (const pat::Access& access : shown) {
     PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
-    if (!has_numbers) leave_out_numbers(step, access, row);
+    if (!has_numbers) leave_out_numbers(wallet.language(), step, access, row);
     report.say(to_text(access.time), access_line(wallet, access, askers.of(access), row));
   }
   for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
@@ -255,8 +262,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
   report.output.link_uses = say_link_uses(wallet, report);
-  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !may_be_parents_wallet(step))
-    report.output.opaque_entries = opaque;
+  if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !is_parents) report.output.opaque_entries = opaque;
   report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {

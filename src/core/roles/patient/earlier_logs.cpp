@@ -38,6 +38,19 @@ bool is_same_access(const Access& passed_on, const Access& logged) {
   return passed_on.htxu || (passed_on.concern == AccessConcern::none && distance(passed_on.time, logged.time) <= request_window);
 }
 
+// The hospital may name what the earlier wallet lacked, but cannot take away what it knew.
+void name_unknown_records(EarlierAccess& known, const EarlierAccess& logged) {
+  auto& records = known.records.items;
+  const auto is_unknown = [](const auto& one) { return one.second == TransactionHash{}; };
+  if (std::ranges::none_of(records, is_unknown)) return;
+  const std::set named(records.begin(), records.end());
+  auto next = records.begin();
+  for (const auto& one : logged.records.items) {
+    next = std::find_if(next, records.end(), is_unknown);
+    if (next != records.end() && !named.contains(one)) *next = one;
+  }
+}
+
 }  // namespace
 
 void note_readmission(WriteSet& step, const Identity& hospital, Time ordered) {
@@ -110,8 +123,8 @@ void add_earlier_entries(const WriteSet& step, std::vector<EarlierAccess>& all) 
       all.push_back(std::move(logged));
     } else if (EarlierAccess& known = all[same->second]; !known.access.is_in_log) {
       known = std::move(logged);
-    } else if (!known.records.items.empty() && known.records.items.front().second == TransactionHash{}) {
-      known.records = std::move(logged.records);
+    } else {
+      name_unknown_records(known, logged);
     }
     return true;
   };

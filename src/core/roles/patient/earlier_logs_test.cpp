@@ -32,6 +32,17 @@ TEST_F(EarlierLogsTest, AReadUnderAMovedNameIsListedOnceAndAccusesNobody) {
   EXPECT_EQ(accesses_of(successor).size(), 1U);
 }
 
+TEST_F(EarlierLogsTest, TheHospitalNamesOnlyTheRecordsThatTheEarlierWalletLacked) {
+  answer(hospital_id, true);
+  ASSERT_TRUE(inherit(consented, doctor.key));
+  ASSERT_EQ(take(consented), true);
+  EarlierAccess known = as_earlier(view(), accesses_of(view()).at(0), doctor.relay, true);
+  known.records.items = {{hospital_id, hash_of(notice({1, 2}).terms)}, {hospital_id, {}}, {hospital_id, {}}};
+  carry_over(successor, view(), self.identity(), std::array{known});
+  known.records.items[1].second = hash_of(notice({1, 1}).terms);
+  EXPECT_EQ(earlier_accesses_of(successor).at(0).records.items, known.records.items);
+}
+
 TEST_F(EarlierLogsTest, BothSignaturesAreChecked) {
   answer(hospital_id, true);
   SignedLogEntry changed = consented;
