@@ -107,13 +107,14 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
     loadedFrom.current = answered;
   });
   const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
+  const whyEmpty = answered < of.hospitals.length ? "none_listed_yet" : "no_records_listed";
   const news = (
     <>
       <ReadingProgress of={of.case} text={say("asking_hospitals")} />
       <Troubles of={{ error }} />
       {isPinRefused && <Notice tone="bad">{say("pin_refused")}</Notice>}
       {chart?.read === 0 && chart.waiting + unread === 0 && !isBusy && (
-        <Notice>{say(hasSome || of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>
+        <Notice>{say(hasSome || of.entries.length > 0 ? "no_summary" : whyEmpty)}</Notice>
       )}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">
