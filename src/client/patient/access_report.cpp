@@ -69,16 +69,16 @@ std::string reason_in_words(Language language, std::uint16_t code) {
 // "h2:1.2 (2016-03-11 Emergency admission), h2:1.3"
 std::string accessed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access) {
   const std::vector<std::string> titles = titles_of(step, access);
-  std::string all;
+  std::vector<std::string> all;
   for (std::size_t i = 0; i < titles.size(); ++i) {
-    const pat::RecordName& name = access.records[i];
-    all += i == 0 ? "" : ", ";
     // A number under earlier keys means nothing under the new ones.
-    all += name.place.batch == 0 ? in_words(language, Failure("a record at {0} that is not in this wallet", {short_name(name.hospital)}))
-                                 : to_string(name);
-    if (const std::string title = one_line(titles[i]); !title.empty()) all += " (" + title + ")";
+    if (access.records[i].place.batch == 0) continue;
+    const std::string title = one_line(titles[i]);
+    all.push_back(to_string(access.records[i]) + (title.empty() ? "" : " (" + title + ")"));
   }
-  return all;
+  if (const std::size_t lacking = titles.size() - all.size())
+    all.push_back(in_words(language, Failure("records that are not on this device ({0})", {std::to_string(lacking)})));
+  return clinical::joined(all, ", ");
 }
 
 // What was done. Nobody knows of a request that no hospital's log has whether it was answered.
@@ -208,11 +208,12 @@ std::string access_line(const Wallet& wallet, const pat::Access& access, const A
 }
 
 // An emergency reads held records together with others. Their numbers show once the records are here.
-// A parent gets no such number from any read: the record may have a confidential version.
+// Any read can include a record that was withdrawn unseen, whose number a parent does not get: it may have a confidential version.
 void omit_unreleased(const WriteSet& step, pat::Access& access, bool is_parents) {
-  if (access.emergency != EmergencyKind::read && !is_parents) return;
+  const bool is_emergency = access.emergency == EmergencyKind::read;
+  if (!is_emergency && !is_parents) return;
   const bool has_all = pat::cursor_at(step, access.hospital).complete >= access.time && !pat::is_partly_loaded(step, access.hospital);
-  if ((!has_all || access.concern != pat::AccessConcern::none) && !is_parents) return;
+  if ((!has_all || access.concern != pat::AccessConcern::none) && !(is_emergency && is_parents)) return;
   const auto is_unknown = [&](const pat::RecordName& name) { return !pat::record_at(step, name); };
   if (!std::ranges::all_of(access.records, is_unknown)) std::erase_if(access.records, is_unknown);
 }

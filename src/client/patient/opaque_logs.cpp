@@ -55,4 +55,25 @@ Result<void> take_opaque_log(Wallet& wallet, const RecordsClient::Call& call) {
   return listed.empty() ? Result<void>() : verify_logged_requests(wallet);
 }
 
+bool has_new_disclosure(Wallet& wallet, const Identity& hospital) {
+  const roles::WriteSet step = wallet.step();
+  std::uint64_t last = 0;
+  step.for_each_under(pat::opaque_entries, encode(hospital), [&](const auto& /*key*/, const roles::OpaqueEntry& entry) {
+    last = std::max(last, entry.head().number);
+    return true;
+  });
+  roles::LogHead asked = pat::opaque_cursor_at(step, hospital).disclosed;
+  for (std::uint64_t seen = asked.number; seen < last; seen += roles::OpaqueLog::most) {
+    const auto response = wallet.hospitals().exchange(hospital, consent_question(roles::AskOpaqueLog{asked}));
+    if (!response) break;
+    const auto page = RecordsClient::decoded<roles::OpaqueLog>(hospital, *response);
+    if (!page || page->entries.items.empty()) break;
+    for (const auto& [opaque, disclosed] : page->entries.items) {
+      if (disclosed && step.get(pat::opaque_entries, {hospital, opaque.entry})) return true;
+      asked = opaque.head();
+    }
+  }
+  return false;
+}
+
 }  // namespace caduceus

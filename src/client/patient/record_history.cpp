@@ -3,6 +3,7 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/error_reports.h"
+#include "client/patient/opaque_logs.h"
 #include "client/patient/record_pages.h"
 #include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
@@ -162,6 +163,7 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
     if (accesses) cursor.complete = now;
     step.put(pat::hospital_cursors, hospital, cursor);
     if (const auto kept = wallet.commit(step); !kept) synced.troubles.push_back(wallet.say(kept.error()));
+    lacks_accesses = lacks_accesses || (accesses && has_new_disclosure(wallet, hospital));
   }
   if (has_asked) fetch_dispute_replies(wallet, synced);
   // A doctor's report can overtake the hospital's message, so only the log itself shows that an access was left out.

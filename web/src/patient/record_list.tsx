@@ -48,7 +48,9 @@ export function NamedRecords({ names }: { names: readonly string[] }) {
   const only = [...new Set(names)];
   const { report, error } = useReport("records", { ...described, only, newest });
   if (!report) return error ? <Troubles of={{ error }} /> : <Loading />;
-  const n = only.length - report.records.length;
+  // After new keys, every record that the wallet lacks has the number 0.0.
+  const unnumbered = (all: readonly string[]) => all.filter((one) => one.endsWith(":0.0")).length;
+  const n = only.length - unnumbered(only) + unnumbered(names) - report.records.length;
   const isCut = report.records.length === newest;
   return (
     <>

@@ -29,11 +29,10 @@ OpaqueCursor opaque_cursor_at(const WriteSet& step, const Identity& hospital) {
 }
 
 void take_hold_news(WriteSet& step, const Identity& hospital, const HoldNews& news) {
-  // A withdrawal can disclose a read without changing the news.
-  const LogHead disclosed = opaque_cursor_at(step, hospital).disclosed;
-  if (news.opaque_entries != disclosed.number) step.put(opaque_cursors, hospital, {disclosed, true});
   if (step.get(hold_news, hospital).value_or(HoldNews{}) == news) return;
   step.put(hold_news, hospital, news);
+  const LogHead disclosed = opaque_cursor_at(step, hospital).disclosed;
+  step.put(opaque_cursors, hospital, {disclosed, news.opaque_entries != disclosed.number});
   HospitalCursor cursor = cursor_at(step, hospital);
   const auto is_passed = [&](const auto& one) {
     const RecordName name{hospital, one.first};

@@ -31,15 +31,6 @@ TEST_F(LateRecordsTest, AnOpaqueEntryBecomesAnOrdinaryAccess) {
   EXPECT_TRUE(end_opaque_log(wallet, hospital_id, {}));
 }
 
-TEST_F(LateRecordsTest, TheLogIsDueAtEachComparisonUntilAllIsDisclosed) {
-  for (const bool is_disclosed : {false, false, true}) {
-    ASSERT_TRUE(take_log(is_disclosed ? std::optional(entry) : std::nullopt));
-    ASSERT_TRUE(end_opaque_log(wallet, hospital_id, {roles::entry_hash(entry)}));
-    take_hold_news(wallet, hospital_id, {.opaque_entries = 1});
-    EXPECT_EQ(opaque_cursor_at(wallet, hospital_id).is_due, !is_disclosed);
-  }
-}
-
 TEST_F(LateRecordsTest, AHospitalCanNeitherChangeNorSkipNorDropAnEntry) {
   ASSERT_TRUE(take_log({}));
   LogEntry other = entry;
