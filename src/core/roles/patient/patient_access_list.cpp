@@ -111,6 +111,13 @@ Access access_of(const WriteSet& step, const AuthorRead& read) {
   return access;
 }
 
+// A hospital that was down logs an opening only when it lists its records, up to a day later. Clocks differ a little, too.
+bool has_truer_time(const WriteSet& step, const Access& opening, Time other) {
+  constexpr std::uint64_t minute = 60'000;
+  const auto found = step.get(found_emergencies, opening.htxu.value());
+  return found && distance(opening.time, found->record.committed.time) + minute < distance(other, found->record.committed.time);
+}
+
 }  // namespace
 
 const Licence& LoggedAccess::licence() const {
@@ -147,16 +154,23 @@ std::vector<ReportedAccess> unlogged_reports(const WriteSet& step) {
 
 std::vector<Access> accesses_of(const WriteSet& step) {
   std::multimap<Time, Access> by_time;
-  const auto add = [&](Access one) { by_time.emplace(one.time, std::move(one)); };
+  const auto add = [&](Access one) { return by_time.emplace(one.time, std::move(one)); };
   std::set<TransactionHash> in_log;
   const std::vector<LoggedAccess> entries = logged_accesses(step);
   const GrantAudit audit(step, entries);
   // Each holder of a quorum (§13), and each hospital that lists its records, logs the one opening. An entry with a concern always stands alone.
-  std::set<std::pair<TransactionHash, Identity>> openings;
+  std::map<std::pair<TransactionHash, Identity>, decltype(by_time)::iterator> openings;
   const auto add_logged = [&](Access one) {
     if (one.htxu) in_log.insert(*one.htxu);
     const bool is_plain_opening = one.emergency == EmergencyKind::open && one.concern == AccessConcern::none;
-    if (!is_plain_opening || openings.emplace(*one.htxu, one.doctor).second) add(std::move(one));
+    if (!is_plain_opening) {
+      add(std::move(one));
+      return;
+    }
+    const auto [known, is_first] = openings.try_emplace({*one.htxu, one.doctor});
+    if (!is_first && !has_truer_time(step, one, known->second->first)) return;
+    if (!is_first) by_time.erase(known->second);
+    known->second = add(std::move(one));
   };
   for (const LoggedAccess& entry : entries) add_logged(access_of(step, audit, entry));
   for (EarlierAccess& one : earlier_accesses_of(step)) add_logged(std::move(one.access));

@@ -314,6 +314,21 @@ TEST_F(PatientTest, an_opening_is_found_once_the_holder_told_her_its_nonce) {
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::none);
 }
 
+TEST_F(PatientTest, AnOpeningHasTheLoggedTimeThatAgreesWithSup) {
+  visit();
+  scope.records.items.clear();
+  const Emergency opened = on_sup(EmergencyKind::open);
+  for (const Time time : {Sharing::now + 3'600'000, Sharing::now + 1000, Time(1)}) {
+    WriteSet one(at_log);
+    const LogEntry entry = AccessLog(one).add(self.identity(), emergency_request(EmergencyKind::open, opened.first), time);
+    at_log.apply(one);
+    ASSERT_EQ(take(sign_entry(world.ppub, world.hospital.signing, entry, world.rng)), true);
+  }
+  ASSERT_EQ(look({opened}), 1U);
+  ASSERT_EQ(accesses_of(view()).size(), 1U);
+  EXPECT_EQ(accesses_of(view()).front().time, Sharing::now + 1000);
+}
+
 TEST_F(PatientTest, a_record_that_comes_late_is_looked_for_again) {
   visit();
   ASSERT_EQ(read(world.hospital, hospital, notice({1, 2})), LetterOutcome::record);
