@@ -185,7 +185,7 @@ Reported<OpenedCase> case_report(const DoctorSession& session, const roles::Emer
   report.troubles = std::move(troubles);
   report.say(session.say(Phrase::case_line, {id}));
   say_entries(session, opened, report.output.lists, report);
-  report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
+  if (!report.output.lists.entries.empty()) report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
   return report;
 }
 
@@ -323,7 +323,8 @@ tl::unexpected<Failure> nothing_found(const DoctorSession& session, const roles:
   if (const auto unlisted = lists_of(session, opened, {}).unlisted)
     gaps += session.say(Phrase::chart_waiting, {std::to_string(unlisted)}) + " ";
   if (gaps.empty()) return failure(finding);
-  return failure("{0}, but records may be missing. {1}To ask the hospitals again, use caduceus doctor emergency refresh.", {finding, gaps});
+  const std::string id = to_hex(opened.htxu()).substr(0, 8);
+  return failure("{0}. Records may be missing. {1}To ask the hospitals again: doctor emergency refresh --case {2}", {finding, gaps, id});
 }
 
 Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {

@@ -264,7 +264,8 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   }
   report.output.link_uses = say_link_uses(wallet, report);
   if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !is_parents) report.output.opaque_entries = opaque;
-  report.say(wallet.say(Failure("Reads of records that a hospital has not released yet appear here after their release.")));
+  report.say(
+      wallet.say(Failure("A read that includes records that a hospital has not released yet may appear here only after their release.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {
     report.output.as_of.emplace(say_freshness(wallet, look_first(wallet, true), report));

@@ -99,7 +99,7 @@
   X(no_biometrics, "the patient has enrolled no biometrics")                                                                                                                                         \
   X(the_entry, "entry {0} of the index")                                                                                                                                                             \
   X(which_records, "which records? --all, --keyword, or --records h2:1.1")                                                                                                                           \
-  X(no_keyword, "no entry has the keyword {0}")                                                                                                                                                      \
+  X(no_keyword, "no entry has the keyword {0}. Only titles and keywords were searched, so a record may still mention it: use --all")                                                                 \
   /* Tokens of other programs. */                                                                                                                                                                    \
   X(access_token, "token")                                                                                                                                                                           \
   X(token_shown_once, "Enter it in {0} now: it is shown only once. Anyone who has it can act in your name.")                                                                                         \
@@ -208,7 +208,7 @@
   CADUCEUS_IMPORT_PHRASES(X)                                                                                     \
   /* Whom it is for. */                                                                                          \
   X(writes_for, "for {0} ({1})")                                                                                 \
-  X(writes_for_nameless, "for {0}, whose name is not known here: --patient-name sets it")                        \
+  X(writes_for_nameless, "for {0}, whose name is not known here: doctor write --patient-name sets it")           \
   X(whose_card, "which patient? Give a card with --patient, or a known patient with --known")                    \
   X(not_met, "{0} is not one of your known patients: caduceus doctor patients lists them")                       \
   X(several_met, "{0} may be any of these patients: {1}. Give one's id")                                         \

@@ -107,14 +107,15 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
     loadedFrom.current = answered;
   });
   const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
-  const whyEmpty = answered < of.hospitals.length ? "none_listed_yet" : "no_records_listed";
+  const lacksLists = answered < of.hospitals.length;
+  const whyEmpty = lacksLists ? "none_listed_yet" : "no_records_listed";
   const news = (
     <>
       <ReadingProgress of={of.case} text={say("asking_hospitals")} />
       <Troubles of={{ error }} />
       {isPinRefused && <Notice tone="bad">{say("pin_refused")}</Notice>}
       {chart?.read === 0 && chart.waiting + unread === 0 && !isBusy && (
-        <Notice>{say(hasSome || of.entries.length > 0 ? "no_summary" : whyEmpty)}</Notice>
+        <Notice tone={lacksLists ? "warning" : "info"}>{say(hasSome || of.entries.length > 0 ? "no_summary" : whyEmpty)}</Notice>
       )}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">
@@ -212,6 +213,7 @@ function Records({ of: unread, hasSome, isBusy, onRead }: RecordsInput) {
     <section>
       <h2>{say(hasSome ? "other_records" : "index_records", { n: unread.length })}</h2>
       {unread.length > 8 && <TextField label={say("find_record")} type="search" value={text} onValue={setText} />}
+      {text.trim() && <p class="quiet">{say("only_titles_searched")}</p>}
       {shown.length > 0 && !isBusy && (
         <div class="actions">
           <Button onPress={() => onRead(wanted)}>

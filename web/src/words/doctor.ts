@@ -107,6 +107,7 @@ export const { say, tell, table } = wordsOf({
   search_found: ["{n} {n|patient matches|patients match}. Confirm with a fingerprint.", "找到 {n} 位患者，请用指纹确认。"],
   try_next: ["The finger does not fit match {n}. Try another match with the same touches. If none fits, take new touches.", "指纹与第 {n} 位不符。请用同一组指纹尝试其他人；都不符时再重新采集。"],
   a_finger: ["which finger it is", "是哪根手指"],
+  only_titles_searched: ["This searches only the titles and keywords of records that you have not retrieved.", "此处只搜索尚未读取的病历的标题和关键词。"],
   none_listed_yet: ["No records are listed, but not every hospital has answered. The patient may have records.", "没有列出任何病历，但并非所有医院都已答复。患者可能有病历。"],
   no_records_listed: ["No records are listed for this patient.", "没有列出该患者的任何病历。"],
   emergency_why: ["For a patient who cannot consent. Use their emergency card or their fingerprint. They will see who opened their records, when and why.", "用于无法表示同意的患者。请使用其急救卡或指纹。患者事后会看到谁在何时、因何打开了病历。"],
