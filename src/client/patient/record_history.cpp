@@ -138,6 +138,11 @@ bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
   return cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
 }
 
+bool has_news_in_log(Wallet& wallet, const Identity& hospital, std::uint64_t accesses) {
+  return pat::opaque_cursor_at(wallet.step(), hospital).is_due || accesses > pat::log_head_of(wallet.step(), hospital).number ||
+         has_new_disclosure(wallet, hospital);
+}
+
 }  // namespace
 
 void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& synced) {
@@ -155,15 +160,12 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);
-    lacks_accesses =
-        lacks_accesses ||
-        (accesses && (was_away || pat::opaque_cursor_at(step, hospital).is_due || *accesses > pat::log_head_of(step, hospital).number));
     pat::stall_queue(step, hospital);
     cursor.asked = now;
     if (accesses) cursor.complete = now;
     step.put(pat::hospital_cursors, hospital, cursor);
     if (const auto kept = wallet.commit(step); !kept) synced.troubles.push_back(wallet.say(kept.error()));
-    lacks_accesses = lacks_accesses || (accesses && has_new_disclosure(wallet, hospital));
+    lacks_accesses = lacks_accesses || (accesses && (was_away || has_news_in_log(wallet, hospital, *accesses)));
   }
   if (has_asked) fetch_dispute_replies(wallet, synced);
   // A doctor's report can overtake the hospital's message, so only the log itself shows that an access was left out.

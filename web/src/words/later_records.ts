@@ -28,5 +28,8 @@ export const { say, tell, table } = wordsOf({
     "If anyone else can still open this account, first sign out all other devices under Account.",
     "如果他人仍能打开此账户，请先在“账户”中停用其他所有设备。",
   ],
-  reads: ["A read may appear here only once the hospital has released all its records.", "一次查看涉及的病历全部发布后，才一定会显示在这里。"],
+  reads: [
+    "A read may appear here only once the hospital has released all its records.",
+    "一次查看涉及的病历全部发布后，才一定会显示在这里。",
+  ],
 });
