@@ -29,6 +29,14 @@ TEST(patient_statements, a_patients_stop_is_a_conflict_whatever_its_tags) {
   }
 }
 
+TEST(patient_statements, only_a_hospitals_derived_entry_warns_of_misfiling) {
+  const auto footnotes = [](const Chart& chart) { return ChartPresenter(chart).footnotes(); };
+  const std::string derived = tagged("derived", "hl7v2");
+  EXPECT_THAT(footnotes(of_both(warfarin("active", derived), warfarin("active"))), ElementsAre(HasSubstr("wrong patient")));
+  EXPECT_THAT(footnotes(of_both(warfarin("active"), warfarin("active", derived))), IsEmpty());
+  EXPECT_THAT(footnotes(chart_from({observation(derived + "'code':{'text':'Sodium'},'valueString':'140'")})), IsEmpty());
+}
+
 TEST(patient_statements, a_clinician_contradicts_or_ends_the_patients_entry) {
   EXPECT_THAT(texts(of_both(warfarin("stopped", "'effectiveDateTime':'2015',"), warfarin("active")), Section::medicines),
               ElementsAre(HasSubstr("Conflict")));
