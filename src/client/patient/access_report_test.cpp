@@ -26,6 +26,14 @@ TEST_F(AccessWords, say_who_read_what_with_her_consent) {
   EXPECT_EQ(titles_of(view(), accesses_of(view()).front()), std::vector<std::string>{"visit 1"});
 }
 
+TEST_F(AccessWords, count_records_without_a_number) {
+  ASSERT_EQ(take(log(request_by(granted()))), true);
+  Access access = accesses_of(view()).front();
+  access.records.resize(3, {access.records.front().hospital, {0, 0}});
+  const std::string words = access_in_words(Language::english, view(), access, asker());
+  EXPECT_TRUE(words.ends_with("st-mary:1.1 (visit 1), records that are not on this device (2)")) << words;
+}
+
 TEST_F(AccessWords, know_whose_signature_was_verified) {
   ASSERT_EQ(take(log(request_by(granted()))), true);
   EXPECT_FALSE(asker().is_signed);

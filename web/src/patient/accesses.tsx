@@ -45,7 +45,7 @@ export function Completeness({ onAsked, maxAge = Infinity }: { onAsked: () => Pr
   if (asked.isComplete)
     return (
       <p class="hint" role="status">
-        {say("all_asked", { time: formatClock(asked.at) })} {sayLater("reads")}
+        {say("all_asked", { time: formatClock(asked.at) })} {sayLater("reads")} {sayLater("authors_reads")}
       </p>
     );
   if (asked.troubles.length === 0) return <p class="hint">{say("earlier_missing")}</p>;

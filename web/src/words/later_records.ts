@@ -29,7 +29,11 @@ export const { say, tell, table } = wordsOf({
     "如果他人仍能打开此账户，请先在“账户”中停用其他所有设备。",
   ],
   reads: [
-    "A read may appear here only once the hospital has released all its records.",
-    "一次查看涉及的病历全部发布后，才一定会显示在这里。",
+    "A read that includes records that a hospital has not released yet may appear here only after their release.",
+    "如果某次查看包含医院尚未发布的病历，可能要等发布后才会显示在这里。",
+  ],
+  authors_reads: [
+    "This list comes from the hospitals. The app cannot tell if one has left out a doctor's read of a record that the same doctor wrote.",
+    "此列表由医院提供。如果医院漏报了医生查看自己所写病历的记录，本应用无法发现。",
   ],
 });
