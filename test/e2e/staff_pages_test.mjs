@@ -260,7 +260,7 @@ async function newDoctor() {
 async function caseNumber() {
   const patient = (...args) => net.of('pat-a', 'patient', ...args);
   await patient('visit', '--hospital', 'h1');
-  await net.write(net.card, 'Note.txt', 'All is well.\n');
+  for (let day = 1; day <= 9; ++day) await net.write(net.card, `Note ${day}.txt`, `All is well on day ${day}.\n`);
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
   await until('the card works', async () => !(await patient('sync')).locks_pending);
   const opened = await net.of(
@@ -277,6 +277,8 @@ async function caseNumber() {
   await net.daemon('dr-lee').start(net.program, ['doctor', 'serve', '--dir', net.path('dr-lee'), '--json', ...net.words]);
   const lee = await Person.open(browsers[0], net.linkOf('dr-lee'), wrong, { width: 1280 });
   await lee.go('emergency', opened.case, 'access');
+  await lee.fill('Find a record', 'well');
+  await lee.sees('This searches only the titles and keywords');
   await lee.press('Case number');
   await lee.fill("Number in your hospital's system", 'ED-2291');
   await lee.press('Save number');
