@@ -99,7 +99,7 @@ wallet_unit(linked client
     devices
     author_logs opaque_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
     error_reports own_documents record_pages
-    patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
+    patient_status patient_summary patient_sync unwitnessed_choices patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
   host/fhir/ ips ips_profiles json_text references

@@ -49,7 +49,8 @@ caduceus_library(patient_client
           patient/pending_erasures.h patient/devices.h patient/wallet_names.h
           patient/chosen_summary.h patient/export_all.h patient/patient_links.h
           patient/error_reports.h
-          patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
+          patient/patient_summary.h patient/patient_sync.h patient/unwitnessed_choices.h
+          patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h patient/index_medicines.h patient/index_order.h patient/slot_holders.h
   SOURCES patient/access_logs.cpp
           patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
@@ -58,7 +59,8 @@ caduceus_library(patient_client
           patient/desk_code.cpp patient/own_entry.cpp patient/leaving.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
-          patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
+          patient/patient_summary_document.cpp patient/patient_sync.cpp patient/unwitnessed_choices.cpp
+          patient/patient_visit.cpp patient/record_content.cpp
           patient/staff_activity.cpp patient/patient_privacy.cpp patient/pending_erasures.cpp
           patient/author_logs.cpp patient/opaque_logs.cpp patient/earlier_keys.cpp patient/consent_upkeep.cpp patient/following.cpp patient/granting.cpp patient/shared_list.cpp
           patient/record_readings.cpp patient/record_pages.cpp patient/sharing_offers.cpp

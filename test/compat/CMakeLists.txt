@@ -11,6 +11,7 @@ endforeach()
 foreach(release 4e68490 3e897c2)
   caduceus_check(compat.${release}.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
+caduceus_check(compat.4e68490.revocation SLICE compat ALONE COMMAND ${NODE} ${here}/revocation_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.3e897c2.consent SLICE compat ALONE COMMAND ${NODE} ${here}/consent_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.3e897c2.history SLICE compat ALONE COMMAND ${NODE} ${here}/history_test.mjs ${CMAKE_BINARY_DIR})
 # A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.

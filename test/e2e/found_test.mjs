@@ -148,6 +148,12 @@ async function revivesWithoutFork() {
   await expectAnchored(2);
 }
 
+/** Returns the HTTP status with which a health link's host answers. */
+async function openLink({ url, passcode }) {
+  const manifest = JSON.parse(Buffer.from(url.split('shlink:/')[1], 'base64url').toString()).url;
+  return (await fetch(manifest, { method: 'POST', body: JSON.stringify({ recipient: 'Dr Sol', passcode }) })).status;
+}
+
 async function revivesWithoutJournal() {
   await as('lee', 'doctor ask --patient ann/card --hospital h1 --purpose treatment --words please --uses 5');
   await as('ann', 'patient sync');
@@ -156,7 +162,9 @@ async function revivesWithoutJournal() {
   await as('ann', 'patient grant 1 --records 1.1');
   await as('lee', 'doctor sync');
   const [{ grant }] = (await as('lee', 'doctor grants')).grants;
+  const link = await as('ann', 'patient health-link create');
   await as('h1', 'hospital backup --out backups/h1');
+  await as('ann', `patient health-link revoke ${link.link}`);
   assert.match((await attempt('ann', `patient revoke --grant ${grant}`)).err, /sharing can resume/);
   assert.match((await loseDisk('--journal', 'none')).warnings.join(), /chains go back/);
   await as('h1', 'hospital restore-shares --key-file paper');
@@ -164,6 +172,9 @@ async function revivesWithoutJournal() {
   mkdirSync('backups/new-journal');
   writeFileSync('h1.conf', readFileSync('h1.conf', 'utf8').replace('backups/h1/journal', 'backups/new-journal'));
   await start('h1');
+  await until('the restore has brought the link back', async () => (await openLink(link)) === 200);
+  await as('ann', 'patient sync');
+  assert.equal(await openLink(link), 404);
   await expectAnchored(3);
   await refused(/revoked/, 'lee', `doctor fetch --grant ${grant} --out fetched`);
   await as('h1', 'hospital backup --out backups/h1');

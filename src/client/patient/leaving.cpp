@@ -3,6 +3,7 @@
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "core/base/signed_part.h"
 #include "core/roles/patient/own_standings.h"
 #include "core/roles/patient/record_queue.h"
@@ -97,6 +98,7 @@ Result<Reported<OwnStandings>> choose_leaving(Wallet& wallet, std::span<const Id
   report.troubles = look_first(wallet, false).troubles;
   report.output.standings = say_standings(wallet, report);
   if (report.output.standings.empty()) report.say(std::string(("Your account stays open."_t).in(wallet.language())));
+  say_if_unwitnessed(wallet, report);
   if (report.output.needs_card)
     report.say(std::string(
         ("Your old emergency card and fingerprints may work again. Make a new card, which cancels the old one, and turn notifications on again."_t)

@@ -7,6 +7,7 @@
 #include "client/patient/record_history.h"
 #include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "core/clinical/presentation.h"
 #include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/sharing_choices.h"
@@ -172,6 +173,7 @@ Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget&
   }
   Reported<ExclusionsOutput> report;
   report.output = say_exclusions(wallet, report);
+  say_if_unwitnessed(wallet, report);
   report.troubles = std::move(troubles);
   return report;
 }

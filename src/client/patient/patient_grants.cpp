@@ -8,6 +8,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/sharing_offers.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/grant_audit.h"
@@ -146,7 +147,8 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const GrantNumber& input
   report.say(wallet.say(Phrase::you_revoked, {doctor_in_words(wallet, pat::view_of(wallet.step(), named).reader()),
                                               clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
-  if (wallet.chains().hospitals().size() == 1) {
+  look_for_witnesses(wallet);
+  if (!has_witnesses(wallet).value_or(true)) {
     report.troubles.push_back(wallet.say(Failure(
         "No other hospital keeps a copy of this decision. If your hospital loses data, the sharing can resume until you next open this app.")));
   }

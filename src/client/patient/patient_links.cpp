@@ -5,6 +5,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
 #include "core/crypto/aead.h"
@@ -150,6 +151,8 @@ Result<void> revoke_links_of_withdrawn_records(Wallet& wallet) {
   std::set<Identity> hosts;
   for (const KnownLink& one : known_links(wallet.step())) {
     if (!is_over(one.status.state) && wall_clock() < one.own.expires + roles::most_link_days * roles::link_day) hosts.insert(one.own.host);
+    // A restore can bring back a revoked link.
+    if (one.own.revocation != pat::LinkRevocation::none && wall_clock() < one.own.expires) hosts.insert(one.own.host);
   }
   if (hosts.empty()) return 0;
   if (wallet.has_changed(wallet.last_round.links_checked)) {
@@ -160,6 +163,7 @@ Result<void> revoke_links_of_withdrawn_records(Wallet& wallet) {
   wallet.last_round.links_asked = wall_clock();
   std::size_t changes = 0;
   ask_link_hosts(wallet, hosts, changes);
+  if (changes > 0 && std::ranges::any_of(known_links(wallet.step()), &KnownLink::is_being_revoked)) ask_link_hosts(wallet, hosts, changes);
   for (const KnownLink& one : known_links(wallet.step())) {
     if (one.is_being_revoked()) troubles.push_back(wallet.say(unconfirmed_link_revocation(wallet, one.own.host)));
   }
@@ -320,6 +324,7 @@ Result<Reported<HealthLinkRow>> revoke_health_link(Wallet& wallet, const RevokeL
   link.status = wallet.step().get(pat::link_statuses, *handle).value_or(link.status);
   Reported<HealthLinkRow> report;
   report.output = say_health_link(wallet, link, report);
+  say_if_unwitnessed(wallet, report);
   if (link.is_being_revoked()) report.missing = wallet.say(unconfirmed_link_revocation(wallet, link.own.host));
   return report;
 }

@@ -11,6 +11,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_pages.h"
 #include "client/patient/recovery.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
 #include "core/roles/patient/grant_audit.h"
@@ -157,9 +158,11 @@ struct PatientStatusOutput {
   std::vector<OwnStanding> standings{};
   std::vector<std::string> unseen_releases{};  // new records that were held
   std::size_t stranded_records = 0;  // an emergency would seek them at a hospital that has gone
+  bool unwitnessed_choices = false;  // a hospital's restore could undo the patient's choices
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases, stranded_records);
+                own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases, stranded_records,
+                unwitnessed_choices);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -218,6 +221,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   report.output.entry = say_own_entry(wallet, report);
   if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);
+  report.output.unwitnessed_choices = say_if_unwitnessed(wallet, report);
   report.output.small_network = is_too_small_for_custody(wallet.chains().committees());
   if (report.output.small_network) report.say(wallet.say(Phrase::small_network));
   report.output.standings = say_standings(wallet, report);

@@ -17,6 +17,7 @@
 #include "client/patient/record_pages.h"
 #include "client/patient/record_readings.h"
 #include "client/patient/recovery.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "client/patient/wallet.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_names.h"
@@ -167,24 +168,6 @@ void send_revocations(Wallet& wallet, std::vector<std::string>& troubles) {
   }
 }
 
-// SUP brings revocations back after a restore, but a sole member can lose SUP with them, unnoticed. So those from before a
-// second hospital joined are repeated until their grants expire.
-void repeat_unwitnessed_revocations(Wallet& wallet) {
-  constexpr std::uint64_t pause = 300'000;  // ms
-  const Time now = wall_clock();
-  if (wallet.chains().genesis().hospitals.items.size() > 1 || distance(wallet.last_round.revocations_repeated, now) < pause) return;
-  const CommitteeChain committees = wallet.chains().committees();
-  Time alone_until = now;
-  for (EpochNumber epoch = committees.epoch(); committees.at(epoch).seats.size() > 1; --epoch)
-    alone_until = committees.at(epoch).began->closing.time;
-  for (const pat::HeldGrant& grant : pat::grants_of(wallet.step(), now)) {
-    if (!grant.revocation || !grant.revoked || *grant.revoked > alone_until + pause || grant.policy.expires <= now) continue;
-    const Identity& hospital = grant.revocation->hospital;
-    if (committees.newest().place_of(hospital) && !wallet.hospitals().ask<Done>(hospital, *grant.revocation)) return;
-  }
-  wallet.last_round.revocations_repeated = now;
-}
-
 std::optional<DisputeAnswerTerms> answer_in(const SupBlock& block, const TransactionHash& answer) {
   const auto body = decode_body(block.body.value);
   if (!body) return std::nullopt;
@@ -243,6 +226,7 @@ Result<void> send_revocation(Wallet& wallet, const pat::PolicyId& id, const Revo
   TRY_VOID(wallet.hospitals().ask<Done>(revocation.hospital, revocation));
   WriteSet step = wallet.step();
   pat::revocation_done(step, id, wall_clock());
+  if (!has_witnesses(wallet).value_or(false)) step.put(pat::unwitnessed_revocations, id, Byte{1});
   return wallet.commit(step);
 }
 
@@ -290,6 +274,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   note(wallet, synced.troubles, send_leave_choices(wallet));
+  if (mail) look_for_witnesses(wallet);
   repeat_unwitnessed_revocations(wallet);
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);

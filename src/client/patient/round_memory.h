@@ -18,7 +18,7 @@ struct WalletStanding {
 };
 
 struct RoundMemory {
-  Time earlier_logs_asked{}, revocations_repeated{}, links_asked{};
+  Time earlier_logs_asked{}, revocations_repeated{}, level_asked{}, links_asked{};
   // At these versions nothing was left to do.
   WalletVersion replicated = 0, revoked = 0, consents_checked = 0, derived = 0, indexed = 0, links_checked = 0;
 

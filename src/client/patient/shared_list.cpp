@@ -6,6 +6,7 @@
 #include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_pages.h"
+#include "client/patient/unwitnessed_choices.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/sharing_choices.h"
 
@@ -215,6 +216,7 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   check_coverage(wallet, report.troubles);
   report.say(wallet.say(Phrase::you_took_back, {doctor_in_words(wallet, reader), clinical::joined(report.output.taken_back, ", ")}));
   report.say(wallet.say(Phrase::seen_stays));
+  say_if_unwitnessed(wallet, report);
   const roles::WriteSet after = wallet.step();
   const pat::OtherReaders others(after, reader, wall_clock());
   for (const pat::RecordName& name : names) {

@@ -18,6 +18,7 @@ import {
   useRecord,
   useReport,
 } from "./operations.ts";
+import { UnwitnessedChoices } from "./unwitnessed.tsx";
 
 // The list of exclusions and the rows of records both change, so every report on the page is asked for again.
 const refresh = () => hear({ news: 0 });
@@ -57,6 +58,7 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
           </p>
         ))}
         <p>{say("exclude_too_late")}</p>
+        <UnwitnessedChoices />
       </Form>
     </Dialog>
   );
@@ -149,6 +151,7 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
         ))}
       </ul>
       {included.length > 0 && <HospitalExclusion hospitals={included} warning={report.warning} />}
+      <UnwitnessedChoices />
     </section>
   );
 }

@@ -8,6 +8,7 @@ import { DownloadAll } from "./download_all.tsx";
 import { HealthLinks, useLinks } from "./health_links.tsx";
 import { call, useReport } from "./operations.ts";
 import { choiceOf, Standings } from "./standings.tsx";
+import { UnwitnessedChoices } from "./unwitnessed.tsx";
 
 // Without a hospital, it is about the account.
 function useHasChosen(hospital?: string): boolean {
@@ -48,6 +49,7 @@ export function LeaveForm({ hospital }: { hospital?: string }) {
         <p>{say(`${scope}_at_once`)}</p>
         <p>{say(`${scope}_later`)}</p>
         <p>{say("may_undo")}</p>
+        <UnwitnessedChoices />
       </Card>
       {hospital && hasLinks && (
         <>

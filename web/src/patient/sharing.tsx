@@ -19,6 +19,7 @@ import { type Access, call, isRevocable, readerName, useReport } from "./operati
 import { NamedRecords } from "./record_list.tsx";
 import { Requests } from "./requests.tsx";
 import { PausedGrants, Standings } from "./standings.tsx";
+import { UnwitnessedChoices } from "./unwitnessed.tsx";
 
 // The grants of one answer: one doctor and one set of terms, at any number of hospitals. There is at least one.
 type Answer = readonly PatientGrantRow[];
@@ -101,6 +102,7 @@ export function SharingPage() {
         />
       ))}
       <HealthLinks />
+      <UnwitnessedChoices />
       <Menu>
         <MenuLink href={addressOf("sharing", "give")} icon="share" title={say("give_title")} />
         <MenuLink href={addressOf("sharing", "team")} icon="people" title={sayFollowing("team_title")} hint={sayFollowing("team_hint")} />

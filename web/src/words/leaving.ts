@@ -27,6 +27,10 @@ export const { say, tell, table } = wordsOf({
     "After seven days: you get no new records or notifications, and your emergency card and fingerprints stop working.",
     "七天后：您不再收到新病历和通知，急救卡和指纹也将失效。",
   ],
+  unwitnessed: [
+    "For now, a hospital that loses data can forget that you stopped sharing, hid or unhid records, or left. This app tells it again when you open it. Only leaving, or undoing that, is for you to repeat.",
+    "目前，如果医院丢失数据，您停止共享、隐藏或取消隐藏病历、退出的选择可能失效。打开本应用时会自动重新发送；但退出或撤销退出需要您重新操作。",
+  ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],
   records_stay: [

@@ -20,6 +20,8 @@ using PolicyId = ByteArray<16>;
 
 // Table 70.
 inline constexpr Table<PolicyId, HeldGrant> grants{patient_table::grants};
+// The grants whose revocation SUP may not bring back after their hospital's restore (docs/protocol.md §16, "Without witnesses").
+inline constexpr Table<PolicyId, Byte> unwitnessed_revocations{patient_table::unwitnessed_revocations};
 
 struct Consent {
   Identity doctor;

@@ -18,6 +18,7 @@
   X(69, questions, backed_up, shared, 13)                                                     \
   X(70, grants, backed_up, shared, 6)                                                         \
   X(255, grant_terms, backed_up, shared)                                                      \
+  X(53, unwitnessed_revocations, backed_up, shared)                                           \
   X(240, unserved_hospitals, backed_up, shared)                                               \
   X(254, catalogue_support, backed_up, shared)                                                \
   X(253, own_choices, backed_up, shared)                                                      \
@@ -82,6 +83,7 @@
   X(92, departures, cache, per_device)                                                        \
   X(104, own_slots, cache, per_device)                                                        \
   X(110, custody_seen, cache, per_device)                                                     \
+  X(54, endings_level_seen, cache, per_device)                                                \
   X(112, hospital_entries, cache, per_device)                                                 \
   X(233, index_ranks, cache, per_device)                                                      \
   X(201, medicine_records, cache, per_device)                                                 \

@@ -1,0 +1,63 @@
+// Below level 3, SUP keeps no revocations. Today's wallet warns of that, and repeats a revocation that its hospital has lost, even if
+// the wallet stays closed until the network has left that level.
+//   node revocation_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { cpSync, renameSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Devnet, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { consent, fetchAll } from '../e2e/consents.mjs';
+import { until } from '../e2e/newcomers.mjs';
+import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+
+const options = unpackRelease('4e68490');
+const released = new Devnet(options);
+const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
+const warning = /sharing can resume/;
+const isWarned = async () => (await today.of('pat-a', 'patient', 'status')).unwitnessed_choices;
+
+/** Returns the grant for h2 of a new consent. */
+const share = async () => (await consent(today, 'dr-okafor', 'pat-a')).find((one) => one.hospital.includes('h2'));
+
+/** Returns the warnings. */
+async function revoke({ grant }) {
+  const { status, err } = await today.attemptOf('pat-a', 'patient', 'revoke', '--grant', grant, '--lang', 'en');
+  assert.equal(status, 0, err);
+  return err;
+}
+
+/** Reads as a doctor whose program has never heard of the revocation. */
+function readAsBefore(grant) {
+  rmSync(today.path('reader'), { recursive: true, force: true });
+  cpSync(today.path('reader before'), today.path('reader'), { recursive: true });
+  return fetchAll(today, 'reader', [grant]);
+}
+
+async function restart(net, name, meanwhile = () => {}) {
+  await net.daemon(name).stop();
+  meanwhile();
+  await net.start(name);
+  await waitUntilCaughtUp(today, name);
+}
+
+await runAndReset(released, async () => {
+  await released.up();
+  const grant = await share();
+  cpSync(today.path('dr-okafor'), today.path('reader before'), { recursive: true });
+  await restart(released, 'h2', () => cpSync(today.path('h2'), today.path('snapshot'), { recursive: true }));
+  assert.match(await revoke(grant), warning);
+  assert.equal(await isWarned(), true);
+  await today.of('dr-okafor', 'doctor', 'sync');
+  await assert.rejects(readAsBefore(grant), /revoked/);
+
+  await restart(released, 'h2', () => {
+    rmSync(today.path('h2'), { recursive: true });
+    renameSync(today.path('snapshot'), today.path('h2'));
+  });
+  for (const name of hospitals) await restart(today, name);
+  await until('the network has left level 2', async () => (await today.of('h1', 'hospital', 'members')).level > 2);
+  await readAsBefore(grant);
+  await today.of('pat-a', 'patient', 'sync');
+  await assert.rejects(readAsBefore(grant), /revoked/);
+  assert.doesNotMatch(await revoke(await share()), warning);
+  assert.equal(await isWarned(), false);
+});

@@ -1,0 +1,7 @@
+// Says that a hospital's restore could undo the patient's choices, for as long as that is so.
+import { say } from "../words/leaving.ts";
+import { useReport } from "./operations.ts";
+
+export function UnwitnessedChoices() {
+  return useReport("status", { offline: true }).report?.unwitnessed_choices ? <p class="hint">{say("unwitnessed")}</p> : null;
+}
