@@ -166,6 +166,7 @@ async function revivesWithoutJournal() {
   await as('h1', 'hospital backup --out backups/h1');
   await as('ann', `patient health-link revoke ${link.link}`);
   assert.match((await attempt('ann', `patient revoke --grant ${grant}`)).err, /sharing can resume/);
+  await as('ann', 'patient close-account --yes');
   assert.match((await loseDisk('--journal', 'none')).warnings.join(), /chains go back/);
   await as('h1', 'hospital restore-shares --key-file paper');
   rmSync('backups/h1/journal', { recursive: true });
@@ -173,7 +174,8 @@ async function revivesWithoutJournal() {
   writeFileSync('h1.conf', readFileSync('h1.conf', 'utf8').replace('backups/h1/journal', 'backups/new-journal'));
   await start('h1');
   await until('the restore has brought the link back', async () => (await openLink(link)) === 200);
-  await as('ann', 'patient sync');
+  assert.equal((await as('ann', 'patient sync')).standings[0].closure, 'pending');
+  await as('ann', 'patient close-account --undo');
   assert.equal(await openLink(link), 404);
   await expectAnchored(3);
   await refused(/revoked/, 'lee', `doctor fetch --grant ${grant} --out fetched`);

@@ -267,7 +267,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   report.say(
       wallet.say(Failure("A read that includes records that a hospital has not released yet may appear here only after their release.")));
   report.say(wallet.say(Failure(
-      "This list comes from the hospitals. The app cannot tell if one has left out a doctor's read of a record that the same doctor wrote.")));
+      "Hospitals report when doctors open records that they wrote themselves. The app cannot check that those reports are complete.")));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   if (input.is_offline) {
     report.output.as_of.emplace(say_freshness(wallet, look_first(wallet, true), report));

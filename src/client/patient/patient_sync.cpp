@@ -260,6 +260,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   TRY_VOID(note_device(wallet));
   if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
+  repeat_unwitnessed_revocations(wallet);
   if (options.pages) load_first_pages(wallet, synced);
   if (synced.is_first_page) {
     refresh_own_entries(wallet, false, {});
@@ -275,7 +276,6 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   note(wallet, synced.troubles, send_leave_choices(wallet));
   if (mail) look_for_witnesses(wallet);
-  repeat_unwitnessed_revocations(wallet);
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);

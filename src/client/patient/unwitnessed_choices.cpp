@@ -10,7 +10,7 @@ namespace {
 namespace pat = roles::patient;
 
 constexpr roles::Table<Byte, bool> endings_level_seen{roles::patient_table::endings_level_seen};
-constexpr std::uint64_t witness_pause = 60'000;  // ms
+constexpr std::uint64_t witness_pause = 60'000, witness_retry = 2000;  // ms
 
 }  // namespace
 
@@ -33,21 +33,22 @@ std::optional<bool> has_witnesses(Wallet& wallet) {
 bool say_if_unwitnessed(Wallet& wallet, Report& report) {
   if (has_witnesses(wallet).value_or(true)) return false;
   report.say(wallet.say(Failure(
-      "For now, a hospital that loses data can forget that you stopped sharing, hid or unhid records, or left. This app tells it again when you open it. Only leaving, or undoing that, is for you to repeat.")));
+      "If a hospital loses data, your recent choices can be undone. For example, stopped sharing and links may work again, hidden records may show, and a closed account may reopen. The app sends your choices again while it is unlocked, which can take a few minutes.")));
   return true;
 }
 
 void repeat_unwitnessed_revocations(Wallet& wallet) {
   const Time now = wall_clock();
   if (distance(wallet.last_round.revocations_repeated, now) < witness_pause) return;
-  wallet.last_round.revocations_repeated = now;
   // An older wallet marks nothing, and a recovery backup has no marks.
   const bool repeats_all = !has_witnesses(wallet).value_or(true);
   if (!repeats_all && !wallet.step().has_under(pat::unwitnessed_revocations, {})) return;
+  wallet.last_round.revocations_repeated = now;
   for (const pat::HeldGrant& grant : pat::grants_of(wallet.step(), now)) {
     if (!grant.revocation || !grant.revoked || wallet.step().get(pat::departures, grant.policy.hospital)) continue;
-    if (repeats_all || wallet.step().get(pat::unwitnessed_revocations, grant.policy.id))
-      static_cast<void>(wallet.hospitals().ask<roles::Done>(grant.policy.hospital, *grant.revocation));
+    if (!repeats_all && !wallet.step().get(pat::unwitnessed_revocations, grant.policy.id)) continue;
+    if (!wallet.hospitals().ask<roles::Done>(grant.policy.hospital, *grant.revocation))
+      wallet.last_round.revocations_repeated = Time(now.value() - witness_pause + witness_retry);
   }
 }
 

@@ -14,7 +14,7 @@ void look_for_witnesses(Wallet& wallet);
 // Adds a warning, and returns true, if it is known that they do not.
 bool say_if_unwitnessed(Wallet& wallet, Report& report);
 
-// Sends these revocations again, at most once a minute, until their grants expire.
+// Sends these revocations again, once a minute until their grants expire, and sooner after a failure.
 void repeat_unwitnessed_revocations(Wallet& wallet);
 
 }  // namespace caduceus

@@ -1,7 +1,8 @@
 // Says that a hospital's restore could undo the patient's choices, for as long as that is so.
+import { Notice } from "../parts/index.ts";
 import { say } from "../words/leaving.ts";
 import { useReport } from "./operations.ts";
 
 export function UnwitnessedChoices() {
-  return useReport("status", { offline: true }).report?.unwitnessed_choices ? <p class="hint">{say("unwitnessed")}</p> : null;
+  return useReport("status", { offline: true }).report?.unwitnessed_choices ? <Notice>{say("unwitnessed")}</Notice> : null;
 }

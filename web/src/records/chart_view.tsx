@@ -81,9 +81,13 @@ export function ChartView({ of: chart, sourceAddress, hasHead = true }: Input) {
 export function Footnotes({ of: chart }: { of: Pick<Chart, "footnotes"> }) {
   if (!chart.footnotes?.length) return null;
   return (
-    <p class="hint footnotes" dir="auto">
-      {chart.footnotes.join(" ")}
-    </p>
+    <>
+      {chart.footnotes.map((note) => (
+        <p key={note} class="hint footnotes" dir="auto">
+          {note}
+        </p>
+      ))}
+    </>
   );
 }
 

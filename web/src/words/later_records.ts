@@ -33,7 +33,7 @@ export const { say, tell, table } = wordsOf({
     "如果某次查看包含医院尚未发布的病历，可能要等发布后才会显示在这里。",
   ],
   authors_reads: [
-    "This list comes from the hospitals. The app cannot tell if one has left out a doctor's read of a record that the same doctor wrote.",
+    "Hospitals report when doctors open records that they wrote themselves. The app cannot check that those reports are complete.",
     "此列表由医院提供。如果医院漏报了医生查看自己所写病历的记录，本应用无法发现。",
   ],
 });

@@ -28,8 +28,8 @@ export const { say, tell, table } = wordsOf({
     "七天后：您不再收到新病历和通知，急救卡和指纹也将失效。",
   ],
   unwitnessed: [
-    "For now, a hospital that loses data can forget that you stopped sharing, hid or unhid records, or left. This app tells it again when you open it. Only leaving, or undoing that, is for you to repeat.",
-    "目前，如果医院丢失数据，您停止共享、隐藏或取消隐藏病历、退出的选择可能失效。打开本应用时会自动重新发送；但退出或撤销退出需要您重新操作。",
+    "If a hospital loses data, your recent choices can be undone. For example, stopped sharing and links may work again, hidden records may show, and a closed account may reopen. The app sends your choices again while it is unlocked, which can take a few minutes.",
+    "如果医院丢失数据，您最近的选择可能失效。例如，已停止的共享和链接可能恢复，已隐藏的病历可能显示，已注销的账户可能重新启用。本应用解锁后会自动重新发送您的选择，这可能需要几分钟。",
   ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],

@@ -41,6 +41,14 @@ void take_standing(WriteSet& step, const Identity& hospital, const PatientStandi
     step.put_bytes(patient_table::slot_upkeeps.id, encode(Byte{0}), std::nullopt);
     step.put_bytes(patient_table::sent_choices.id, encode(hospital), std::nullopt);
   }
+  // A restore has lost the patient's choice. It is sent again with its own time, so a later one from another device still wins.
+  for (const LeaveScope scope : {LeaveScope::hospital, LeaveScope::account}) {
+    const Leaving& known = held.standing.leaving(scope);
+    const bool is_lost = !known.is_by_desk && standing.leaving(scope).decided < known.decided;
+    if (!is_lost || std::ranges::count(held.unconfirmed.items, scope, &LeaveChoice::scope) > 0) continue;
+    held.unconfirmed.items.push_back({scope, known.state != LeaveState::none, known.decided});
+    held.tried = {};
+  }
   held.standing = standing;
   step.put(held_standings, hospital, held);
 }
