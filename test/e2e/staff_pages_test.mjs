@@ -260,7 +260,11 @@ async function newDoctor() {
 async function caseNumber() {
   const patient = (...args) => net.of('pat-a', 'patient', ...args);
   await patient('visit', '--hospital', 'h1');
-  for (let day = 1; day <= 9; ++day) await net.write(net.card, `Note ${day}.txt`, `All is well on day ${day}.\n`);
+  await net.write(net.card, 'Note.txt', 'All is well.\n');
+  await patient('visit', '--hospital', 'h2');
+  const unread = Array.from({ length: 9 }, (_, i) => net.file(`Letter ${i}.txt`, `All is well on day ${i}.\n`));
+  await net.of('dr-chen', 'doctor', 'write', '--patient', net.card, ...unread);
+  await patient('sync');
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
   await until('the card works', async () => !(await patient('sync')).locks_pending);
   const opened = await net.of(
