@@ -111,8 +111,9 @@ async function expectAnchored(count) {
   await until('the records are final', async () => (await status()).unpublished === 0, 90_000);
   await as('ann', 'patient sync');
   const { records } = await as('ann', 'patient records --verify');
+  // The front desk's notices never go to MED.
   assert.deepEqual(
-    records.map((one) => one.state),
+    records.filter((one) => !one.title.startsWith('A change to your account')).map((one) => one.state),
     Array(count).fill('anchored'),
   );
 }
