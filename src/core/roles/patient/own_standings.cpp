@@ -1,6 +1,17 @@
 #include "core/roles/patient/own_standings.h"
 
 namespace caduceus::roles::patient {
+namespace {
+
+// Says whether any hospital has stated that the patient chose to keep the account after this closure.
+bool is_closure_undone(const WriteSet& step, const Leaving& closure) {
+  return closure.state != LeaveState::none && std::ranges::any_of(all_standings(step), [&](const auto& one) {
+           const Leaving& stated = one.second.standing.account;
+           return stated.state == LeaveState::none && stated.decided > closure.decided;
+         });
+}
+
+}  // namespace
 
 HeldStanding standing_at(const WriteSet& step, const Identity& hospital) {
   return step.get(held_standings, hospital).value_or(HeldStanding{});
@@ -46,6 +57,7 @@ void take_standing(WriteSet& step, const Identity& hospital, const PatientStandi
     const Leaving& known = held.standing.leaving(scope);
     const bool is_lost = !known.is_by_desk && standing.leaving(scope).decided < known.decided;
     if (!is_lost || std::ranges::count(held.unconfirmed.items, scope, &LeaveChoice::scope) > 0) continue;
+    if (scope == LeaveScope::account && is_closure_undone(step, known)) continue;
     held.unconfirmed.items.push_back({scope, known.state != LeaveState::none, known.decided});
     held.tried = {};
   }
