@@ -4,5 +4,11 @@ import { say } from "../words/leaving.ts";
 import { useReport } from "./operations.ts";
 
 export function UnwitnessedChoices() {
-  return useReport("status", { offline: true }).report?.unwitnessed_choices ? <Notice>{say("unwitnessed")}</Notice> : null;
+  if (!useReport("status", { offline: true }).report?.unwitnessed_choices) return null;
+  return (
+    <Notice>
+      <p>{say("unwitnessed")}</p>
+      <p>{say("unwitnessed_undo")}</p>
+    </Notice>
+  );
 }

@@ -31,6 +31,10 @@ export const { say, tell, table } = wordsOf({
     "If a hospital loses data, your recent choices can be undone. For example, stopped sharing and links may work again, hidden records may show, and a closed account may reopen. The app sends your choices again while it is unlocked, which can take a few minutes.",
     "如果医院丢失数据，您最近的选择可能失效。例如，已停止的共享和链接可能恢复，已隐藏的病历可能显示，已注销的账户可能重新启用。本应用解锁后会自动重新发送您的选择，这可能需要几分钟。",
   ],
+  unwitnessed_undo: [
+    "An account that you decided to keep may also close, which stops emergency access. Afterwards, check your emergency card and notifications.",
+    "已撤销注销的账户也可能被注销，急诊时将无法调阅病历。遇到这种情况，请检查急救卡和通知设置。",
+  ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],
   records_stay: [
