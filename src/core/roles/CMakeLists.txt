@@ -97,7 +97,7 @@ caduceus_test(roles
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_feeds_test.cpp hospital/hospital_intake_test.cpp hospital/register_search_test.cpp hospital/staff_log_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp
-          patient/record_queue_test.cpp
+          patient/record_queue_test.cpp patient/own_standings_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp patient/consents_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp

@@ -32,8 +32,8 @@ export const { say, tell, table } = wordsOf({
     "如果医院丢失数据，您最近的选择可能失效。例如，已停止的共享和链接可能恢复，已隐藏的病历可能显示，已注销的账户可能重新启用。本应用解锁后会自动重新发送您的选择，这可能需要几分钟。",
   ],
   unwitnessed_undo: [
-    "An account that you decided to keep may also close, which stops emergency access. Afterwards, check your emergency card and notifications.",
-    "已撤销注销的账户也可能被注销，急诊时将无法调阅病历。遇到这种情况，请检查急救卡和通知设置。",
+    "If you removed a hospital or closed your account and then undid that, the undo can be lost too. That stops emergency access to those records, so open the app regularly, and check your emergency card and notifications.",
+    "如果您曾移除医院或注销账户，随后又撤销，撤销操作也可能丢失，急诊时将无法调阅相关病历。请定期打开本应用，并检查急救卡和通知设置。",
   ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],
