@@ -56,13 +56,16 @@ clinical::Texts missing_records(const clinical::Chart& chart) {
 
 using ServedEntries = std::map<std::pair<std::size_t, std::size_t>, ServedResource>;  // by record and position
 
-void warn_of_doubted_entries(const clinical::Chart& chart, const ServedEntries& served, FhirJson& issues) {
-  for (const auto& [i, doubt] : clinical::ChartPresenter(chart).doubted_entries()) {
+void add_doubts_and_footnotes(const clinical::Chart& chart, const ServedEntries& served, FhirJson& issues) {
+  const clinical::ChartPresenter presenter(chart);
+  for (const auto& [i, doubt] : presenter.doubted_entries()) {
     const auto found = served.find({chart.entries[i].source, chart.entries[i].position});
     if (found == served.end()) continue;
     const std::string text = found->second.type + "/" + found->second.id + ": " + one_line(doubt);
     issues.push_back(issue_of(Severity::warning, {200, "business-rule", text, {}, {}}));
   }
+  for (const std::string& note : presenter.footnotes())
+    issues.push_back(issue_of(Severity::information, {200, "informational", one_line(note), {}, {}}));
 }
 
 void warn_of_error_reports(const DoctorChart& made, FhirJson& issues) {
@@ -267,7 +270,7 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   }
   if (versions == Versions::newest) {
     for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
-    warn_of_doubted_entries(chart, served, issues_);
+    add_doubts_and_footnotes(chart, served, issues_);
     warn_of_error_reports(made, issues_);
     for (const std::size_t i : outdated_entries(chart)) {
       const auto found = served_as(i);

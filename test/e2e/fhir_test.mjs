@@ -149,6 +149,12 @@ async function cutoff(agent, { id, token }) {
     const allergies = section.find(({ code }) => code.coding?.[0].code === '48765-2');
     for (const { div } of [text, allergies.text]) expect(div.includes(sentence), div);
   }
+  const { footnotes } = (await net.of(agent.doctor, 'doctor', 'chart', '--patient', net.path('pat-a', 'card'), '--offline')).summary;
+  expect(footnotes.length > 0, 'the chart does not say that its hospitals lack a journal');
+  for (const path of [`AllergyIntolerance?patient=${id}`, `Patient/${id}/$summary`]) {
+    const answer = JSON.stringify((await agent.must(200, path, { token })).body);
+    for (const note of footnotes) expect(answer.includes(note), `${path} lacks "${note}"`);
+  }
 }
 
 // Pages, versions, files and what is proved.

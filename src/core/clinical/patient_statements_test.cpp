@@ -29,12 +29,15 @@ TEST(patient_statements, a_patients_stop_is_a_conflict_whatever_its_tags) {
   }
 }
 
-TEST(patient_statements, only_a_hospitals_derived_entry_warns_of_misfiling) {
+TEST(patient_statements, only_an_entry_from_a_hospitals_system_warns_of_misfiling) {
   const auto footnotes = [](const Chart& chart) { return ChartPresenter(chart).footnotes(); };
   const std::string derived = tagged("derived", "hl7v2");
   EXPECT_THAT(footnotes(of_both(warfarin("active", derived), warfarin("active"))), ElementsAre(HasSubstr("wrong patient")));
   EXPECT_THAT(footnotes(of_both(warfarin("active"), warfarin("active", derived))), IsEmpty());
   EXPECT_THAT(footnotes(chart_from({observation(derived + "'code':{'text':'Sodium'},'valueString':'140'")})), IsEmpty());
+  ChartInput fed = chart_input({warfarin("active")});
+  fed.sources[0].origin = RecordOrigin::system;
+  EXPECT_THAT(footnotes(chart_of(std::move(fed))), ElementsAre(HasSubstr("wrong patient")));
 }
 
 TEST(patient_statements, a_clinician_contradicts_or_ends_the_patients_entry) {

@@ -110,10 +110,12 @@ std::string change_text(const Formatter& format, const Chart& chart, std::size_t
   return format.say("Changed since ({0}): {1}."_t, {where, now});
 }
 
-// Sending a result or a document again for the right patient moves it. These kinds never move (docs/hl7v2.md, "The wrong patient").
-bool stays_if_misfiled(const Entry& entry) {
+// Sending a result or a document again for the right patient moves it. These kinds move only under their FHIR id
+// (docs/hl7v2.md, "The wrong patient").
+bool stays_if_misfiled(const Entry& entry, const Source& source) {
   constexpr std::array kinds{Kind::allergy, Kind::medicine, Kind::problem, Kind::procedure, Kind::immunization};
-  return entry.is_derived && !entry.is_from_patient && std::ranges::find(kinds, entry.kind) != kinds.end();
+  const bool is_from_system = entry.is_derived || source.origin == RecordOrigin::system;
+  return is_from_system && !entry.is_from_patient && std::ranges::find(kinds, entry.kind) != kinds.end();
 }
 
 // Completes an entry whose name, criticality and warnings are set.
@@ -247,7 +249,7 @@ void ChartPresenter::account_for_entries() {
     const Entry& entry = chart_.entries[i];
     in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;
     if (chart_.fates[i] > Fate::merged) continue;
-    has_unmovable |= stays_if_misfiled(entry);
+    has_unmovable |= stays_if_misfiled(entry, chart_.sources[entry.source]);
     const bool is_own_note = chart_.sources[entry.source].is_own && is_note(entry);
     unread += entry.has_unread_text && !is_own_note ? 1U : 0U;
     if (entry.is_from_patient && entry.kind == Kind::allergy && entry.status == Status::current && !entry.is_denial &&

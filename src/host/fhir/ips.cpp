@@ -208,7 +208,8 @@ class Document {
   // Says who the patient is, and what the document covers.
   [[nodiscard]] Json heading() const {
     std::vector<std::string> lines{presenter_.patient_line()};
-    for (const auto& more : {presenter_.patient_warnings(), presenter_.completeness()}) lines.insert(lines.end(), more.begin(), more.end());
+    for (const auto& more : {presenter_.patient_warnings(), presenter_.completeness(), presenter_.footnotes()})
+      lines.insert(lines.end(), more.begin(), more.end());
     return narrative_of(lines, "");
   }
 

@@ -83,6 +83,15 @@ TEST_F(IpsTest, begins_with_composition_and_patient_and_names_the_writers) {
             std::string::npos);
 }
 
+TEST_F(IpsTest, the_heading_has_the_charts_footnotes) {
+  const auto warns = [&](const std::string& members) {
+    const Ips made = make({bundle_of({patient, condition("c", members + R"("code":{"text":"Asthma"})")})});
+    return entries(made)[0]["resource"]["text"]["div"].get<std::string>().find("wrong patient") != std::string::npos;
+  };
+  EXPECT_TRUE(warns(R"("meta":{"tag":[{"system":"caduceus:derived","code":"hl7v2"}]},)"));
+  EXPECT_FALSE(warns(""));
+}
+
 TEST_F(IpsTest, says_of_an_empty_list_that_nothing_was_found) {
   const Ips made = make({}, {"wound.png <script>"});
   EXPECT_EQ(types_in(made), (std::vector<std::string>{"Composition", "Patient", "Device"}));
