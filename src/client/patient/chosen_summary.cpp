@@ -51,6 +51,9 @@ void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& w
   if (own_representation(step).ends_at_majority) chart.coverage.push_back({in_words(chart.language, of_child), true});
   if (whole.lacks_records)
     chart.coverage.push_back({in_words(chart.language, Failure("Some records were not available to the patient.")), true});
+  const Failure late("A hospital's most recent records may not have reached the patient.");
+  if (std::ranges::any_of(whole.chart.coverage, &clinical::Coverage::is_footnote))
+    chart.coverage.push_back({.text = in_words(chart.language, late), .is_footnote = true});
 }
 
 }  // namespace

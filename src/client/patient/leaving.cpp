@@ -97,7 +97,8 @@ Result<Reported<OwnStandings>> choose_leaving(Wallet& wallet, std::span<const Id
   TRY_VOID(send_leave_choices(wallet));
   report.troubles = look_first(wallet, false).troubles;
   report.output.standings = say_standings(wallet, report);
-  if (report.output.standings.empty()) report.say(std::string(("Your account stays open."_t).in(wallet.language())));
+  const Wording kept = scope == roles::LeaveScope::account ? "Your account is open."_t : "This hospital is part of your account again."_t;
+  if (report.output.standings.empty()) report.say(std::string(kept.in(wallet.language())));
   say_if_unwitnessed(wallet, report);
   if (report.output.needs_card)
     report.say(std::string(

@@ -6,6 +6,7 @@
 #include "client/patient/chosen_summary.h"
 #include "core/roles/patient/late_records.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/record_queue.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -35,6 +36,18 @@ struct SummaryOfWallet : PatientTest {
     return R"({"resourceType":"AllergyIntolerance","code":{"text":")" + name + R"("},"recordedDate":")" + date + R"("})";
   }
 };
+
+TEST_F(SummaryOfWallet, a_part_keeps_a_footnote_without_naming_its_hospital) {
+  visit();
+  ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);
+  for (const bool lacks_journal : {false, true}) {
+    HospitalCondition condition;
+    condition.lacks_journal = lacks_journal;
+    change([&](WriteSet& one) { one.put(hospital_conditions, hospital_id, condition); });
+    EXPECT_EQ(chart_of_first()["footnotes"].size(), lacks_journal ? 1U : 0U);
+  }
+  EXPECT_EQ(chart_of_first()["footnotes"][0], "A hospital's most recent records may not have reached the patient.");
+}
 
 TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
   visit();

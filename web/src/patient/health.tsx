@@ -117,6 +117,11 @@ function TopicLink({ topic, chart }: { topic: Topic; chart?: Chart }) {
           {line.warnings.length > 0 && <span class="tag warning">{say("has_warning")}</span>}
         </span>
       ))}
+      {topic === "allergies" && chart?.is_complete === false && (
+        <span class="contents">
+          <span class="tag warning">{say("may_be_incomplete")}</span>
+        </span>
+      )}
     </MenuLink>
   );
 }

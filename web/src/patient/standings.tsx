@@ -7,6 +7,7 @@ import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/leaving.ts";
 import { call, type Status, useReport } from "./operations.ts";
+import { UnwitnessedChoices } from "./unwitnessed.tsx";
 
 export type Scope = "leave" | "close";
 
@@ -102,6 +103,7 @@ function Leaving({ scope, of, isPartial, onUndo }: LeavingInput) {
           {undo}
         </Notice>
       )}
+      {taken.length > 0 && <UnwitnessedChoices isUndo />}
       {waiting.length > 0 && (
         <Notice tone="bad" title={tell("unconfirmed", { hospital: namesOf(waiting) })}>
           <p>{say(why)}</p>

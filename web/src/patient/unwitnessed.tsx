@@ -3,12 +3,7 @@ import { Notice } from "../parts/index.ts";
 import { say } from "../words/leaving.ts";
 import { useReport } from "./operations.ts";
 
-export function UnwitnessedChoices() {
+export function UnwitnessedChoices({ isUndo = false }: { isUndo?: boolean }) {
   if (!useReport("status", { offline: true }).report?.unwitnessed_choices) return null;
-  return (
-    <Notice>
-      <p>{say("unwitnessed")}</p>
-      <p>{say("unwitnessed_undo")}</p>
-    </Notice>
-  );
+  return <Notice>{say(isUndo ? "unwitnessed_undo" : "unwitnessed")}</Notice>;
 }

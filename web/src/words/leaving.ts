@@ -32,8 +32,8 @@ export const { say, tell, table } = wordsOf({
     "如果医院丢失数据，您最近的选择可能失效。例如，已停止的共享和链接可能恢复，已隐藏的病历可能显示，已注销的账户可能重新启用。本应用解锁后会自动重新发送您的选择，这可能需要几分钟。",
   ],
   unwitnessed_undo: [
-    "If you removed a hospital or closed your account and then undid that, the undo can be lost too. That stops emergency access to those records, so open the app regularly, and check your emergency card and notifications.",
-    "如果您曾移除医院或注销账户，随后又撤销，撤销操作也可能丢失，急诊时将无法调阅相关病历。请定期打开本应用，并检查急救卡和通知设置。",
+    "If a hospital loses data, it can forget that you undid a removal or closure. Your sharing there may then end, and new records and emergency access stop until you open the app. After an undo, open it every few days.",
+    "如果医院丢失数据，您撤销移除医院或注销账户的操作也可能丢失。您在该院的共享可能因此终止；在您打开本应用之前，不会添加新病历，急诊时也无法调阅。撤销后，请每隔几天打开一次本应用。",
   ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],

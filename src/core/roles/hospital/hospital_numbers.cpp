@@ -336,6 +336,11 @@ void pass_numbers_on(WriteSet& step, const Identity& before, const Identity& suc
   store_numbers(step, successor, held);
 }
 
+void announce_return(WriteSet& step, const Identity& patient, Time now) {
+  HeldNumbers held = NumberTable(step).held_by(patient);
+  if (held.has_joined()) store_as_joined(step, patient, std::move(held), now);
+}
+
 void bind_reserved_numbers(WriteSet& step, const Identity& patient, Time now) {
   HeldNumbers held = NumberTable(step).held_by(patient);
   if (!held.has_joined() && !held.all().items.empty()) store_as_joined(step, patient, std::move(held), now);

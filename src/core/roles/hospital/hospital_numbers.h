@@ -25,6 +25,8 @@ namespace caduceus::roles {
 void pass_numbers_on(WriteSet& step, const Identity& before, const Identity& successor, Time now);
 // Binds the numbers that were reserved for a patient who has just linked.
 void bind_reserved_numbers(WriteSet& step, const Identity& patient, Time now);
+// Moves a member to the end of the list of joins, so that feeds send again what was refused during the absence.
+void announce_return(WriteSet& step, const Identity& patient, Time now);
 // Keeps the numbers that are reserved for somebody until at least this time.
 void prolong_reserved_numbers(WriteSet& step, const Identity& invited, Time expires);
 // Forgets the numbers of up to a thousand expired invitations.

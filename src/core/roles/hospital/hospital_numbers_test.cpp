@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_standings.h"
 #include "core/roles/hospital/number_table.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
@@ -234,6 +235,18 @@ TEST_F(RecordNumbersTest, ADoubtfulMergeChangesNothingAndIsListedOnce) {
   while (!ask(ForgetAllNumbers{})) {
   }
   EXPECT_EQ(rows(), 1) << "only the table's secret is left";
+}
+
+TEST_F(RecordNumbersTest, APatientWhoReturnsJoinsAgain) {
+  const Identity here = hospital.signing.identity;
+  const std::uint64_t cursor = ask(ListJoined{0, 9}).cursor;
+  const Time left = now + leave_wait;
+  ASSERT_TRUE(choose_leave(view, here, ann, {LeaveScope::account, true, now}, now));
+  complete_leaves(view, here, left);
+  EXPECT_EQ(ask(ListJoined{cursor, 9}).cursor, cursor);
+  ASSERT_TRUE(choose_leave(view, here, ann, {LeaveScope::account, false, left}, left));
+  EXPECT_EQ(ask(ListJoined{cursor, 9}).patients.items.at(0).member.patient, ann);
+  EXPECT_EQ(whose("A"), ann);
 }
 
 TEST_F(RecordNumbersTest, NewKeysKeepTheNumberAndJoinAgain) {

@@ -12,6 +12,7 @@
 #include "core/roles/hospital/hospital_links.h"
 #include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sharing.h"
@@ -48,6 +49,7 @@ void store_standing(WriteSet& step, const Identity& patient, const PatientStandi
     end_known_grants(step, patient);
     end_links(step, patient);
   }
+  if (before.has_left() && !standing.has_left()) announce_return(step, patient, standing.changed);
   if (!standing.is_closed() || before.is_closed()) return;
   erase_keyslots(step, patient);
   erase_handles(step, patient);
@@ -125,7 +127,7 @@ Wording leaving_news(LeaveScope scope, const Leaving& leaving) {
       "This hospital will be removed from your account on {0} (UTC). Sharing of your records here has stopped. If you did not ask for this, undo it in the app and go to the front desk."_t,
       "This hospital was removed from your account. It adds no new records, and gives none in an emergency."_t};
   constexpr std::array of_account{
-      "Your account stays open."_t,
+      "Your account is open."_t,
       "Your account will close on {0} (UTC). Sharing has stopped. If you did not ask for this, undo it in the app and go to the front desk."_t,
       "Your account is closed. Your emergency card no longer works."_t};
   return (scope == LeaveScope::account ? of_account : of_hospital).at(static_cast<std::size_t>(leaving.state));
@@ -271,6 +273,11 @@ std::string standing_notice(const PatientStanding& before, const PatientStanding
   constexpr Wording died =
       "This hospital has recorded the death of the patient, and has paused the sharing of its records. Emergency access still works. If this is a mistake, contact the front desk at once."_t;
   constexpr Wording alive = "This hospital has withdrawn its entry of the patient's death, which was a mistake."_t;
+  constexpr Wording returned =
+      "This hospital's records from {0} to {1} (UTC) may be missing from your account, and your earlier sharing here has ended. Ask the front desk for the missing records, and share again with your doctors. Check your emergency card and notifications, too."_t;
+  // A leave may have been completed and undone since the last notice.
+  const bool has_returned = !after.has_left() && (before.has_left() || after.grants_from != before.grants_from);
+  const auto day_of = [](Time time) { return clinical::day_at(static_cast<clinical::Seconds>(time.value() / 1000)); };
   std::string text;
   for (const Language language : {Language::english, Language::chinese}) {
     if (before.note.death.holds() != after.note.death.holds())
@@ -278,9 +285,12 @@ std::string standing_notice(const PatientStanding& before, const PatientStanding
     for (const LeaveScope scope : leave_scopes) {
       const Leaving& one = after.leaving(scope);
       if (one.state == before.leaving(scope).state) continue;
-      const std::array day{clinical::day_at(static_cast<clinical::Seconds>(one.due.value() / 1000))};
+      const std::array day{day_of(one.due)};
       text.append(fill_places(leaving_news(scope, one).in(language), day)).append("\n\n");
     }
+    if (!has_returned) continue;
+    const std::array absence{day_of(after.note.absent_from), day_of(after.note.absent_until)};
+    text.append(fill_places(returned.in(language), absence)).append("\n\n");
   }
   return text;
 }

@@ -63,6 +63,24 @@ TEST_F(StandingsTest, TheSeventhDayEndsGrantsForGoodAndTheRestUntilAReturn) {
   EXPECT_EQ(patient_standing(view, ann).note.absent_until, today);
 }
 
+TEST_F(StandingsTest, OnlyTheNoticeOfAReturnSaysWhatWasLost) {
+  const auto names_loss = [&](const PatientStanding& told) {
+    return standing_notice(told, patient_standing(view, ann)).find("may be missing") != std::string::npos;
+  };
+  ASSERT_TRUE(choose(true));
+  const PatientStanding pending = patient_standing(view, ann);
+  ASSERT_TRUE(choose(false));
+  EXPECT_FALSE(names_loss(pending));
+  ASSERT_TRUE(choose(true));
+  pass(leave_wait);
+  const PatientStanding absent = patient_standing(view, ann);
+  EXPECT_FALSE(names_loss(pending));
+  ASSERT_TRUE(choose(false));
+  EXPECT_TRUE(names_loss(absent));
+  EXPECT_TRUE(names_loss(pending));
+  EXPECT_FALSE(names_loss(patient_standing(view, ann)));
+}
+
 TEST_F(StandingsTest, AReturnKeepsThePatientsOwnExclusion) {
   ASSERT_TRUE(set_exclusion(view, ann, {subject_of(here), true, now}) && choose(true));
   pass(leave_wait);
