@@ -50,6 +50,7 @@ export function LeaveForm({ hospital }: { hospital?: string }) {
         <p>{say(`${scope}_later`)}</p>
         <p>{say("may_undo")}</p>
         <UnwitnessedChoices />
+        <UnwitnessedChoices isUndo />
       </Card>
       {hospital && hasLinks && (
         <>

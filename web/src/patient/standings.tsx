@@ -40,20 +40,29 @@ const namesOf = (all: readonly Choice[]) => formatList(all.map((one) => hospital
 export function Standings({ isBrief = false }: { isBrief?: boolean }) {
   const status = useReport("status", { offline: true }).report;
   const [needsCard, setNeedsCard] = useState(false);
+  const [hasUndone, setHasUndone] = useState(false);
   if (!status) return null;
   const made = (scope: Scope) => status.standings.map((one) => choiceOf(one, scope)).filter((one) => one.isMade);
   const closures = made("close");
   const isPartial = status.hospitals.some((linked) => !closures.some((one) => one.hospital === linked && one.state !== "none"));
-  const reopen = async () => setNeedsCard((await call("close-account", { undo: true })).report.needs_card);
+  const reopen = async () => {
+    setHasUndone(true);
+    setNeedsCard((await call("close-account", { undo: true })).report.needs_card);
+  };
+  const keep = (hospital: string) => {
+    setHasUndone(true);
+    return call("leave", { hospital, undo: true });
+  };
   return (
     <>
       {status.standings.map((one) => one.deceased && <Death key={one.hospital} of={one} />)}
       {closures.length > 0 && <Leaving scope="close" of={closures} isPartial={isPartial} onUndo={reopen} />}
+      {hasUndone && <UnwitnessedChoices isUndo />}
       {needsCard && <Notice tone="warning">{say("needs_card")}</Notice>}
       {made("leave")
         .filter((one) => !isBrief || one.state !== "done" || one.wish !== null)
         .map((one) => (
-          <Leaving key={one.hospital} scope="leave" of={[one]} onUndo={() => call("leave", { hospital: one.hospital, undo: true })} />
+          <Leaving key={one.hospital} scope="leave" of={[one]} onUndo={() => keep(one.hospital)} />
         ))}
     </>
   );
@@ -103,7 +112,6 @@ function Leaving({ scope, of, isPartial, onUndo }: LeavingInput) {
           {undo}
         </Notice>
       )}
-      {taken.length > 0 && <UnwitnessedChoices isUndo />}
       {waiting.length > 0 && (
         <Notice tone="bad" title={tell("unconfirmed", { hospital: namesOf(waiting) })}>
           <p>{say(why)}</p>

@@ -32,8 +32,8 @@ export const { say, tell, table } = wordsOf({
     "如果医院丢失数据，您最近的选择可能失效。例如，已停止的共享和链接可能恢复，已隐藏的病历可能显示，已注销的账户可能重新启用。本应用解锁后会自动重新发送您的选择，这可能需要几分钟。",
   ],
   unwitnessed_undo: [
-    "If a hospital loses data, it can forget that you undid a removal or closure. Your sharing there may then end, and new records and emergency access stop until you open the app. After an undo, open it every few days.",
-    "如果医院丢失数据，您撤销移除医院或注销账户的操作也可能丢失。您在该院的共享可能因此终止；在您打开本应用之前，不会添加新病历，急诊时也无法调阅。撤销后，请每隔几天打开一次本应用。",
+    "If a hospital loses data, it can forget that you undid a removal or closure. Your sharing there may then end for good. New records and emergency access stop until you open the app. After an undo, open it every few days.",
+    "如果医院丢失数据，您对“移除医院”或“注销账户”的撤销也可能丢失。您在该院的共享可能因此永久终止。在您打开本应用之前，不会添加新病历，急诊时也无法调阅。撤销后，请每隔几天打开一次本应用。",
   ],
   may_undo: ["Until then you can undo this and lose nothing.", "在此之前可随时撤销，不会有任何损失。"],
   what_stays: ["What is kept", "哪些内容会保留"],

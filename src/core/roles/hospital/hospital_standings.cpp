@@ -274,7 +274,7 @@ std::string standing_notice(const PatientStanding& before, const PatientStanding
       "This hospital has recorded the death of the patient, and has paused the sharing of its records. Emergency access still works. If this is a mistake, contact the front desk at once."_t;
   constexpr Wording alive = "This hospital has withdrawn its entry of the patient's death, which was a mistake."_t;
   constexpr Wording returned =
-      "This hospital's records from {0} to {1} (UTC) may be missing from your account, and your earlier sharing here has ended. Ask the front desk for the missing records, and share again with your doctors. Check your emergency card and notifications, too."_t;
+      "This hospital's records from {0} to {1} (UTC) may be missing from your account, including allergies and medicines. Ask the front desk for them. Your earlier sharing here has ended, so your doctors need new consent. If your account was closed, make a new emergency card to cancel the old one, and turn notifications on again."_t;
   // A leave may have been completed and undone since the last notice.
   const bool has_returned = !after.has_left() && (before.has_left() || after.grants_from != before.grants_from);
   const auto day_of = [](Time time) { return clinical::day_at(static_cast<clinical::Seconds>(time.value() / 1000)); };
