@@ -34,10 +34,14 @@ TEST(patient_statements, only_an_entry_from_a_hospitals_system_warns_of_misfilin
   const std::string derived = tagged("derived", "hl7v2");
   EXPECT_THAT(footnotes(of_both(warfarin("active", derived), warfarin("active"))), ElementsAre(HasSubstr("wrong patient")));
   EXPECT_THAT(footnotes(of_both(warfarin("active"), warfarin("active", derived))), IsEmpty());
-  EXPECT_THAT(footnotes(chart_from({observation(derived + "'code':{'text':'Sodium'},'valueString':'140'")})), IsEmpty());
-  ChartInput fed = chart_input({warfarin("active")});
-  fed.sources[0].origin = RecordOrigin::system;
-  EXPECT_THAT(footnotes(chart_of(std::move(fed))), ElementsAre(HasSubstr("wrong patient")));
+  const std::string sodium = "'code':{'text':'Sodium'},'valueString':'140'";
+  EXPECT_THAT(footnotes(chart_from({observation(derived + sodium)})), ElementsAre(HasSubstr("wrong patient")));
+  for (const std::string& resource : {warfarin("active"), observation(sodium)}) {
+    EXPECT_THAT(footnotes(chart_from({resource})), IsEmpty());
+    ChartInput fed = chart_input({resource});
+    fed.sources[0].origin = RecordOrigin::system;
+    EXPECT_THAT(footnotes(chart_of(std::move(fed))), ElementsAre(HasSubstr("wrong patient")));
+  }
 }
 
 TEST(patient_statements, a_clinician_contradicts_or_ends_the_patients_entry) {

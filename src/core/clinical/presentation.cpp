@@ -110,12 +110,9 @@ std::string change_text(const Formatter& format, const Chart& chart, std::size_t
   return format.say("Changed since ({0}): {1}."_t, {where, now});
 }
 
-// Sending a result or a document again for the right patient moves it. These kinds move only under their FHIR id
-// (docs/hl7v2.md, "The wrong patient").
-bool stays_if_misfiled(const Entry& entry, const Source& source) {
-  constexpr std::array kinds{Kind::allergy, Kind::medicine, Kind::problem, Kind::procedure, Kind::immunization};
-  const bool is_from_system = entry.is_derived || source.origin == RecordOrigin::system;
-  return is_from_system && !entry.is_from_patient && std::ranges::find(kinds, entry.kind) != kinds.end();
+// An entry of any kind can stay with the wrong patient: it moves only if it is sent again and recognised.
+bool is_from_system(const Entry& entry, const Source& source) {
+  return (entry.is_derived || source.origin == RecordOrigin::system) && !entry.is_from_patient;
 }
 
 // Completes an entry whose name, criticality and warnings are set.
@@ -244,12 +241,12 @@ void ChartPresenter::account_for_keywords() {
 
 void ChartPresenter::account_for_entries() {
   std::size_t unread = 0, in_error = 0;
-  bool has_unmovable = false;
+  bool has_system_entry = false;
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     const Entry& entry = chart_.entries[i];
     in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;
     if (chart_.fates[i] > Fate::merged) continue;
-    has_unmovable |= stays_if_misfiled(entry, chart_.sources[entry.source]);
+    has_system_entry |= is_from_system(entry, chart_.sources[entry.source]);
     const bool is_own_note = chart_.sources[entry.source].is_own && is_note(entry);
     unread += entry.has_unread_text && !is_own_note ? 1U : 0U;
     if (entry.is_from_patient && entry.kind == Kind::allergy && entry.status == Status::current && !entry.is_denial &&
@@ -262,7 +259,7 @@ void ChartPresenter::account_for_entries() {
   note(unread, "Letters and reports inside records whose text is not in this summary: {0}."_t, true);
   note(chart_.lines(Section::not_understood).size(), "Entries not fully understood: {0}."_t, true);
   note(in_error, "Entries left out because they were entered in error: {0}."_t, false);
-  if (!has_unmovable) return;
+  if (!has_system_entry) return;
   footnotes_.push_back(format_.say(
       "Some entries come from a hospital's computer system. One that was filed under the wrong patient does not go away by itself, so ask the hospital about any that does not fit."_t));
 }
