@@ -79,6 +79,7 @@ async function tenYearsOfOneTest(person) {
   await expectClicks(person, 2, async () => {
     await person.follow('Results');
     await person.page.locator('.result-panel').first().waitFor();
+    await person.page.locator('.tab-results .footnotes').first().waitFor();
     await look(person, 'results');
     await person.page.getByRole('link', { name: test.code.text }).first().click();
     await person.page.locator('.trend svg').waitFor();

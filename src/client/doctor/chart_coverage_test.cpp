@@ -77,6 +77,9 @@ TEST_F(ChartCoverage, hospitals_without_a_journal_share_one_footnote_which_is_no
   EXPECT_TRUE(without.footnotes[0].starts_with("No continuous remote backup at h1, h2:"));
   EXPECT_EQ(without.completeness, with.completeness);
   EXPECT_EQ(without.is_complete, with.is_complete);
+  const DoctorChart made = chart_of(std::vector<ReadableRecord>(), Language::english, march(20), said());
+  Report report;
+  EXPECT_EQ(say_results(clinical::ChartPresenter(made.chart), "", report).footnotes, without.footnotes);
 }
 
 TEST_F(ChartCoverage, the_outage_of_a_feed_is_a_gap_and_another_silence_a_footnote) {

@@ -122,7 +122,7 @@ class ResultPanels {
 }  // namespace
 
 ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report, std::size_t most) {
-  ChartResults all{{}, chart_cutoff(presenter.chart()), {}, presenter.gaps()};
+  ChartResults all{{}, chart_cutoff(presenter.chart()), {}, presenter.gaps(), presenter.footnotes()};
   const std::u32string wanted = clinical::folded_text(test);
   std::map<std::string, std::size_t> namesakes;
   ResultPanels panels(presenter);
@@ -151,6 +151,7 @@ ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_
   }
   all.panels = panels.finish(all.series);
   if (all.series.empty()) report.say(say(presenter.chart().language, Phrase::nothing_here));
+  for (const std::string& note : all.footnotes) report.say(one_line(note));
   return all;
 }
 

@@ -64,7 +64,8 @@ struct ChartResults {
   std::optional<ChartCutoff> cutoff{};
   std::vector<ResultPanel> panels{};  // the newest first, without vital signs
   std::vector<std::string> gaps{};
-  CADUCEUS_KEYS(ChartResults, series, cutoff, panels, gaps);
+  std::vector<std::string> footnotes{};
+  CADUCEUS_KEYS(ChartResults, series, cutoff, panels, gaps, footnotes);
 };
 
 // Adds the tests that have `test` in a name as lines for people, and returns them.

@@ -42,6 +42,10 @@ TEST(patient_statements, only_an_entry_from_a_hospitals_system_warns_of_misfilin
     fed.sources[0].origin = RecordOrigin::system;
     EXPECT_THAT(footnotes(chart_of(std::move(fed))), ElementsAre(HasSubstr("wrong patient")));
   }
+  ChartInput letter = chart_input({std::string()});
+  letter.sources[0].origin = RecordOrigin::system;
+  letter.sources[0].content = Content::document;
+  EXPECT_THAT(footnotes(chart_of(std::move(letter))), ElementsAre(HasSubstr("wrong patient")));
 }
 
 TEST(patient_statements, a_clinician_contradicts_or_ends_the_patients_entry) {

@@ -241,7 +241,8 @@ void ChartPresenter::account_for_keywords() {
 
 void ChartPresenter::account_for_entries() {
   std::size_t unread = 0, in_error = 0;
-  bool has_system_entry = false;
+  bool has_system_entry =
+      std::ranges::any_of(chart_.sources, [](const Source& one) { return one.is_left_out() && one.origin == RecordOrigin::system; });
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     const Entry& entry = chart_.entries[i];
     in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;

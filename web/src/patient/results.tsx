@@ -1,8 +1,9 @@
 // Test results and measurements: the latest of each, and one of them over time.
+import type { ComponentChildren } from "preact";
 import type { ResultSeries } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
 import { Details, Empty, Loading, Page, Troubles } from "../parts/index.ts";
-import { Completeness } from "../records/chart_view.tsx";
+import { Completeness, Footnotes } from "../records/chart_view.tsx";
 import { Warnings, whenOf } from "../records/line.tsx";
 import { Panels } from "../records/panels.tsx";
 import { toneOf, Value } from "../records/result_value.tsx";
@@ -65,7 +66,13 @@ export function MatchingResults({ search }: { search: string }) {
 export function ResultsPage({ chosen }: { chosen?: string }) {
   const { results, all, error, chart } = useResults();
   const series = chosen && all?.find((one) => keyOf(one, all) === chosen);
-  if (series) return <OverTime of={series} />;
+  const limits = chart && (
+    <>
+      <Footnotes of={chart} />
+      <Completeness of={chart} />
+    </>
+  );
+  if (series) return <OverTime of={series} limits={limits} />;
   const kindOf = (one: ResultSeries) => (one.is_vital_sign ? "measurements" : "laboratory");
   const kinds = [...new Set(newestFirst(all?.filter((one) => !isRecentlyFlagged(one)) ?? []).map(kindOf))];
   return (
@@ -87,12 +94,12 @@ export function ResultsPage({ chosen }: { chosen?: string }) {
           />
         </Details>
       )}
-      {chart && <Completeness of={chart} />}
+      {limits}
     </Page>
   );
 }
 
-function OverTime({ of: series }: { of: ResultSeries }) {
+function OverTime({ of: series, limits }: { of: ResultSeries; limits: ComponentChildren }) {
   const otherNames = [series.name, ...series.other_names].filter((name) => name !== series.plain_name);
   return (
     <Page title={series.plain_name} tabTitle={say("results")} up={["health", "results"]}>
@@ -122,6 +129,7 @@ function OverTime({ of: series }: { of: ResultSeries }) {
           ))}
         </Menu>
       </Section>
+      {limits}
     </Page>
   );
 }

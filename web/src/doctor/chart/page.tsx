@@ -5,7 +5,7 @@ import type { DoctorSummary } from "../../api_types.ts";
 import { formatDay, formatTime } from "../../format.ts";
 import { hospitalName } from "../../names.ts";
 import { Button, Details, Icon, Loading, Troubles } from "../../parts/index.ts";
-import { ChartView } from "../../records/chart_view.tsx";
+import { ChartView, Footnotes } from "../../records/chart_view.tsx";
 import { Glance } from "../../records/glance.tsx";
 import { Warnings } from "../../records/line.tsx";
 import { addressOf, type Path, scrollBack } from "../../route.ts";
@@ -88,7 +88,10 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], basi
       <Drafts scope={scope} />
       <div class="workspace">
         <FormPanel scope={scope} chart={chart} />
-        <div class={`tab tab-${tab}`}>{content()}</div>
+        <div class={`tab tab-${tab}`}>
+          {content()}
+          {chart && (tab === "results" || tab === "timeline") && <Footnotes of={chart} />}
+        </div>
       </div>
     </div>
   );
