@@ -148,6 +148,7 @@ caduceus_test(client
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp operation/message_codes_test.cpp
+          operation/chart_report_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp network/silent_hosts_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/sharing_offers_test.cpp patient/own_documents_test.cpp directory/privacy_text_test.cpp

@@ -38,6 +38,9 @@ async function seeTheFootnoteUnderResults(tab, test) {
     await tab.heading(page).waitFor();
     await tab.sees('One that was filed under the wrong patient');
   }
+  await tab.to('Health');
+  await tab.page.getByLabel('Search your records').fill(test);
+  await tab.sees('One that was filed under the wrong patient');
 }
 
 await runAndReset(net, async () => {

@@ -107,7 +107,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
   for (const clinical::Entry& entry : entries_of(resources, format, chart.chart.now)) search.add_entry(format, entry);
 }
 
-void say_timeline(const Session& session, Reported<Timeline>& report) {
+void say_timeline(const Session& session, const clinical::Texts& footnotes, Reported<Timeline>& report) {
   for (const std::string& gap : report.output.gaps) report.say("! " + one_line(gap));
   std::vector<std::vector<std::string>> rows;
   for (const TimelineRecord& one : report.output.records) {
@@ -122,6 +122,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   say_stays(report.output.stays, session.language(), report);
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
+  for (const std::string& note : footnotes) report.say(one_line(note));
 }
 
 std::vector<std::string> gap_texts(const clinical::Chart& chart) {
@@ -180,8 +181,9 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   narrow_timeline(report.output, input, chart->chart);
   report.output.cutoff = chart_cutoff(chart->chart);
   report.output.gaps = gap_texts(chart->chart);
-  if (input.search.empty()) report.output.stays = chart_stays(clinical::ChartPresenter(chart->chart));
-  say_timeline(session, report);
+  const clinical::ChartPresenter presenter(chart->chart);
+  if (input.search.empty()) report.output.stays = chart_stays(presenter);
+  say_timeline(session, presenter.footnotes(), report);
   return report;
 }
 

@@ -289,12 +289,13 @@ std::string_view name_of(clinical::RecordStatus status) { return RecordStatusNam
 
 Reported<ViewedRecord> record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart) {
   const clinical::Formatter format(chart.language);
-  const Remarks remarks = ChartPresenter(chart).remarks_on(source.name);
+  const ChartPresenter presenter(chart);
+  const Remarks remarks = presenter.remarks_on(source.name);
   const clinical::RecordView view = view_of(record, format, chart.now);
   const std::string status = status_text(format, source.status);
   Reported report(ViewedRecord{source.name, source.status, status, {fact_pairs(view.facts), {}, fact_pairs(view.elements)}});
   if (!status.empty()) report.say("! " + status);
-  if (source.origin == clinical::RecordOrigin::patient) report.say("! " + author_in_words(chart.language, source.origin));
+  if (source.origin != clinical::RecordOrigin::doctor) report.say("! " + author_in_words(chart.language, source.origin));
   for (const std::string& text : error_report_texts(format, source)) report.say("! " + text);
   for (const clinical::Fact& fact : view.facts) report.say(one_line(format.labelled(fact.label, fact.value)));
   for (const clinical::ViewSection& section : view.sections) {
@@ -307,6 +308,9 @@ Reported<ViewedRecord> record_report(const clinical::Resources& record, const cl
     report.output.view.sections.push_back({std::string(section.key), section.title, section.is_folded, std::move(entries)});
   }
   for (const clinical::Fact& fact : view.elements) report.say(one_line(fact.label + " — " + fact.value));
+  if (source.origin == clinical::RecordOrigin::system) {
+    for (const std::string& note : presenter.footnotes()) report.say(one_line(note));
+  }
   return report;
 }
 

@@ -59,17 +59,24 @@ function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; sho
 }
 
 export function MatchingResults({ search }: { search: string }) {
-  const { all = [] } = useResults();
-  return <Latest title={say("results")} all={all} shows={(one) => one.search_words.toLowerCase().includes(search.toLowerCase())} />;
+  const { results } = useResults();
+  const matches = (one: ResultSeries) => one.search_words.toLowerCase().includes(search.toLowerCase());
+  if (!results?.series.some(matches)) return null;
+  return (
+    <>
+      <Latest title={say("results")} all={results.series} shows={matches} />
+      <Footnotes of={results} />
+    </>
+  );
 }
 
 export function ResultsPage({ chosen }: { chosen?: string }) {
   const { results, all, error, chart } = useResults();
   const series = chosen && all?.find((one) => keyOf(one, all) === chosen);
-  const limits = chart && (
+  const limits = (
     <>
-      <Footnotes of={chart} />
-      <Completeness of={chart} />
+      {results && <Footnotes of={results} />}
+      {chart && <Completeness of={chart} />}
     </>
   );
   if (series) return <OverTime of={series} limits={limits} />;
