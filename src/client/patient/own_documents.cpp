@@ -107,11 +107,14 @@ void fetch_document_news(Wallet& wallet, const Identity& hospital, const Transac
   static_cast<void>(take_letters(wallet, mail->envelopes.items, ignored));
 }
 
+// Runs rounds until one has gone through all records. Each that runs out of time has stored something.
 void renew_readings_now(Wallet& wallet) {
-  Synced ignored;
+  Synced synced;
   wallet.readings_tried = {};
-  wallet.last_round.derived = 0;
-  renew_readings(wallet, ignored);
+  while (wallet.readings_tried == Time{} && synced.troubles.empty()) {
+    wallet.last_round.derived = 0;
+    renew_readings(wallet, synced);
+  }
 }
 
 // Sends the parts of one file, and keeps what is to be said about them.
