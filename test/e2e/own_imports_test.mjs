@@ -153,6 +153,12 @@ async function aGigabyteOnThePhone() {
   await tab.follow('Allergies');
   await tab.sees('Wasp venom');
   await look(tab, 'allergies');
+  await tab.to('Health');
+  const search = tab.page.getByRole('searchbox');
+  await search.fill('Test 9');
+  await tab.page.locator('.completeness').waitFor(); // for the unread part of the portal's summary
+  await look(tab, 'search');
+  await search.clear();
 }
 
 async function aPhotoOpensUprightAndOffline() {

@@ -59,13 +59,14 @@ function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; sho
 }
 
 export function MatchingResults({ search }: { search: string }) {
-  const { results } = useResults();
+  const { results, chart } = useResults();
   const matches = (one: ResultSeries) => one.search_words.toLowerCase().includes(search.toLowerCase());
   if (!results?.series.some(matches)) return null;
   return (
     <>
       <Latest title={say("results")} all={results.series} shows={matches} />
       <Footnotes of={results} />
+      {chart && !chart.is_complete && <Completeness of={chart} />}
     </>
   );
 }
