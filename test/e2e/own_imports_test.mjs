@@ -158,6 +158,11 @@ async function aGigabyteOnThePhone() {
   await search.fill('Test 9');
   await tab.page.locator('.completeness').waitFor(); // for the unread part of the portal's summary
   await look(tab, 'search');
+  await search.fill('Troponin');
+  await tab.page.locator('.empty').waitFor();
+  await tab.page.locator('.completeness').waitFor();
+  await tab.page.locator('.footnotes').first().waitFor();
+  await look(tab, 'nothing-found');
   await search.clear();
 }
 

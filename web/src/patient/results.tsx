@@ -58,10 +58,11 @@ function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; sho
   );
 }
 
+// A search that finds no result needs the warnings too: a silent feed may be the reason.
 export function MatchingResults({ search }: { search: string }) {
   const { results, chart } = useResults();
   const matches = (one: ResultSeries) => one.search_words.toLowerCase().includes(search.toLowerCase());
-  if (!results?.series.some(matches)) return null;
+  if (!results) return null;
   return (
     <>
       <Latest title={say("results")} all={results.series} shows={matches} />
