@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { shareAll } from '../../tools/demo/consent.mjs';
 import { Devnet, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll } from '../e2e/consents.mjs';
 import { until } from '../e2e/newcomers.mjs';
@@ -39,20 +40,40 @@ async function restart(net, name, meanwhile = () => {}) {
   await waitUntilCaughtUp(today, name);
 }
 
-await runAndReset(released, async () => {
-  await released.up();
-  const grant = await share();
+async function takeSnapshots() {
+  rmSync(today.path('reader before'), { recursive: true, force: true });
   cpSync(today.path('dr-okafor'), today.path('reader before'), { recursive: true });
   await restart(released, 'h2', () => cpSync(today.path('h2'), today.path('snapshot'), { recursive: true }));
+}
+
+function goBackToSnapshot() {
+  return restart(released, 'h2', () => {
+    rmSync(today.path('h2'), { recursive: true });
+    renameSync(today.path('snapshot'), today.path('h2'));
+  });
+}
+
+async function theFirstSyncRepeatsAnOlderWalletsRevocation() {
+  const [grant] = await shareAll(released, [{ patient: 'pat-a', hospital: 'h2', records: ['1.1'] }]);
+  await takeSnapshots();
+  await released.of('pat-a', 'patient', 'revoke', '--grant', grant);
+  await goBackToSnapshot();
+  await readAsBefore({ grant });
+  await today.of('pat-a', 'patient', 'sync');
+  await assert.rejects(readAsBefore({ grant }), /revoked/);
+}
+
+await runAndReset(released, async () => {
+  await released.up();
+  await theFirstSyncRepeatsAnOlderWalletsRevocation();
+  const grant = await share();
+  await takeSnapshots();
   assert.match(await revoke(grant), warning);
   assert.equal(await isWarned(), true);
   await today.of('dr-okafor', 'doctor', 'sync');
   await assert.rejects(readAsBefore(grant), /revoked/);
 
-  await restart(released, 'h2', () => {
-    rmSync(today.path('h2'), { recursive: true });
-    renameSync(today.path('snapshot'), today.path('h2'));
-  });
+  await goBackToSnapshot();
   for (const name of hospitals) await restart(today, name);
   await until('the network has left level 2', async () => (await today.of('h1', 'hospital', 'members')).level > 2);
   await readAsBefore(grant);

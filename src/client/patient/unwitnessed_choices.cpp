@@ -23,6 +23,10 @@ void look_for_witnesses(Wallet& wallet) {
   roles::WriteSet step = wallet.step();
   step.put(endings_level_seen, Byte{0}, *is_reached);
   static_cast<void>(wallet.commit(step));  // Otherwise SUP is asked again.
+  if (*is_reached) return;
+  // This round has repeated only the marked ones.
+  wallet.last_round.revocations_repeated = {};
+  repeat_unwitnessed_revocations(wallet);
 }
 
 std::optional<bool> has_witnesses(Wallet& wallet) {
