@@ -34,13 +34,9 @@ std::string with_newest(const std::string& members, const std::map<std::string, 
   return changed.append(members, done);
 }
 
-// Returns the entries that say of themselves that they are in force, while the chart knows better.
-std::vector<std::size_t> outdated_entries(const clinical::Chart& chart) {
-  std::vector<std::size_t> all;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    if (chart.fates[i] == clinical::Fate::outweighed || chart.entries[i].is_ended_by_tag) all.push_back(i);
-  }
-  return all;
+// Says whether an entry says of itself that it is in force, while the chart knows better.
+bool is_outdated(const clinical::Chart& chart, std::size_t i) {
+  return chart.fates[i] == clinical::Fate::outweighed || chart.entries[i].is_ended_by_tag;
 }
 
 // Returns the chart's gaps without those of letters and entries that it does not interpret, which a search gives.
@@ -56,8 +52,29 @@ clinical::Texts missing_records(const clinical::Chart& chart) {
 
 using ServedEntries = std::map<std::pair<std::size_t, std::size_t>, ServedResource>;  // by record and position
 
-void add_doubts_and_footnotes(const clinical::Chart& chart, const ServedEntries& served, FhirJson& issues) {
-  const clinical::ChartPresenter presenter(chart);
+// Goes by address, since several records can hold the same resource.
+void set_cautions(const clinical::ChartPresenter& presenter, ServedEntries& served) {
+  const clinical::Chart& chart = presenter.chart();
+  const auto address_of = [&](std::size_t entry) {
+    const auto found = served.find({chart.entries[entry].source, chart.entries[entry].position});
+    return found == served.end() ? std::string() : found->second.address();
+  };
+  const auto doubted = presenter.doubted_entries();
+  std::set<std::string> from_system, not_current;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const clinical::Entry& entry = chart.entries[i];
+    if (is_from_system(entry, chart.sources[entry.source])) from_system.insert(address_of(i));
+    const bool is_replaced = chart.fates[i] == clinical::Fate::superseded && address_of(chart.newest[i]) != address_of(i);
+    if (doubted.contains(i) || (entry.is_whole_resource && (is_replaced || is_outdated(chart, i)))) not_current.insert(address_of(i));
+  }
+  for (auto& [place, resource] : served) {
+    resource.is_from_system = from_system.contains(resource.address());
+    resource.may_not_be_current = not_current.contains(resource.address());
+  }
+}
+
+void add_doubts_and_footnotes(const clinical::ChartPresenter& presenter, const ServedEntries& served, FhirJson& issues) {
+  const clinical::Chart& chart = presenter.chart();
   for (const auto& [i, doubt] : presenter.doubted_entries()) {
     const auto found = served.find({chart.entries[i].source, chart.entries[i].position});
     if (found == served.end()) continue;
@@ -255,6 +272,8 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   const DoctorChart& made = *kept;
   const clinical::Chart& chart = made.chart;
   ServedEntries served = served_entries(made, patient, request_.base);
+  const clinical::ChartPresenter presenter(chart);
+  set_cautions(presenter, served);
   std::map<std::string, std::string, std::less<>> newest;
   const auto served_as = [&](std::size_t entry) { return served.find({chart.entries[entry].source, chart.entries[entry].position}); };
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
@@ -270,10 +289,10 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   }
   if (versions == Versions::newest) {
     for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
-    add_doubts_and_footnotes(chart, served, issues_);
+    add_doubts_and_footnotes(presenter, served, issues_);
     warn_of_error_reports(made, issues_);
-    for (const std::size_t i : outdated_entries(chart)) {
-      const auto found = served_as(i);
+    for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+      const auto found = is_outdated(chart, i) ? served_as(i) : served.end();
       if (found == served.end() || !chart.entries[i].is_whole_resource) continue;
       const std::string address = found->second.type + "/" + found->second.id;
       const std::string text = say(request_.language, Phrase::fhir_outdated, {one_line(chart.entries[i].name), address});

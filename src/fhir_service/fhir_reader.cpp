@@ -29,6 +29,11 @@ bool is_whole_record(const std::string& type) { return type == "Binary" || type 
 
 void append(std::vector<ServedResource>& all, std::vector<ServedResource> more) { std::ranges::move(more, std::back_inserter(all)); }
 
+HttpResponse whole_record_response(const FhirRequest& request, const ReadableRecord& record, ServedResource resource) {
+  resource.is_from_system = record.origin() == roles::RecordOrigin::system;
+  return resource_response(request, 200, resource);
+}
+
 class FhirReader {
  public:
   FhirReader(DoctorSession& session, const FhirRequest& request, FhirChart::Asks asks)
@@ -252,8 +257,8 @@ class FhirReader {
     }
     const std::string patient = patient_id(record.patient);
     const std::string status = R"(,"tag":[{"system":"caduceus:status","code":")" + std::string(name_of(record.status)) + "\"}]";
-    return resource_response(
-        request, 200,
+    return whole_record_response(
+        request, record,
         {"Bundle", id, patient, record.since, status, members_without(as_text(bytes.expose()), {"resourceType", "id", "meta"}), {}});
   }
 
@@ -273,7 +278,9 @@ FhirResult<HttpResponse> read_fhir(DoctorSession& session, const FhirRequest& re
 
 HttpResponse resource_response(const FhirRequest& request, unsigned status, const ServedResource& resource) {
   const std::string version = resource.version();
-  const bool is_known = status == 200 && request.known_versions.find("\"" + version + "\"") != std::string::npos;
+  // A client's copy of this version may be from before the caution.
+  const bool is_known =
+      status == 200 && !resource.may_not_be_current && request.known_versions.find("\"" + version + "\"") != std::string::npos;
   HttpResponse response = is_known ? HttpResponse{304, {}, {}, {}, false} : fhir_response(status, resource.text());
   response.headers.emplace_back("ETag", "W/\"" + version + "\"");
   return response;
@@ -291,6 +298,7 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
     offer_ranges(response);
     response.headers.emplace_back("X-Security-Context", about);
     response.headers.emplace_back("X-Record-Status", name_of(record.status));
+    if (record.origin() == roles::RecordOrigin::system) response.headers.emplace_back("X-Record-Caution", "from-system");
     return response;
   }
   if (bytes.size() > longest_in_json) {
@@ -302,7 +310,7 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
                 {"contentType", type},
                 {"securityContext", {{"reference", about}}},
                 {"data", to_base64(bytes.expose())}};
-  return resource_response(request, 200, served(std::move(made), patient_id(record.patient), record.since));
+  return whole_record_response(request, record, served(std::move(made), patient_id(record.patient), record.since));
 }
 
 // Patient/$summary: what a doctor wants to know first, out of all of her records that he may read.

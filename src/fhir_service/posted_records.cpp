@@ -131,7 +131,8 @@ void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<
     meta.erase("lastUpdated");
     FhirJson tags = FhirJson::array();
     for (const FhirJson& tag : meta.value("tag", FhirJson::array())) {
-      if (!tag.is_object() || tag.value("system", FhirJson()) != clinical::update_tag) tags.push_back(tag);
+      const std::string system = tag.is_object() && tag.value("system", FhirJson()).is_string() ? tag["system"].get<std::string>() : "";
+      if (system != clinical::update_tag && system != caution_tag) tags.push_back(tag);
     }
     tags.push_back(coding_of(clinical::update_tag, earlier->second));
     meta["tag"] = std::move(tags);

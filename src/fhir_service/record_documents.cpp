@@ -185,7 +185,9 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
   made["content"] = contents_of(view, record);
   const std::string first = record.title.substr(0, record.title.find(' '));
   if (is_date(first)) made["context"] = {{"period", {{"start", first}, {"end", first}}}};
-  return with_hold_labels(served(std::move(made), patient, record.since), record.hold);
+  ServedResource document = with_hold_labels(served(std::move(made), patient, record.since), record.hold);
+  document.is_from_system = record.origin() == roles::RecordOrigin::system;
+  return document;
 }
 
 std::optional<ServedResource> provenance(const AgentView& view, const ReadableRecord& record) {

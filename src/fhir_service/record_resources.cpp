@@ -93,14 +93,26 @@ class RecordBundle {
   fhir::References references_;
 };
 
+std::string meta_with_cautions(const ServedResource& resource) {
+  std::string meta = resource.meta;
+  const auto add = [&](std::string_view code, std::string_view display) {
+    const std::string before = R"({"resourceType":"Basic","meta":{"versionId":"0")" + meta + "}}";
+    const std::string after = fhir::with_meta_element(before, "tag", text_of(coding_of(caution_tag, code, display)));
+    meta = members_without(member_json(after, "meta"), {"versionId"});
+  };
+  if (resource.is_from_system) add("from-system", "A hospital's system sent this, and can have filed it under the wrong patient.");
+  if (resource.may_not_be_current) add("may-not-be-current", "May not be current, whatever its status. Search the patient's records.");
+  return meta;
+}
+
 }  // namespace
 
 std::string ServedResource::version() const { return to_hex(sha256(as_bytes(meta + members))).substr(0, 16); }
 
 std::string ServedResource::text() const {
   const std::string updated = since == Time(0) ? std::string() : ",\"lastUpdated\":\"" + instant_of(since) + "\"";
-  return R"({"resourceType":")" + type + R"(","id":")" + id + R"(","meta":{"versionId":")" + version() + "\"" + updated + meta + "}" +
-         members + "}";
+  return R"({"resourceType":")" + type + R"(","id":")" + id + R"(","meta":{"versionId":")" + version() + "\"" + updated +
+         meta_with_cautions(*this) + "}" + members + "}";
 }
 
 ServedResource served(FhirJson resource, const std::string& patient, Time since) {

@@ -12,6 +12,9 @@
 
 namespace caduceus {
 
+// The system of the tags that warn of a served resource. A read by id has no OperationOutcome that could.
+inline constexpr std::string_view caution_tag = "caduceus:caution";
+
 // A resource as it is served. What came in a record keeps its text, since FHIR's numbers have the precision that they
 // are written with; only its id, its meta and its references are put in anew.
 struct ServedResource {
@@ -26,6 +29,8 @@ struct ServedResource {
   std::string stored_as{};  // names record and position for every reader, as clinical::update_tag does
   std::string newest{};  // the id of its newest version
   bool is_own = false;  // this doctor wrote its record
+  // Each adds a tag. As in FHIR, that makes no new version.
+  bool is_from_system = false, may_not_be_current = false;
 
   [[nodiscard]] std::string address() const { return type + "/" + id; }
   // Returns what changes whenever the resource does.

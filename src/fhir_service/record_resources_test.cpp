@@ -44,6 +44,18 @@ TEST(record_resources, every_resource_of_a_held_record_is_labelled) {
   EXPECT_TRUE(clinical::security_labels(with_hold_labels(plain, {{}, true}).text()).is_restricted);
 }
 
+TEST(record_resources, a_caution_is_a_further_tag_and_no_new_version) {
+  const ServedResource plain = read_record(bundle({entry("", potassium("4.10", R"("meta":{"tag":[{"code":"own"}]},)"))})).at(0);
+  ServedResource doubted = plain;
+  doubted.is_from_system = doubted.may_not_be_current = true;
+  const json meta = parsed(doubted)["meta"];
+  std::vector<std::string> tags;
+  for (const json& tag : meta["tag"]) tags.push_back(tag.value("system", "") + "|" + tag.value("code", ""));
+  EXPECT_EQ(tags, (std::vector<std::string>{"|own", "caduceus:caution|from-system", "caduceus:caution|may-not-be-current"}));
+  EXPECT_EQ(meta["versionId"], plain.version());
+  EXPECT_EQ(parsed(plain)["meta"]["tag"].size(), 1U);
+}
+
 TEST(record_resources, are_about_the_record_s_patient_and_keep_their_digits) {
   const auto all = read_record(bundle({entry("", her), entry("", potassium("4.10"))}));
   ASSERT_EQ(all.size(), 2U);

@@ -111,10 +111,6 @@ std::string change_text(const Formatter& format, const Chart& chart, std::size_t
 }
 
 // An entry of any kind can stay with the wrong patient: it moves only if it is sent again and recognised.
-bool is_from_system(const Entry& entry, const Source& source) {
-  return (entry.is_derived || source.origin == RecordOrigin::system) && !entry.is_from_patient;
-}
-
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -179,6 +175,10 @@ ShownEntry shown_entry(const Formatter& format, const Entry& entry) {
   shown.name = entry.name;
   shown.criticality = entry.criticality;
   return finished(format, std::move(shown), entry.reactions);
+}
+
+bool is_from_system(const Entry& entry, const Source& source) {
+  return (entry.is_derived || source.origin == RecordOrigin::system) && !entry.is_from_patient;
 }
 
 SectionHeading heading_of(Section section) { return headings.at(static_cast<std::size_t>(section)); }

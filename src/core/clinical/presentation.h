@@ -35,6 +35,9 @@ struct SectionHeading {
 };
 [[nodiscard]] SectionHeading heading_of(Section section);
 
+// Says whether a hospital's system made the entry, so that no person has checked whose it is.
+[[nodiscard]] bool is_from_system(const Entry& entry, const Source& source);
+
 // A warning on an entry that no longer holds as it was written.
 struct Remark {
   std::string type;  // of the resource
