@@ -38,7 +38,7 @@ stories_of(web access_end bedside doctor_day door house names officer wallet)
 stories_of(faults blob_outage damage following reader_agreement hospital_fhir mllp)
 stories_of(web ask following_pages documents held held_feeds)
 stories_of(web leaving lost_phone family_phone paper_patient majority phone_files phone_failover)
-stories_of(web integration_guide new_phone everyday_input)
+stories_of(web integration_guide new_phone everyday_input cautions)
 stories_of(commands staff_log staff_roles)
 stories_of(web submissions own_imports take_out)
 caduceus_check(e2e.own_imports.zh-CN SLICE web ALONE

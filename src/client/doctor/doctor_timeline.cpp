@@ -42,7 +42,8 @@ struct Timeline {
   std::vector<std::string> gaps;  // why records may be missing from it
   std::uint64_t older = 0;  // records that --most has left out
   std::vector<std::string> hospitals;  // of all records
-  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays, gaps, older, hospitals);
+  std::vector<std::string> footnotes;  // the chart's
+  CADUCEUS_KEYS(Timeline, records, not_searched, cutoff, stays, gaps, older, hospitals, footnotes);
 };
 
 struct TimelineInput : ChartScopeInput {
@@ -107,7 +108,7 @@ void search_contents(const DoctorChart& chart, std::size_t i, std::span<const cl
   for (const clinical::Entry& entry : entries_of(resources, format, chart.chart.now)) search.add_entry(format, entry);
 }
 
-void say_timeline(const Session& session, const clinical::Texts& footnotes, Reported<Timeline>& report) {
+void say_timeline(const Session& session, Reported<Timeline>& report) {
   for (const std::string& gap : report.output.gaps) report.say("! " + one_line(gap));
   std::vector<std::vector<std::string>> rows;
   for (const TimelineRecord& one : report.output.records) {
@@ -122,7 +123,7 @@ void say_timeline(const Session& session, const clinical::Texts& footnotes, Repo
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   say_stays(report.output.stays, session.language(), report);
   if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
-  for (const std::string& note : footnotes) report.say(one_line(note));
+  for (const std::string& note : report.output.footnotes) report.say(one_line(note));
 }
 
 std::vector<std::string> gap_texts(const clinical::Chart& chart) {
@@ -183,7 +184,8 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   report.output.gaps = gap_texts(chart->chart);
   const clinical::ChartPresenter presenter(chart->chart);
   if (input.search.empty()) report.output.stays = chart_stays(presenter);
-  say_timeline(session, presenter.footnotes(), report);
+  report.output.footnotes = presenter.footnotes();
+  say_timeline(session, report);
   return report;
 }
 

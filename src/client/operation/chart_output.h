@@ -197,7 +197,8 @@ struct ViewedRecord {
   RecordStatusName status;
   std::string status_text;
   ViewedContent view;
-  CADUCEUS_KEYS(ViewedRecord, record, status, status_text, view);
+  std::vector<std::string> footnotes{};  // the chart's, if a hospital's system sent the record
+  CADUCEUS_KEYS(ViewedRecord, record, status, status_text, view, footnotes);
 };
 
 }  // namespace caduceus

@@ -308,9 +308,8 @@ Reported<ViewedRecord> record_report(const clinical::Resources& record, const cl
     report.output.view.sections.push_back({std::string(section.key), section.title, section.is_folded, std::move(entries)});
   }
   for (const clinical::Fact& fact : view.elements) report.say(one_line(fact.label + " — " + fact.value));
-  if (source.origin == clinical::RecordOrigin::system) {
-    for (const std::string& note : presenter.footnotes()) report.say(one_line(note));
-  }
+  if (source.origin == clinical::RecordOrigin::system) report.output.footnotes = presenter.footnotes();
+  for (const std::string& note : report.output.footnotes) report.say(one_line(note));
   return report;
 }
 

@@ -13,7 +13,9 @@ TEST(chart_report, a_printed_result_warns_of_misfiling_only_if_a_system_sent_it)
     ChartInput made = chart_input({potassium});
     made.sources[0].origin = origin;
     const Chart chart = chart_of(std::move(made));
-    EXPECT_EQ(warns(record_report(Resources(potassium), chart.sources[0], chart)), origin == RecordOrigin::system);
+    const auto record = record_report(Resources(potassium), chart.sources[0], chart);
+    EXPECT_EQ(warns(record), origin == RecordOrigin::system);
+    EXPECT_EQ(record.output.footnotes.empty(), origin != RecordOrigin::system);
     Report results;
     const ChartResults output = say_results(ChartPresenter(chart), "", results);
     EXPECT_EQ(warns(results), origin == RecordOrigin::system);

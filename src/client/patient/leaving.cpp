@@ -1,5 +1,6 @@
 #include "client/patient/leaving.h"
 
+#include "client/operation/chart_report.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -99,6 +100,7 @@ Result<Reported<OwnStandings>> choose_leaving(Wallet& wallet, std::span<const Id
   report.output.standings = say_standings(wallet, report);
   const Wording kept = scope == roles::LeaveScope::account ? "Your account is open."_t : "This hospital is part of your account again."_t;
   if (report.output.standings.empty()) report.say(std::string(kept.in(wallet.language())));
+  say_recent_returns(wallet, report);
   say_if_unwitnessed(wallet, report);
   if (report.output.needs_card)
     report.say(std::string(
@@ -144,6 +146,20 @@ std::vector<OwnStanding> say_standings(const Wallet& wallet, Report& report) {
     for (const roles::LeaveChoice& one : held.unconfirmed.items)
       (one.scope == roles::LeaveScope::account ? row.wants_closure : row.wants_leave) = one.leaves;
     say_held_standing(wallet, hospital, held, report);
+  }
+  return all;
+}
+
+std::vector<std::string> say_recent_returns(const Wallet& wallet, Report& report) {
+  constexpr std::uint64_t two_weeks = 14ULL * 86'400'000;  // ms
+  std::vector<std::string> all;
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    const roles::RegisterNote note = pat::standing_at(wallet.step(), hospital).standing.note;
+    if (note.absent_until == Time(0) || distance(note.absent_until, wall_clock()) > two_weeks) continue;
+    all.push_back(wallet.say(Failure(
+        "{0} was removed from your account for a time. Your earlier sharing there has ended, so your doctors need new consent. Records from {1} to {2} may be missing, including allergies and medicines: ask its front desk.",
+        {wallet.display_name(hospital), clinical::day_at(seconds_at(note.absent_from)), clinical::day_at(seconds_at(note.absent_until))})));
+    report.say(all.back());
   }
   return all;
 }

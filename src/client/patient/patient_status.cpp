@@ -159,10 +159,12 @@ struct PatientStatusOutput {
   std::vector<std::string> unseen_releases{};  // new records that were held
   std::size_t stranded_records = 0;  // an emergency would seek them at a hospital that has gone
   bool unwitnessed_choices = false;  // a hospital's restore could undo the patient's choices
+  bool is_outdated = false;  // the last sync was too long ago
+  std::vector<std::string> returns{};  // those of the warnings that say what a removal or closure has ended, although it was undone
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
                 own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases, stranded_records,
-                unwitnessed_choices);
+                unwitnessed_choices, is_outdated, returns);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -225,6 +227,9 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   report.output.small_network = is_too_small_for_custody(wallet.chains().committees());
   if (report.output.small_network) report.say(wallet.say(Phrase::small_network));
   report.output.standings = say_standings(wallet, report);
+  report.output.returns = say_recent_returns(wallet, report);
+  report.output.warnings.insert(report.output.warnings.end(), report.output.returns.begin(), report.output.returns.end());
+  report.output.is_outdated = outdated_since(step, wall_clock()).has_value();
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;

@@ -110,7 +110,7 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
   return source;
 }
 
-std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, const Session* names) {
+std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, Time now, const Session* names) {
   std::vector<clinical::Coverage> all;
   if (std::string notice = loading_notice(step, language); !notice.empty()) all.push_back({std::move(notice), true});
   const auto name_of = [&](const Identity& hospital) { return names != nullptr ? names->display_name(hospital) : short_name(hospital); };
@@ -126,6 +126,11 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   if (missing > 0) {
     const Failure gap("Your emergency index names records that are missing here ({0}). Ask your hospitals whether they have lost data.",
                       {std::to_string(missing)});
+    all.push_back({in_words(language, gap), true});
+  }
+  if (const auto since = outdated_since(step, now)) {
+    const Failure gap("This device was last updated at {0}. Later records may be missing, including changes to allergies and medicines.",
+                      {to_text(*since)});
     all.push_back({in_words(language, gap), true});
   }
   for (std::string& notice : damage_notices(step, language, names)) all.push_back({std::move(notice), true});
@@ -194,7 +199,7 @@ Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, cons
                                      roles::patient_table::record_readings.id, roles::patient_table::held_hospital_names.id})
     step.for_each_bytes(table, {}, {}, add);
   for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
-  for (const clinical::Coverage& one : coverage_of(step, wallet.language(), &wallet)) add(as_bytes(one.text), {});
+  for (const clinical::Coverage& one : coverage_of(step, wallet.language(), wall_clock(), &wallet)) add(as_bytes(one.text), {});
   for (const auto& [htxm, text] : long_records) add(htxm, as_bytes(text));
   for (const roles::PatientName& one : registered_names(step)) add(encode(one), {});
   for (const TransactionHash& htxm : hidden) add({}, htxm);
@@ -295,8 +300,11 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
   });
   std::erase_if(summary.records, [&](const pat::HeldRecord& one) { return one.erased || hidden.contains(one.htxm()); });
   put_newest_first(summary.records);
-  clinical::ChartInput input{
-      {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language, names), language, seconds_at(now)};
+  clinical::ChartInput input{{},
+                             [&](std::size_t source) { return summary.json_of(step, source); },
+                             coverage_of(step, language, now, names),
+                             language,
+                             seconds_at(now)};
   for (const pat::HeldRecord& record : summary.records) {
     clinical::Source& source = input.sources.emplace_back(source_of(step, record, revisions));
     if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);

@@ -49,6 +49,21 @@ TEST_F(SummaryOfWallet, a_part_keeps_a_footnote_without_naming_its_hospital) {
   EXPECT_EQ(chart_of_first()["footnotes"][0], "A hospital's most recent records may not have reached the patient.");
 }
 
+TEST_F(SummaryOfWallet, warns_five_minutes_after_the_last_sync) {
+  visit();
+  ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);
+  const auto gaps_after = [&](std::uint64_t minutes) {
+    change([&](WriteSet& one) { one.put(mail_read_at, Byte{0}, Time(1'800'000'000'000 - (minutes * 60'000))); });
+    return chart()["gaps"];
+  };
+  EXPECT_TRUE(gaps_after(5).empty());
+  EXPECT_EQ(chart_of_first()["gaps"].size(), 1U);
+  const std::string warning =
+      "This device was last updated at 2027-01-15 07:54:00 UTC. Later records may be missing, including changes to allergies and medicines.";
+  EXPECT_EQ(gaps_after(6), nlohmann::json::array({warning}));
+  EXPECT_EQ(chart_of_first()["gaps"].back(), "Some records were not available to the patient.");
+}
+
 TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
   visit();
   ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);

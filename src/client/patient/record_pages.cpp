@@ -86,6 +86,12 @@ std::string loading_notice(const roles::WriteSet& step, Language language) {
   return say(language, state.lacks_urgent ? Phrase::own_urgent_loading : Phrase::own_records_loading, {std::to_string(state.waiting)});
 }
 
+std::optional<Time> outdated_since(const roles::WriteSet& step, Time now) {
+  constexpr std::uint64_t lately = 300'000;  // ms
+  const auto last = step.get(pat::mail_read_at, Byte{0});
+  return last && distance(*last, now) > lately ? last : std::nullopt;
+}
+
 std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names) {
   std::vector<std::string> all;
   for (const Identity& hospital : pat::visited(step)) {

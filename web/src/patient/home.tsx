@@ -1,5 +1,6 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
 
+import { withPlainDates } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
@@ -49,7 +50,7 @@ export function HomePage() {
       ))}
       <RepresentativeNotice />
       <EarlierGaps />
-      <DamagedRecords />
+      <RecordWarnings />
       <Offers />
       <OutdatedCopies />
       <ToDo />
@@ -66,8 +67,9 @@ export function HomePage() {
   );
 }
 
-function DamagedRecords() {
-  const notices = useReport("status", { offline: true }).report?.damage ?? [];
+function RecordWarnings() {
+  const { report: status } = useReport("status", { offline: true });
+  const notices = status ? [...status.returns.map((one) => withPlainDates(one)), ...status.damage] : [];
   return (
     <>
       {notices.map((text) => (

@@ -8,6 +8,7 @@ import { HelpLink } from "./help_dialog.tsx";
 import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
 import { ReplacedNotice } from "./orders.tsx";
+import { OutdatedNotice } from "./outdated_notice.tsx";
 import { useEarlierName, useOwnName } from "./own_name.tsx";
 import { AfterReleaseWarning } from "./release_warning.tsx";
 
@@ -50,6 +51,7 @@ export function PatientPages({ later, news, switcher, account = {} }: Input) {
         <>
           {news}
           <ReplacedNotice />
+          <OutdatedNotice />
           <LoadingNotice />
         </>
       }

@@ -49,6 +49,10 @@ export const { say, tell, table } = wordsOf({
   loading_first: ["Loading your records", "正在加载您的病历"],
   loading_records: ["Loading your records: {n} of {all}", "正在加载您的病历：{n} / {all}"],
   not_loaded: ["Your records at {hospitals} are not on this device yet", "您在{hospitals}的病历尚未加载到本设备"],
+  outdated_why: [
+    "Until the app has updated, newer records may be missing, including changes to allergies and medicines.",
+    "更新完成前，可能缺少较新的病历，包括过敏和用药的变动。",
+  ],
   loading_urgent: ["Allergies and medicines may still be missing or out of date.", "过敏和用药信息可能还不全，或已过时。"],
   not_all_asked: ["Some hospitals did not answer, so this list may be incomplete", "部分医院没有回应，此列表可能不完整"],
   ask_again: ["Ask again", "重新询问"],

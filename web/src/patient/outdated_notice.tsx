@@ -1,0 +1,36 @@
+// Says that the records on this device are those of an earlier sync, as after an unlock or without a connection.
+import { useEffect, useRef } from "preact/hooks";
+import { formatTime } from "../format.ts";
+import { hear } from "../live.ts";
+import { Notice } from "../parts/index.ts";
+import { usePath } from "../route.ts";
+import { say } from "../words/patient.ts";
+import { useReport } from "./operations.ts";
+
+// These pages have no records, and their code has to stay on the first screen.
+const withCode = new Set(["emergency", "sharing/card"]);
+
+export function OutdatedNotice() {
+  const { report: status, again } = useReport("status", { offline: true });
+  const path = usePath().join("/");
+  const isOutdated = status?.is_outdated;
+  // Neither the passing of time nor a sync that brings nothing is news.
+  useEffect(() => {
+    const timer = setInterval(() => !document.hidden && again(), isOutdated ? 5000 : 60_000);
+    return () => clearInterval(timer);
+  }, [isOutdated, again]);
+  // The summary has the same warning among its gaps.
+  const before = useRef(isOutdated);
+  useEffect(() => {
+    if (before.current !== undefined && isOutdated !== undefined) hear({ news: 0 });
+    before.current = isOutdated;
+  }, [isOutdated]);
+  if (!isOutdated || status.last_sync === null || withCode.has(path)) return null;
+  return (
+    <div class="app-news">
+      <Notice tone="warning" title={say("current_as_of", { time: formatTime(status.last_sync) })}>
+        {say("outdated_why")}
+      </Notice>
+    </div>
+  );
+}
