@@ -13,6 +13,7 @@
 #include "core/roles/doctor/doctor_restore.h"
 #include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
+#include "fhir_service/resource_cautions.h"
 #include "host/fhir/bundle.h"
 #include "host/store/durable_file.h"
 
@@ -34,11 +35,6 @@ std::string with_newest(const std::string& members, const std::map<std::string, 
   return changed.append(members, done);
 }
 
-// Says whether an entry says of itself that it is in force, while the chart knows better.
-bool is_outdated(const clinical::Chart& chart, std::size_t i) {
-  return chart.fates[i] == clinical::Fate::outweighed || chart.entries[i].is_ended_by_tag;
-}
-
 // Returns the chart's gaps without those of letters and entries that it does not interpret, which a search gives.
 clinical::Texts missing_records(const clinical::Chart& chart) {
   clinical::Chart bare;
@@ -48,29 +44,6 @@ clinical::Texts missing_records(const clinical::Chart& chart) {
     if (source.content != clinical::Content::document) bare.sources.push_back(source);
   }
   return clinical::ChartPresenter(bare).gaps();
-}
-
-using ServedEntries = std::map<std::pair<std::size_t, std::size_t>, ServedResource>;  // by record and position
-
-// Goes by address, since several records can hold the same resource.
-void set_cautions(const clinical::ChartPresenter& presenter, ServedEntries& served) {
-  const clinical::Chart& chart = presenter.chart();
-  const auto address_of = [&](std::size_t entry) {
-    const auto found = served.find({chart.entries[entry].source, chart.entries[entry].position});
-    return found == served.end() ? std::string() : found->second.address();
-  };
-  const auto doubted = presenter.doubted_entries();
-  std::set<std::string> from_system, not_current;
-  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
-    const clinical::Entry& entry = chart.entries[i];
-    if (is_from_system(entry, chart.sources[entry.source])) from_system.insert(address_of(i));
-    const bool is_replaced = chart.fates[i] == clinical::Fate::superseded && address_of(chart.newest[i]) != address_of(i);
-    if (doubted.contains(i) || (entry.is_whole_resource && (is_replaced || is_outdated(chart, i)))) not_current.insert(address_of(i));
-  }
-  for (auto& [place, resource] : served) {
-    resource.is_from_system = from_system.contains(resource.address());
-    resource.may_not_be_current = not_current.contains(resource.address());
-  }
 }
 
 void add_doubts_and_footnotes(const clinical::ChartPresenter& presenter, const ServedEntries& served, FhirJson& issues) {

@@ -185,25 +185,25 @@ class FhirReader {
     return fhir_response(200, page_of(search, all, request_.base, request_.language, std::move(issues)));
   }
 
-  // Returns the resources of this type that share a patient with this id, in every version.
-  std::vector<ServedResource> versions_near(const std::string& type, const std::string& id, bool as_searched_too) {
+  // Returns the resources of this type that share a patient with this id. `own_suffices`: none from records, if the agent has the id.
+  std::vector<ServedResource> versions_near(const std::string& type, const std::string& id, FhirChart::Versions versions,
+                                            bool own_suffices) {
     const PatientScope scope = scope_of_id(chart_.view(), type, id);
     chart_.look_at(scope);
     std::vector<ServedResource> all = own(type);
-    if (!as_searched_too && std::ranges::count(all, id, &ServedResource::id) > 0) return all;
-    for (const Identity& patient : scope.value_or(std::set<Identity>())) {
-      append(all, chart_.resources(patient_id(patient), FhirChart::Versions::all));
-      if (as_searched_too) append(all, chart_.resources(patient_id(patient)));
-    }
+    if (own_suffices && std::ranges::count(all, id, &ServedResource::id) > 0) return all;
+    for (const Identity& patient : scope.value_or(std::set<Identity>())) append(all, chart_.resources(patient_id(patient), versions));
     std::erase_if(all, [&](const ServedResource& one) { return one.type != type; });
     return all;
   }
 
-  // An empty `version` means any.
+  // An empty `version` means any, and then the one that a search gives, whose references lead to the newest versions.
   FhirResult<HttpResponse> read(const std::string& type, const std::string& id, const std::string& version) {
     if (is_whole_record(type)) return read_record(type, id, version);
-    for (const ServedResource& one : versions_near(type, id, !version.empty())) {
-      if (one.id == id && (version.empty() || one.version() == version)) return own_response(one);
+    for (const auto versions : {FhirChart::Versions::newest, FhirChart::Versions::all}) {
+      for (const ServedResource& one : versions_near(type, id, versions, version.empty())) {
+        if (one.id == id && (version.empty() || one.version() == version)) return own_response(one);
+      }
     }
     return tl::unexpected(not_found(request_));
   }
@@ -212,7 +212,7 @@ class FhirReader {
     TRY(FhirSearch search, begin_search(type));
     search.is_history = search.wants_total = true;
     search.is_descending = search.is_descending || search.sort == nullptr;
-    std::vector<ServedResource> all = versions_near(type, id, false);
+    std::vector<ServedResource> all = versions_near(type, id, FhirChart::Versions::all, true);
     const auto found = std::ranges::find(all, id, &ServedResource::id);
     if (found == all.end()) return tl::unexpected(not_found(request_));
     std::erase_if(

@@ -107,19 +107,21 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
 }
 
 // A program that reads a resource here and posts it back changed knows it only by the id under which it is served, which
-// no other reader has. So the update is given a tag that names the stored version.
+// no other reader has. So the update is given a tag that names the stored version. The cautions that it was served with are
+// not signed, also if it is posted as a new resource.
 void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan) {
   const std::string patient = patient_id(whose);
-  const auto may_update = [&](const BundleEntry& one) { return one.id.starts_with(id_prefix(patient)); };
-  if (std::ranges::none_of(entries, may_update)) return;
-  chart.look_at(std::set{whose});
   std::map<std::string, std::string> stored;
-  for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all))
-    stored.emplace(one.type + "/" + one.id, std::move(one.stored_as));
+  if (std::ranges::any_of(entries, [&](const BundleEntry& one) { return one.id.starts_with(id_prefix(patient)); })) {
+    chart.look_at(std::set{whose});
+    for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all))
+      stored.emplace(one.type + "/" + one.id, std::move(one.stored_as));
+  }
   for (const BundleEntry& entry : entries) {
     std::string& text = plan[entry.position].resource;
     const auto earlier = stored.find(entry.type + "/" + entry.id);
-    if (earlier == stored.end() || entry.is_too_large()) continue;
+    const bool is_update = earlier != stored.end();
+    if ((!is_update && entry.resource.find(caution_tag) == std::string_view::npos) || entry.is_too_large()) continue;
     const std::string others = members_without(text, {"meta"});
     if (others.empty()) continue;  // it is no JSON object, and the import refuses it
     constexpr std::string_view name = "meta";
@@ -134,9 +136,10 @@ void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<
       const std::string system = tag.is_object() && tag.value("system", FhirJson()).is_string() ? tag["system"].get<std::string>() : "";
       if (system != clinical::update_tag && system != caution_tag) tags.push_back(tag);
     }
-    tags.push_back(coding_of(clinical::update_tag, earlier->second));
-    meta["tag"] = std::move(tags);
-    text = "{" + others.substr(1) + ",\"meta\":" + text_of(meta) + "}";
+    if (is_update) tags.push_back(coding_of(clinical::update_tag, earlier->second));
+    meta.erase("tag");
+    if (!tags.empty()) meta["tag"] = std::move(tags);
+    text = "{" + others.substr(1) + (meta.empty() ? "" : ",\"meta\":" + text_of(meta)) + "}";
   }
 }
 

@@ -387,8 +387,12 @@ std::map<std::size_t, std::string> ChartPresenter::doubted_entries() const {
   }
   for (const Section section : {Section::medicines, Section::problems}) {
     for (const Line& line : chart_.lines(section)) {
-      if (std::ranges::any_of(line.conflicts, [&](std::size_t i) { return is_ending(chart_.entries[i]); }))
-        add(line.entry, shown(line).text);
+      if (std::ranges::none_of(line.conflicts, [&](std::size_t i) { return is_ending(chart_.entries[i]); })) continue;
+      const std::string text = shown(line).text;
+      add(line.entry, text);
+      for (const std::size_t i : line.merged) {
+        if (chart_.entries[i].status == Status::current) add(i, text);
+      }
     }
   }
   return all;
