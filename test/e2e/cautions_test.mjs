@@ -70,13 +70,25 @@ async function byFhirId() {
     assert.deepEqual([stopped.status, cautionsOn(stopped)], ['active', ['may-not-be-current']]);
 
     const post = async (resource) => {
-      const answer = await agent.must(201, 'AllergyIntolerance', { token, method: 'POST', body: resource });
+      const answer = await agent.must(201, resource.resourceType, { token, method: 'POST', body: resource });
       return async () => (await get(answer.headers.get('location'))).body;
     };
+    const renewal = await post({ ...stopped, id: undefined, identifier: undefined, medicationCodeableConcept: { text: 'Apixaban' } });
+    assert.deepEqual(cautionsOn(await renewal()), [], 'a copy takes no caution over');
     const update = await post({ ...allergy, patient: { reference: `Patient/${patient}` }, criticality: 'low' });
     assert.deepEqual(cautionsOn(await update()), [], "a doctor's update takes no caution over");
     const newest = await post({ ...(await update()), criticality: 'high' });
     assert.deepEqual([await update(), await newest()].map(cautionsOn), [['may-not-be-current'], []]);
+
+    const about = { status: 'final', subject: { reference: `Patient/${patient}` }, effectiveDateTime: '2026-12-01' };
+    const result = { resourceType: 'Observation', id: 'k', ...about, code: { text: 'Potassium' }, valueInteger: 7 };
+    const panel = { resourceType: 'DiagnosticReport', ...about, code: { text: 'Panel' }, result: [{ reference: 'Observation/k' }] };
+    const entry = [result, panel].map((resource) => ({ resource, request: { method: 'POST', url: resource.resourceType } }));
+    await agent.must(200, '', { token, method: 'POST', body: { resourceType: 'Bundle', type: 'transaction', entry } });
+    await post({ ...(await search(`Observation?patient=${patient}`))[0], status: 'corrected', valueInteger: 4 });
+    const [report] = await search(`DiagnosticReport?patient=${patient}`);
+    assert.deepEqual((await get(`DiagnosticReport/${report.id}`)).body, report);
+    assert.equal((await get(report.result[0].reference)).body.valueInteger, 4);
   } finally {
     await agent.stop();
   }
@@ -89,18 +101,34 @@ async function look(phone, name) {
 }
 
 const notice = /Until the app has updated, newer records may be missing|更新完成前，可能缺少较新的病历/;
-const gap = /This device was last updated at|本设备上次更新于/;
+const gap = /These records were last updated at|这些病历上次更新于/;
 
-// The wallet's clock is that of its worker.
 async function openOnDay(phone, day) {
   await phone.page.goto(`${net.origin}/wallet/`);
   await phone.field('Your password').waitFor();
-  for (const worker of phone.page.workers()) {
-    await worker.evaluate((ahead) => {
+  for (const realm of [phone.page, ...phone.page.workers()]) {
+    await realm.evaluate((ahead) => {
       const { now } = Date;
       Date.now = () => now() + ahead;
     }, day * 86_400_000);
   }
+}
+
+async function theCardDoesNotWaitForASync(phone) {
+  await openOnDay(phone, 1);
+  const held = [];
+  const slow = (request, pass) => (request.method === 'GET' ? pass(request) : new Promise((_, fail) => held.push(fail)));
+  await net.whileMeddling(slow, async () => {
+    await phone.unlock();
+    await phone.sees(notice);
+    await until('the wallet waits for its hospital', () => held.length > 0);
+    const answered = await phone.page.evaluate(() => calls.length);
+    await phone.to('Emergency');
+    await phone.page.locator('.paper-card .qr').waitFor();
+    assert.equal(await phone.page.evaluate(() => calls.length), answered, 'the wallet has answered meanwhile');
+    await phone.page.goto('about:blank');
+  });
+  for (const fail of held) fail(new Error('no network'));
 }
 
 async function unlockADayLater(phone) {
@@ -112,6 +140,8 @@ async function unlockADayLater(phone) {
     await look(phone, 'home');
     await phone.to('Emergency');
     await phone.seesNoMore(notice);
+    const synced = new Date((await phone.lastCall('status')).report.last_sync);
+    await phone.sees(new RegExp(`Latex.*(as of ${synced.getDate()} |月${synced.getDate()}日)`));
     await phone.to('Health');
     await phone.sees(notice);
     await phone.sees('Latex');
@@ -125,6 +155,8 @@ async function unlockADayLater(phone) {
 }
 
 async function afterADay(newPhone, wrong) {
+  await app('emergency', 'card', '--new', '--out', net.path('emergency.card'));
+  await app('emergency', 'set-details', '--allergies', 'on');
   const { code } = await app('recovery');
   const phones = [];
   for (const locale of ['en-GB', 'zh-CN']) {
@@ -142,9 +174,12 @@ async function afterADay(newPhone, wrong) {
   const offline = await app('summary', '--offline');
   assert.deepEqual([namesOf(offline.allergies), offline.is_complete], [['Latex'], false]);
   assert.match(offline.gaps.join(), gap);
+  assert.match((await app('summary', '--offline', '--proposed', '--inline-ips')).inline_ips, gap);
   assert.match((await app('results', '--offline')).gaps.join(), gap);
+  assert.match((await app('show', '--record', offline.allergies[0].record, '--offline')).footnotes.join(), gap);
   assert.doesNotMatch((await app('summary')).gaps.join(), gap);
   for (const phone of phones) {
+    await theCardDoesNotWaitForASync(phone);
     await unlockADayLater(phone);
     await phone.page.goto('about:blank');
   }
@@ -162,9 +197,15 @@ async function afterALateUndo(phones) {
     await phone.unlock();
     await phone.sees(/Your earlier sharing there has ended|您此前在该院的共享已终止/);
     await look(phone, 'returned');
+    await phone.to('Sharing');
+    await phone.sees(/Nothing more comes from Riverside|河畔综合医院已关闭、曾从您的账户中移除/);
+    assert.doesNotMatch(await phone.page.locator('.grant').innerText(), /Riverside|河畔/);
+    await look(phone, 'sharing');
     await phone.page.close();
   }
   assert.equal((await app('status', '--offline')).returns.length, 1);
+  const { records } = await app('shared', (await app('grants')).grants[0].grant);
+  assert.deepEqual([...new Set(records.map((one) => one.record.split(':')[0]))], ['h3']);
   await goToDay(net, 24, []);
   assert.deepEqual((await app('status', '--offline')).returns, []);
 }

@@ -38,6 +38,8 @@ void add_open_error_reports(const roles::WriteSet& step, PatientSummary& part) {
   show_error_reports(part.chart);
 }
 
+Time time_of(const clinical::Chart& chart) { return Time(static_cast<std::uint64_t>(chart.now) * 1000); }
+
 // The wallet's own notices name hospitals and the titles of damaged records, which the patient has not chosen.
 void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& whole, const Session* names, clinical::Chart& chart) {
   for (const std::string& notice : damage_notices(step, chart.language, names)) std::erase(chart.patient_warnings, notice);
@@ -49,6 +51,8 @@ void replace_wallet_notices(const roles::WriteSet& step, const PatientSummary& w
     chart.coverage.push_back({in_words(chart.language, Failure("Letters and pictures are only listed. The patient can open them.")), true});
   const Failure of_child("A child's confidential records are never in a representative's summary. Ask the patient in private.");
   if (own_representation(step).ends_at_majority) chart.coverage.push_back({in_words(chart.language, of_child), true});
+  if (std::string notice = outdated_notice(step, chart.language, time_of(chart)); !notice.empty())
+    chart.coverage.push_back({std::move(notice), true});
   if (whole.lacks_records)
     chart.coverage.push_back({in_words(chart.language, Failure("Some records were not available to the patient.")), true});
   const Failure late("A hospital's most recent records may not have reached the patient.");
@@ -64,8 +68,7 @@ PatientSummary part_of_summary(const roles::WriteSet& step, const PatientSummary
   for (const pat::HeldRecord& one : whole.records) {
     if (!chosen.contains(one.name())) others.insert(one.htxm());
   }
-  const Time now(static_cast<std::uint64_t>(whole.chart.now) * 1000);
-  PatientSummary part = summary_of(step, whole.long_records, whole.chart.language, now, others, names);
+  PatientSummary part = summary_of(step, whole.long_records, whole.chart.language, time_of(whole.chart), others, names);
   mark_outdated_entries(whole, chosen, part);
   add_open_error_reports(step, part);
   replace_wallet_notices(step, whole, names, part.chart);

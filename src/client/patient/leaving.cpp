@@ -154,7 +154,9 @@ std::vector<std::string> say_recent_returns(const Wallet& wallet, Report& report
   constexpr std::uint64_t two_weeks = 14ULL * 86'400'000;  // ms
   std::vector<std::string> all;
   for (const Identity& hospital : pat::visited(wallet.step())) {
-    const roles::RegisterNote note = pat::standing_at(wallet.step(), hospital).standing.note;
+    const roles::PatientStanding standing = pat::standing_at(wallet.step(), hospital).standing;
+    if (standing.grants_from == Time(0)) continue;  // It has at most inherited another hospital's absence.
+    const roles::RegisterNote& note = standing.note;
     if (note.absent_until == Time(0) || distance(note.absent_until, wall_clock()) > two_weeks) continue;
     all.push_back(wallet.say(Failure(
         "{0} was removed from your account for a time. Your earlier sharing there has ended, so your doctors need new consent. Records from {1} to {2} may be missing, including allergies and medicines: ask its front desk.",

@@ -4,6 +4,7 @@
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
 #include "client/patient/consent_upkeep.h"
+#include "client/patient/leaving.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -112,6 +113,7 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::no_grants));
+  static_cast<void>(say_standings(wallet, report));  // which pause grants
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }

@@ -128,11 +128,7 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
                       {std::to_string(missing)});
     all.push_back({in_words(language, gap), true});
   }
-  if (const auto since = outdated_since(step, now)) {
-    const Failure gap("This device was last updated at {0}. Later records may be missing, including changes to allergies and medicines.",
-                      {to_text(*since)});
-    all.push_back({in_words(language, gap), true});
-  }
+  if (std::string notice = outdated_notice(step, language, now); !notice.empty()) all.push_back({std::move(notice), true});
   for (std::string& notice : damage_notices(step, language, names)) all.push_back({std::move(notice), true});
   const pat::EarlierKeys earlier = pat::earlier_keys_of(step);
   for (const Identity& one : earlier.waiting) all.push_back({say(language, Phrase::earlier_waiting, {name_of(one)}), true});
@@ -260,6 +256,8 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   const clinical::Resources resources(held_text(wallet.step(), own, record.htxm()));
   auto report = record_report(resources, source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
                               shown_summary(wallet, std::move(own))->chart);
+  if (std::string notice = outdated_notice(wallet.step(), wallet.language(), wall_clock()); !notice.empty())
+    report.say("! " + report.output.footnotes.emplace_back(std::move(notice)));
   report.troubles = freshness.troubles;
   return report;
 }

@@ -59,9 +59,9 @@ TEST_F(SummaryOfWallet, warns_five_minutes_after_the_last_sync) {
   EXPECT_TRUE(gaps_after(5).empty());
   EXPECT_EQ(chart_of_first()["gaps"].size(), 1U);
   const std::string warning =
-      "This device was last updated at 2027-01-15 07:54:00 UTC. Later records may be missing, including changes to allergies and medicines.";
+      "These records were last updated at 2027-01-15 07:54:00 UTC. Later ones may be missing, including changes to allergies and medicines.";
   EXPECT_EQ(gaps_after(6), nlohmann::json::array({warning}));
-  EXPECT_EQ(chart_of_first()["gaps"].back(), "Some records were not available to the patient.");
+  EXPECT_EQ(chart_of_first()["gaps"].at(1), warning);
 }
 
 TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {

@@ -86,10 +86,13 @@ std::string loading_notice(const roles::WriteSet& step, Language language) {
   return say(language, state.lacks_urgent ? Phrase::own_urgent_loading : Phrase::own_records_loading, {std::to_string(state.waiting)});
 }
 
-std::optional<Time> outdated_since(const roles::WriteSet& step, Time now) {
+std::string outdated_notice(const roles::WriteSet& step, Language language, Time now) {
   constexpr std::uint64_t lately = 300'000;  // ms
   const auto last = step.get(pat::mail_read_at, Byte{0});
-  return last && distance(*last, now) > lately ? last : std::nullopt;
+  if (!last || distance(*last, now) <= lately) return "";
+  const Failure notice("These records were last updated at {0}. Later ones may be missing, including changes to allergies and medicines.",
+                       {to_text(*last)});
+  return in_words(language, notice);
 }
 
 std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names) {

@@ -15,8 +15,8 @@ void load_first_pages(Wallet& wallet, Synced& synced);
 void finish_loading(Wallet& wallet, std::vector<std::string>& troubles);
 // Says what a partly loaded wallet lacks. Empty: nothing.
 [[nodiscard]] std::string loading_notice(const roles::WriteSet& step, Language language);
-// Returns the time of the last sync, if that was more than five minutes ago. A device that has never synced is loading instead.
-[[nodiscard]] std::optional<Time> outdated_since(const roles::WriteSet& step, Time now);
+// Says when the last sync was, if that was more than five minutes ago. Empty: it was not, or this device is still on its first.
+[[nodiscard]] std::string outdated_notice(const roles::WriteSet& step, Language language, Time now);
 // Names the records that hospitals cannot read. Without `names` it gives their short names.
 [[nodiscard]] std::vector<std::string> damage_notices(const roles::WriteSet& step, Language language, const Session* names);
 // Warns of new records that were held, without naming them.

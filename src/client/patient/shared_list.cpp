@@ -107,6 +107,9 @@ bool has_unsent_change(const roles::WriteSet& step, const pat::GrantView& grant)
 Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   TRY(std::vector<pat::GrantView> consent, input.grant.consent(wallet, Phrase::no_such_grant));
+  // Leaving a hospital revokes only its part of a consent.
+  const auto is_revoked = [](const pat::GrantView& one) { return one.held.revoked.has_value(); };
+  if (!std::ranges::all_of(consent, is_revoked)) std::erase_if(consent, is_revoked);
   roles::WriteSet step = wallet.step();  // which is dropped
   pat::SharedRecords all = pat::shared_records(step, consent);
   const auto reads = last_reads(step, consent);

@@ -7,22 +7,23 @@ import { say, tell } from "../words/take_out.ts";
 import { call, useReport } from "./operations.ts";
 
 // The card never says that there is no allergy, and never drops one in silence for lack of room.
-export function cardLines({ choice, allergies, contact }: CardDetailsOutput, born: string): string[] {
+export function cardLines({ choice, allergies, contact }: CardDetailsOutput, born: string, asOf: number): string[] {
   const shown = allergies.filter((_, i) => i === 0 || allergies.slice(0, i + 1).join(", ").length <= 120);
   const more = allergies.length - shown.length;
   const names = formatList(more > 0 ? [...shown, say("more_allergies", { n: more })] : shown);
   return [
     choice !== "off" && born ? say("card_born", { day: formatDay(born) }) : "",
-    names && say("card_allergies", { names, day: formatDate(Date.now()) }),
+    names && say("card_allergies", { names, day: formatDate(asOf) }),
     contact && say("card_contact", { contact }),
   ].filter(Boolean);
 }
 
 export function useCardDetails() {
-  const held = useReport("emergency-details", { offline: true }).report;
+  const { report: held, error } = useReport("emergency-details", { offline: true });
   const details = useReport("emergency-details", held?.incomplete ? {} : undefined).report ?? held;
-  const born = useReport("status", { offline: true }).report?.born ?? "";
-  return { details, lines: details ? cardLines(details, born) : [] };
+  const { report: status } = useReport("status", { offline: true });
+  const asOf = (status?.is_outdated && status.last_sync) || Date.now();
+  return { details, isKnown: !!details || !!error, lines: details ? cardLines(details, status?.born ?? "", asOf) : [] };
 }
 
 export function CardDetails({ of: details }: { of: CardDetailsOutput }) {

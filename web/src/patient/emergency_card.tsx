@@ -1,12 +1,13 @@
 // The emergency card, on paper and for the lock screen.
 import { useEffect, useState } from "preact/hooks";
 import { formatDate } from "../format.ts";
-import { Button, Tick, Troubles } from "../parts/index.ts";
+import { Button, Loading, Tick, Troubles } from "../parts/index.ts";
 import { Qr } from "../parts/qr.tsx";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
 import { say as sayTakeOut } from "../words/take_out.ts";
 import { CardDetails, useCardDetails } from "./card_details.tsx";
+import { cardVersion, keepCard, keptCards } from "./kept_cards.ts";
 import { ConfirmedChange, type Setup, whyStalled } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
@@ -45,12 +46,12 @@ export function EmergencyCard({ status, onChange }: Setup) {
   const [showsNumber, setShowsNumber] = useState(false);
   const name = useRepresented();
   const hasCard = status.locks.includes("card");
-  const version = hasCard && !status.card_waits && status.locks_changed;
+  const version = cardVersion(status);
   useEffect(() => {
-    setCard(undefined);
+    setCard(keptCards.get(version));
     if (!version) return;
-    call("emergency-card", { offline: true }).then(
-      ({ report }) => setCard(report.card_waits ? undefined : report),
+    keepCard(version, () => call("emergency-card", { offline: true })).then(
+      () => setCard(keptCards.get(version)),
       (reason: Error) => setCard({ error: reason.message }),
     );
   }, [version]);
@@ -60,6 +61,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
       <h2>{name ? say("card_of", { name }) : say("emergency_card")}</h2>
       <Troubles of={{ error: card?.error }} />
       {status.card_waits && <p role="status">{say("card_waits")}</p>}
+      {version && !card && <Loading />}
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
       <p>{name ? say("their_card_is_key", { name }) : say("card_is_key")}</p>
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
@@ -81,7 +83,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
 function PaperCard({ code, made }: { code: string; made?: number }) {
   const name = useOwnName();
   const isForOther = !!useRepresented();
-  const { details, lines } = useCardDetails();
+  const { details, isKnown, lines } = useCardDetails();
   const [isOnPicture, setOnPicture] = useState(false);
   const notePrinted = () => details && details.choice !== "off" && call("emergency-set-details", { printed: true });
   const printCard = async () => {
@@ -116,14 +118,17 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
       <OwnNameField />
       {details && <CardDetails of={details} />}
       {lines.length > 0 && <Tick label={sayTakeOut("on_lock_screen")} isTicked={isOnPicture} onTick={setOnPicture} />}
-      <div class="actions">
-        <Button icon="print" onPress={printCard}>
-          {say("print_card")}
-        </Button>
-        <Button icon="download" onPress={savePicture}>
-          {say(isForOther ? "save_their_picture" : "save_picture")}
-        </Button>
-      </div>
+      {!isKnown && <Loading />}
+      {isKnown && (
+        <div class="actions">
+          <Button icon="print" onPress={printCard}>
+            {say("print_card")}
+          </Button>
+          <Button icon="download" onPress={savePicture}>
+            {say(isForOther ? "save_their_picture" : "save_picture")}
+          </Button>
+        </div>
+      )}
     </>
   );
 }

@@ -14,11 +14,12 @@ export function OutdatedNotice() {
   const { report: status, again } = useReport("status", { offline: true });
   const path = usePath().join("/");
   const isOutdated = status?.is_outdated;
+  const mayUpdate = !status?.representative?.ended;
   // Neither the passing of time nor a sync that brings nothing is news.
   useEffect(() => {
-    const timer = setInterval(() => !document.hidden && again(), isOutdated ? 5000 : 60_000);
+    const timer = setInterval(() => !document.hidden && again(), isOutdated && mayUpdate ? 5000 : 60_000);
     return () => clearInterval(timer);
-  }, [isOutdated, again]);
+  }, [isOutdated, mayUpdate, again]);
   // The summary has the same warning among its gaps.
   const before = useRef(isOutdated);
   useEffect(() => {
@@ -29,7 +30,7 @@ export function OutdatedNotice() {
   return (
     <div class="app-news">
       <Notice tone="warning" title={say("current_as_of", { time: formatTime(status.last_sync) })}>
-        {say("outdated_why")}
+        {mayUpdate && say("outdated_why")}
       </Notice>
     </div>
   );

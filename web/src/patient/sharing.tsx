@@ -130,7 +130,9 @@ interface PersonInput {
 function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
   const grants = answers.flat();
   const waiting = grants.filter((grant) => grant.state === "being_revoked");
-  const served = new Set(grants.filter((grant) => !grant.lapsed).map((grant) => grant.hospital));
+  // Leaving a hospital revokes only its part of an answer.
+  const isGone = (grant: PatientGrantRow) => grant.lapsed || (grant.revoked && waiting.length === 0);
+  const served = new Set(grants.filter((grant) => !isGone(grant)).map((grant) => grant.hospital));
   const lapsed = grants.filter((grant) => !served.has(grant.hospital));
   const { doctor, team } = grants[0]!;
   const hasLeft = dismissed.includes(doctor);
@@ -159,7 +161,7 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
       {reads && <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>}
       {answers.map((answer) => (
         <div key={keyOf(answer)} class="grant">
-          <GrantWords of={answer} />
+          <GrantWords of={answer.filter((grant) => !grant.revoked)} />
           <GivenBy of={answer[0]!.given_by} />
           <a class="button plain" href={addressOf("sharing", "records", answer[0]!.grant)}>
             {sayFollowing("manage")}

@@ -1,6 +1,7 @@
 // The people whose records this app holds, which of them is shown, and the one secret that unlocks them all.
 import type { NotificationsOutput, PatientStatusOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
+import { cardVersion, keepCard, keptCards } from "../patient/kept_cards.ts";
 import { forgetPush, type Subscriber } from "../patient/push_subscription.ts";
 import { announcePersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
@@ -152,7 +153,9 @@ async function open(person: Person, passphrase: string): Promise<void> {
   person.state = "opening";
   try {
     person.standing = (await person.worker.ask<Standing>(invitation ? "start" : "open", invitation, passphrase)).report;
-    await readStatus(person);
+    const version = cardVersion(await readStatus(person));
+    // Before the first round, which can take minutes. The card's page shows an error.
+    if (version) await keepCard(version, () => person.worker.ask("emergency card", '{"offline":true}')).catch(() => {});
     Object.assign(person, { state: "open", troubles: [] });
   } catch (error) {
     Object.assign(person, { state: "locked", troubles: [(error as Error).message] });
@@ -247,6 +250,7 @@ export async function recoverBeside(code: string): Promise<Person | undefined> {
 async function erase(person: Person): Promise<void> {
   if (person.fault !== "evicted") await person.worker.ask("forget");
   person.worker.end("evicted");
+  keptCards.clear();
   family.people = family.people.filter((one) => one !== person);
   await forgetPush(person.worker.folder);
   await removeFolder(person.worker.folder).catch(() => {}); // it is empty, and the next start removes it

@@ -43,8 +43,8 @@ export const { say, tell, table } = wordsOf({
     "医院尚未确认，因此还未生效。本应用打开期间会继续尝试。",
   ],
   lapsed: [
-    "Nothing more comes from {hospital} under this consent, because it has closed or you were linked to it again. Those records have to be shared again.",
-    "{hospital}已关闭或已与您重新关联，对方无法再凭此授权从该院获得病历。这些病历需要重新共享。",
+    "Nothing more comes from {hospital} under this consent, because it has closed, was removed from your account, or was linked again. Those records have to be shared again.",
+    "{hospital}已关闭、曾从您的账户中移除或已与您重新关联，对方无法再凭此授权从该院获得病历。这些病历需要重新共享。",
   ],
 
   team_title: ["Share with a care team", "授权诊疗团队"],
