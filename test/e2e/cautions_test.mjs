@@ -206,6 +206,12 @@ async function afterALateUndo(phones) {
   assert.equal((await app('status', '--offline')).returns.length, 1);
   const { records } = await app('shared', (await app('grants')).grants[0].grant);
   assert.deepEqual([...new Set(records.map((one) => one.record.split(':')[0]))], ['h3']);
+  for (const { grant, hospital, records } of (await app('offers')).offers)
+    await app('extend', grant, ...(records.length > 0 ? ['--records', records.join()] : ['--hospitals', hospital]));
+  await until('the offers have brought the allergies back', async () => {
+    await net.of('dr-garcia', 'doctor', 'sync');
+    return namesOf((await doctor('dr-garcia', 'chart')).summary.allergies).includes('Penicillin');
+  });
   await goToDay(net, 24, []);
   assert.deepEqual((await app('status', '--offline')).returns, []);
 }
