@@ -104,8 +104,9 @@ HttpResponse for_browsers(HttpResponse response, std::string_view origin) {
   if (origin.empty()) return response;
   response.headers.emplace_back("Access-Control-Allow-Origin", origin);
   response.headers.emplace_back("Access-Control-Allow-Credentials", "true");
-  response.headers.emplace_back("Access-Control-Expose-Headers",
-                                "Content-Location, Content-Range, ETag, Location, Retry-After, X-Progress, X-Record-Caution, X-Record-Status");
+  response.headers.emplace_back(
+      "Access-Control-Expose-Headers",
+      "Content-Location, Content-Range, ETag, Location, Retry-After, X-Progress, X-Record-Caution, X-Record-Status");
   response.headers.emplace_back("Vary", "Origin");
   return response;
 }
