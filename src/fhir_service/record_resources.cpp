@@ -100,7 +100,7 @@ std::string meta_with_cautions(const ServedResource& resource) {
     const std::string after = fhir::with_meta_element(before, "tag", text_of(coding_of(caution_tag, code, display)));
     meta = members_without(member_json(after, "meta"), {"versionId"});
   };
-  if (resource.is_from_system) add("from-system", "This comes from a hospital's system, which can have filed it under the wrong patient.");
+  if (resource.is_from_system) add("from-system", "This comes from a hospital's system, which may have filed it under the wrong patient.");
   if (resource.may_not_be_current) add("may-not-be-current", "May not be current, whatever its status. Search the patient's records.");
   return meta;
 }

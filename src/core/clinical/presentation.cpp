@@ -110,7 +110,6 @@ std::string change_text(const Formatter& format, const Chart& chart, std::size_t
   return format.say("Changed since ({0}): {1}."_t, {where, now});
 }
 
-// An entry of any kind can stay with the wrong patient: it moves only if it is sent again and recognised.
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -177,6 +176,7 @@ ShownEntry shown_entry(const Formatter& format, const Entry& entry) {
   return finished(format, std::move(shown), entry.reactions);
 }
 
+// An entry of any kind can stay with the wrong patient: it moves only if it is sent again and recognised.
 bool is_from_system(const Entry& entry, const Source& source) {
   return (entry.is_derived || source.origin == RecordOrigin::system) && !entry.is_from_patient;
 }

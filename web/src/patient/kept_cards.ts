@@ -7,6 +7,10 @@ export const cardVersion = (status: PatientStatusOutput) =>
 
 export const keptCards = new Map<string, EmergencyCardOutput>(); // by version
 
+export function forgetCards({ identity }: PatientStatusOutput): void {
+  for (const version of keptCards.keys()) if (version.startsWith(`${identity} `)) keptCards.delete(version);
+}
+
 // `ask` reads the card without the network.
 export async function keepCard(version: string, ask: () => Promise<{ report: EmergencyCardOutput }>): Promise<void> {
   const { report } = await ask();

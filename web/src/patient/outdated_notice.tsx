@@ -7,7 +7,7 @@ import { usePath } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { useReport } from "./operations.ts";
 
-// These pages have no records, and their code has to stay on the first screen.
+// The QR code of these pages has to stay on the first screen. The card's allergies have a warning of their own.
 const withCode = new Set(["emergency", "sharing/card"]);
 
 export function OutdatedNotice() {

@@ -1,7 +1,7 @@
 // The people whose records this app holds, which of them is shown, and the one secret that unlocks them all.
 import type { NotificationsOutput, PatientStatusOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
-import { cardVersion, keepCard, keptCards } from "../patient/kept_cards.ts";
+import { cardVersion, forgetCards, keepCard } from "../patient/kept_cards.ts";
 import { forgetPush, type Subscriber } from "../patient/push_subscription.ts";
 import { announcePersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
@@ -250,7 +250,7 @@ export async function recoverBeside(code: string): Promise<Person | undefined> {
 async function erase(person: Person): Promise<void> {
   if (person.fault !== "evicted") await person.worker.ask("forget");
   person.worker.end("evicted");
-  keptCards.clear();
+  if (person.status) forgetCards(person.status);
   family.people = family.people.filter((one) => one !== person);
   await forgetPush(person.worker.folder);
   await removeFolder(person.worker.folder).catch(() => {}); // it is empty, and the next start removes it
