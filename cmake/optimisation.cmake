@@ -4,6 +4,8 @@
 # Benchmarks spend their time in these targets. Tests get -Og, and everything else -O1.
 set(targets_at_O3 crypto finger trie)
 set(targets_at_O2 base clinical chain threshold med sup fhir net store selfish)
+# Preset quick optimises only these. Without that, a signature, a trie or a fingerprint would take many times as long.
+set(optimised_when_quick base crypto finger trie)
 
 set(library_headers <algorithm> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <list> <map> <memory> <mutex>
     <ranges> <set> <thread> <unordered_map> <variant> <nlohmann/json.hpp> <tl/expected.hpp>)
@@ -26,12 +28,14 @@ function(precompiled_header name level)
 endfunction()
 
 own_targets(targets)
-if(CMAKE_BUILD_TYPE STREQUAL Release OR (CADUCEUS_SANITIZE AND CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo))
+if(CMAKE_BUILD_TYPE MATCHES "^(Release|Quick)$" OR (CADUCEUS_SANITIZE AND CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo))
   precompiled_header(protocol_pch -O1 ${protocol_headers})
-  precompiled_header(protocol_test_pch -Og ${protocol_headers} ${test_headers})
-  precompiled_header(test_pch -Og ${test_headers})
-  target_link_libraries(protocol_test_pch PRIVATE GTest::gmock)
-  target_link_libraries(test_pch PRIVATE GTest::gmock)
+  if(has_tests)
+    precompiled_header(protocol_test_pch -Og ${protocol_headers} ${test_headers})
+    precompiled_header(test_pch -Og ${test_headers})
+    target_link_libraries(protocol_test_pch PRIVATE GTest::gmock)
+    target_link_libraries(test_pch PRIVATE GTest::gmock)
+  endif()
 endif()
 
 foreach(target IN LISTS targets)
@@ -55,13 +59,17 @@ foreach(target IN LISTS targets)
     endif()
   endif()
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+  if(target IN_LIST optimised_when_quick)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Quick>:-O2>)
+  endif()
   # With sanitizers, Clang compiles in half of the time at -O0. Only core needs to be quick there.
   if(level STREQUAL -Og OR NOT directory MATCHES /src/core/)
     target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O0>)
   elseif(CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo)
     set(header "")  # Clang takes no header of another optimisation level.
   endif()
-  if(TARGET "${header}")
+  get_target_property(sources ${target} SOURCES)
+  if(TARGET "${header}" AND sources MATCHES "\\.cpp")
     target_precompile_headers(${target} REUSE_FROM ${header})
   endif()
 endforeach()

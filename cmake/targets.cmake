@@ -4,8 +4,6 @@
 #   caduceus_test(crypto SOURCES … USES …)
 
 include(GoogleTest)
-find_package(GTest REQUIRED)
-find_package(rapidcheck REQUIRED)
 
 # Writes the source NAME_unit.cpp, which includes all of these, and appends it to the list that `units` names. CMake's
 # UNITY_BUILD writes absolute paths, and ccache would compile them again in every other checkout.
@@ -40,6 +38,7 @@ function(caduceus_library name)
     set(sources ${ARG_SOURCES})
     list(FILTER sources EXCLUDE REGEX "\\.cpp$")
     list(FILTER ARG_SOURCES INCLUDE REGEX "\\.cpp$")
+    give_to_layer(${name} ARG_SOURCES)
     caduceus_unit(sources ${name} ${ARG_SOURCES})
     add_library(${name} STATIC ${sources} ${ARG_SEPARATE})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
@@ -52,26 +51,25 @@ function(caduceus_library name)
   target_link_libraries(${name} ${kind} ${ARG_USES} caduceus_flags)
 endfunction()
 
-set(unit_test_seconds 600)
-# A sanitized command takes a second to start, and some tests start hundreds.
-if(CADUCEUS_SANITIZE)
-  set(unit_test_seconds 3600)
-endif()
-
 # A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME, in the quick tier.
 # CHEAP_ARGON2: ctest runs them with a stand-in for Argon2id (cmake/tiers.cmake).
 function(caduceus_test name)
+  if(NOT has_tests)
+    return()
+  endif()
   cmake_parse_arguments(ARG "CHEAP_ARGON2" "" "SOURCES;USES" ${ARGN})
   set(sources)
   caduceus_unit(sources ${name}_test ${ARG_SOURCES})
   add_executable(${name}_test ${sources})
   target_link_libraries(${name}_test PRIVATE ${ARG_USES} test_paths vectors GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_include_directories(${name}_test PRIVATE ${CMAKE_SOURCE_DIR})
-  set(properties TIMEOUT ${unit_test_seconds} LABELS ${name})
+  set(properties LABELS ${name})
   if(ARG_CHEAP_ARGON2)
     list(APPEND properties ENVIRONMENT_MODIFICATION ${cheap_argon2})
     add_dependencies(${name}_test cheap_argon2)
   endif()
+  set_property(TARGET ${name}_test PROPERTY CROSSCOMPILING_EMULATOR ${measured})  # CMake puts this before each test's command.
+  add_dependencies(${name}_test measured)
   gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES ${properties})
   add_dependencies(quick_tier ${name}_test)
 endfunction()

@@ -1,6 +1,16 @@
 # The tiers of tests (docs/testing.md). A test is in the quick tier unless it has a label slice.NAME; tools/dev/slices.sh
 # lists the slices.
 
+# The program builds without the tests' libraries, which ./dev installs only for the commands that need them.
+find_package(GTest QUIET)
+find_package(rapidcheck QUIET)
+set(has_tests OFF)
+if(TARGET GTest::gmock AND rapidcheck_FOUND)
+  set(has_tests ON)
+else()
+  message(STATUS "The tests are not built: GoogleTest or RapidCheck was not found")
+endif()
+
 # Builds the programs that the quick tier runs, and no others.
 add_custom_target(quick_tier)
 
@@ -9,23 +19,22 @@ find_program(NODE node REQUIRED)
 # With this ENVIRONMENT_MODIFICATION, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
 set(cheap_argon2 LD_PRELOAD=path_list_append:${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
 
-# caduceus_check(NAME [SLICE SLICE] [ALONE] [SEEDED] [TIMEOUT SECONDS] COMMAND PROGRAM ARGUMENT…) adds a test that is one command.
-# Exit status 77 means skipped. ALONE: it runs real processes, which no other test may slow down or take ports from.
+# Every test's command begins with this program, which prints the test's processor time (test/measured.c).
+set(measured ${CMAKE_BINARY_DIR}/test/measured)
+
+# caduceus_check(NAME [SLICE SLICE] [SEEDED] [OPTIMISED] COMMAND PROGRAM ARGUMENT…) adds a test that is one command. Exit status 77 means skipped.
 # SEEDED: the text @SEED@ in its arguments becomes the environment's CADUCEUS_SEED, or 1.
+# OPTIMISED: it tests what only an optimised build has, such as the benchmarks or the package, so preset quick skips it.
 function(caduceus_check name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;SEEDED" "SLICE;TIMEOUT" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "SEEDED;OPTIMISED" SLICE COMMAND)
   if(ARG_SEEDED)
     list(PREPEND ARG_COMMAND bash -c [=[exec "${@//@SEED@/${CADUCEUS_SEED:-1}}"]=] bash)
   endif()
-  if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 1800)
-    # These run at the lowest priority, and get little processor time for as long as the stories last.
-    if(ARG_SLICE MATCHES "^(webassembly|mutants|injected-bugs|simulators|secrets)$")
-      set(ARG_TIMEOUT 21600)
-    endif()
+  if(ARG_OPTIMISED AND CMAKE_BUILD_TYPE STREQUAL Quick)
+    set(ARG_COMMAND sh -c "echo 'This test needs an optimised build: ./dev test --release -R ${name}' && exit 77")
   endif()
-  add_test(NAME ${name} COMMAND ${ARG_COMMAND})
-  set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} SKIP_RETURN_CODE 77 RUN_SERIAL ${ARG_ALONE})
+  add_test(NAME ${name} COMMAND ${measured} ${ARG_COMMAND})
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
   if(ARG_SLICE)
     set_tests_properties(${name} PROPERTIES LABELS slice.${ARG_SLICE})
   endif()

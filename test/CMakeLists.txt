@@ -1,3 +1,9 @@
+# Every test runs under this program, which is the same with and without sanitizers.
+add_executable(measured measured.c)
+target_compile_options(measured PRIVATE -Wall -Wextra -fno-sanitize=all)
+target_link_options(measured PRIVATE -fno-sanitize=all)
+add_dependencies(quick_tier measured)
+
 # What tests, fuzzers and the simulator say on SUP.
 add_library(sup_world STATIC sup_world.cpp)
 target_link_libraries(sup_world PUBLIC chain caduceus_flags)
@@ -96,4 +102,4 @@ caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cp
 add_executable(ceph_test ${of_ceph})
 target_link_libraries(ceph_test PRIVATE test_paths hospital consortium faulty_disk doctor_roles threshold_world caduceus_flags GTest::gtest_main)
 target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
-caduceus_check(ceph.cluster SLICE ceph ALONE COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- $<TARGET_FILE:ceph_test>)
+caduceus_check(ceph.cluster SLICE ceph COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- $<TARGET_FILE:ceph_test>)

@@ -1,6 +1,8 @@
 // Runs clang-tidy on those of the named C++ files that have not passed it with their present content, and records the ones that pass.
 // Run it from the checkout's root, by ./dev lint, which prepares the compile commands.
-//   node tools/tidy.mjs [--all] FILE…     --all: also the files that have passed, and with the static analyser's whole budget
+//   node tools/tidy.mjs [--all] [--recheck HASH] FILE…
+// --all also checks the files that have passed, and with the static analyser's whole budget. --recheck also checks the passed files of
+// one unit, which the hexadecimal HASH selects.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -10,7 +12,10 @@ import { parseArgs, promisify } from 'node:util';
 
 const passedList = 'tools/dev/tidy_passed.txt';
 const unitFolder = resolve('build/tidy/units');
-const { values: options, positionals: files } = parseArgs({ options: { all: { type: 'boolean' } }, allowPositionals: true });
+const { values: options, positionals: files } = parseArgs({
+  options: { all: { type: 'boolean' }, recheck: { type: 'string' } },
+  allowPositionals: true,
+});
 
 const checks = readFileSync('.clang-tidy', 'utf8').replace(/^ *#.*\n/gm, '');
 const lineFor = (file) => `${file} ${createHash('sha256').update(checks).update(readFileSync(file)).digest('hex').slice(0, 16)}`;
@@ -28,13 +33,16 @@ function commandFor(file) {
   return own ?? product ?? anyTest(neighbours) ?? neighbours[0] ?? anyTest(nativeCommands);
 }
 
+/** Returns the name of the CMake target whose unit checks a file. */
+const unitOf = (file) => commandFor(file).command.match(/CMakeFiles\/([^/]+)\.dir\//)[1];
+
 /** Writes one unit for each CMake target, so that clang-tidy reads shared headers once. Returns the largest first. */
 function writeUnits(members) {
   const units = new Map();
   for (const member of members) {
     const { directory, command, file: source } = commandFor(member);
     // The static analyser follows paths through included sources only in a unit with this name.
-    const file = join(unitFolder, `UnifiedSource-${command.match(/CMakeFiles\/([^/]+)\.dir\//)[1]}.cpp`);
+    const file = join(unitFolder, `UnifiedSource-${unitOf(member)}.cpp`);
     const entry = { directory, file, command: `${command.replace(` ${source}`, ` ${file}`)} -Wno-shadow -Wno-unused-const-variable` };
     if (!units.has(file)) units.set(file, { entry, members: [] });
     units.get(file).members.push(member);
@@ -65,6 +73,12 @@ async function isClean({ entry, members }) {
 
 const isCurrent = (line) => existsSync(line.split(' ')[0]) && line === lineFor(line.split(' ')[0]);
 const passed = new Set(readFileSync(passedList, 'utf8').split('\n').filter(isCurrent));
+if (options.recheck) {
+  const listed = files.filter((file) => passed.has(lineFor(file))).map((file) => ({ file, unit: unitOf(file) }));
+  const units = [...new Set(listed.map(({ unit }) => unit))].sort();
+  const chosen = units[Number.parseInt(options.recheck.slice(0, 8), 16) % units.length];
+  for (const { file, unit } of listed) if (unit === chosen) passed.delete(lineFor(file));
+}
 // Hashed before the check, so that an edit during it does not count as passed.
 const pending = new Map(files.map((file) => [file, lineFor(file)]).filter(([, line]) => options.all || !passed.has(line)));
 const queue = writeUnits(pending.keys());

@@ -1,6 +1,7 @@
 // Tests what tidy.mjs remembers, with the real clang-tidy on a checkout of one source.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -34,6 +35,12 @@ test('a file is checked until it passes, and again when it or the checks change'
   write('code/a.cpp', 'int* pointer = 0;\n');
   assert.deepEqual(lint(), { status: 1, checked: 1 });
   assert.deepEqual(lint(), { status: 1, checked: 1 });
+
+  // A file that is listed as passed, but has a finding, is skipped until its unit is checked again.
+  const hash = createHash('sha256').update("Checks: '-*,modernize-use-nullptr'\nint* pointer = 0;\n").digest('hex');
+  write('tools/dev/tidy_passed.txt', `code/a.cpp ${hash.slice(0, 16)}\n`);
+  assert.deepEqual(lint(), { status: 0, checked: 0 });
+  assert.deepEqual(lint('--recheck', 'cdfc479b'), { status: 1, checked: 1 });
 
   write('code/a.cpp', 'typedef int Count;\n');
   assert.deepEqual(lint(), { status: 0, checked: 1 });

@@ -57,13 +57,13 @@ add_custom_target(api_types ALL
   COMMAND ${CMAKE_COMMAND} -D PROGRAM=$<TARGET_FILE:caduceus> -D WEB=${CMAKE_SOURCE_DIR}/web -P ${CMAKE_SOURCE_DIR}/cmake/api_types.cmake
   DEPENDS caduceus COMMENT "Checking the web apps against the operations' types" VERBATIM)
 
-caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
-  config_file_test.cpp hospital/metrics_service_test.cpp hospital/portal_backup_test.cpp node/service_notifier_test.cpp
-  terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
-  doctor/emr_test.cpp hospital/backup_blobs_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
-add_executable(app_test ${app_tests})
-target_link_libraries(app_test PRIVATE test_paths commands GTest::gtest_main)
-target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
-add_dependencies(app_test caduceus caduceus-demo cheap_argon2)
-gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60
-  PROPERTIES TIMEOUT ${unit_test_seconds} LABELS app ENVIRONMENT_MODIFICATION ${cheap_argon2})
+caduceus_test(app CHEAP_ARGON2
+  SOURCES app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
+          config_file_test.cpp hospital/metrics_service_test.cpp hospital/portal_backup_test.cpp node/service_notifier_test.cpp
+          terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
+          doctor/emr_test.cpp hospital/backup_blobs_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp
+          patient/wallet_test.cpp
+  USES commands)
+if(has_tests)
+  add_dependencies(app_test caduceus caduceus-demo)
+endif()

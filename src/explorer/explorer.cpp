@@ -108,11 +108,11 @@ Result<PublicPage> page_at(const ChainView& view, const std::vector<std::string>
   return parts.size() == 3 && parts[2] == "receipt" ? receipt_parts(view, *height) : Result<PublicPage>(PublicPage{});
 }
 
-constexpr std::size_t longest_text = 100;         // no name and no hash is longer
+constexpr std::size_t longest_query = 100;         // no name and no hash is longer
 
 std::string trimmed(std::string_view text) {
   std::string plain;
-  for (const char one : text.substr(0, longest_text)) {
+  for (const char one : text.substr(0, longest_query)) {
     if (std::isspace(static_cast<unsigned char>(one)) == 0) plain += static_cast<char>(std::tolower(static_cast<unsigned char>(one)));
   }
   return plain;

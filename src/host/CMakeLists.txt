@@ -15,12 +15,17 @@ add_custom_command(OUTPUT ${schema} ${tables}
 set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};${tables}"
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
 
+# Debian's package of valijson would install Qt and MariaDB, so ./dev setup only unpacks it. Another system may have it installed.
+find_path(VALIJSON valijson/schema.hpp HINTS ${CMAKE_SOURCE_DIR}/build/sources/valijson/usr/include REQUIRED)
+add_library(valijson INTERFACE)
+target_include_directories(valijson SYSTEM INTERFACE ${VALIJSON})
 caduceus_library(fhir
   HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
           fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h fhir/ips_profiles.h fhir/preconditions.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp fhir/labels.cpp fhir/ips_profiles.cpp
-  USES base clinical nlohmann_json::nlohmann_json)
+  USES base clinical nlohmann_json::nlohmann_json
+  PRIVATE_USES valijson)
 
 caduceus_test(fhir
   SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/forms_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp

@@ -3,8 +3,12 @@ set(web ${CMAKE_SOURCE_DIR}/web)
 set(pages ${CMAKE_CURRENT_BINARY_DIR}/pages.packed)
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/style/*)
 file(GLOB page_settings CONFIGURE_DEPENDS ${web}/*.mjs ${web}/*.json ${web}/*.css ${web}/*.svg ${web}/*.png)
+if(NOT is_wallet_shrunk)
+  set(pack_options --quickly)
+endif()
 add_custom_command(OUTPUT ${pages}
   COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/pack_pages.mjs ${web} ${WALLET_MODULE} ${CMAKE_CURRENT_BINARY_DIR}/pages ${pages}
+          ${pack_options}
   DEPENDS pack_pages.mjs ${page_sources} ${page_settings} ${WALLET_MODULE} ${WALLET_LATER_MODULE} ${WALLET_WORDS} wallet_words
           ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs
   VERBATIM)

@@ -1,12 +1,14 @@
-// node pack_pages.mjs WEB MODULE OUTDIR OUT: builds the pages of WEB into OUTDIR, and writes them to OUT for the program:
+// node pack_pages.mjs WEB MODULE OUTDIR OUT [--quickly]: builds the pages of WEB into OUTDIR, and writes them to OUT for the program:
 // a line of JSON that says where each asset begins (page_responses.cpp reads it), then the assets, each plain and compressed.
+// --quickly compresses less, which saves a minute for the large module of a build that is not optimised.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 
-const [web, wasm, made, out] = process.argv.slice(2);
+const [web, wasm, made, out, quickly] = process.argv.slice(2);
+const brotliOf = (plain) => brotliCompressSync(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: quickly ? 4 : 11 } });
 
 // ./dev setup installs the packages, and leaves the lock file's hash beside them. Without it, or after a change of the
 // lock file, they are installed here.
@@ -39,10 +41,10 @@ function pack() {
   for (const { face, path, file, type } of JSON.parse(readFileSync(join(made, 'assets.json'), 'utf8'))) {
     const plain = readFileSync(join(made, file));
     const tag = createHash('sha256').update(plain).digest('hex');
-    const brotli = face === 'wallet' ? brotliCompressSync(plain) : Buffer.alloc(0); // which phones load from far away
-    const gzip = gzipSync(plain, { level: 9 });
+    const brotli = face === 'wallet' ? brotliOf(plain) : Buffer.alloc(0); // which phones load from far away
+    const gzip = gzipSync(plain, { level: quickly ? 4 : 9 });
     if (face === 'wallet') writeForProxy(file, { identity: plain, gzip, br: brotli });
-    if (face === 'chain' || face === 'shl') writeForProxy(file, { identity: plain, gzip, br: brotliCompressSync(plain) });
+    if (face === 'chain' || face === 'shl') writeForProxy(file, { identity: plain, gzip, br: brotliOf(plain) });
     index.push({ face, path, type, tag, plain: put(plain), gzip: put(gzip), brotli: put(brotli) });
   }
   writeFileSync(out, Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...bytes]));

@@ -16,8 +16,8 @@ const root = realpathSync(setting('CMAKE_HOME_DIRECTORY'));
 const paragraphsByOrigin = [
   [/^libboost[\d.]+-dev$/, 'boost'],
   [/^libcli11-dev$/, 'cli11'],
-  [/^libexpected-dev$/, 'tl-expected'],
-  [/^libvalijson-dev$/, 'valijson'],
+  [/\/checked\/tl\/expected\.hpp$/, 'tl-expected'],
+  [/^libvalijson-dev$|sources\/valijson\//, 'valijson'],
   [/^nlohmann-json3-dev$/, 'nlohmann-json'],
   [/^libc\+\+(abi)?-\d+-dev-wasm32$/, 'libcxx'],
   [/^libclang-(common|rt)-\d+-dev/, 'compiler-rt'],
@@ -48,7 +48,7 @@ function inputsOf(directory, targets) {
     .map((file) => resolve(directory, file.trim()))
     .filter(existsSync)
     .map((file) => (isSharedLibrary(file) ? file : realpathSync(file)))
-    .filter((file) => !file.startsWith(`${directory}/`));
+    .filter((file) => !file.startsWith(`${directory}/`) || file.startsWith(`${directory}/checked/`));
 }
 
 /** Lists the third-party Debian packages and paths among the inputs, except shared libraries, which come with their own notices. */

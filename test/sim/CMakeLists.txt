@@ -54,28 +54,31 @@ caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff
 caduceus_check(sim.staff.a_pending_code_ends_with_its_order COMMAND ${lab} sim staff --seed 7024)
 caduceus_check(sim.staff.an_expired_code_ends_with_its_account COMMAND ${lab} sim staff --seed 8069)
 
-# Adds the test sim.NAME of many seeds, from CADUCEUS_SEED on.
-function(many_seeds name)
-  caduceus_check(sim.${name} SLICE simulators SEEDED COMMAND ${lab} sim ${ARGN} --seed @SEED@)
+# many_seeds(NAME COUNT SIMULATOR OPTION…) adds sim.NAME.full, which runs COUNT seeds from CADUCEUS_SEED on, and sim.NAME, which runs a fifth
+# of them. Each takes one core, as ctest assumes.
+function(many_seeds name count)
+  math(EXPR fifth "(${count} + 4) / 5")
+  caduceus_check(sim.${name} SLICE simulators SEEDED COMMAND ${lab} sim ${ARGN} --seeds ${fifth} --seed @SEED@ --jobs 1)
+  caduceus_check(sim.${name}.full SLICE full SEEDED COMMAND ${lab} sim ${ARGN} --seeds ${count} --seed @SEED@ --jobs 1)
 endfunction()
-many_seeds(sup.seeds sup --seeds 300)
-many_seeds(sup.lists_of_signatures sup --seeds 20 --steps 1000 --format 3 --signatures list)
-many_seeds(sup.real_ledger sup --seeds 60 --ledger real)
-many_seeds(sup.false_time sup --seeds 100 --faults loss,delay,partition,crash,lying,members,clocks,believed)
-many_seeds(sup.disasters sup --seeds 100 --faults loss,delay,partition,crash,torn,lying,disaster,clocks)
-many_seeds(med.seeds med --seeds 200)
-many_seeds(both.seeds both --seeds 60)
-many_seeds(both.comes_back_from_a_thousand_blocks both --cut-off 1000 --faults none --seeds 2)
-many_seeds(both.upgrades both --upgrade --seeds 30)
-many_seeds(both.crashes both --seeds 100 --faults crash,partition)
-many_seeds(both.flood both --seeds 6 --minutes 3 --faults flood,lying,partition)
-many_seeds(roles.seeds roles --seeds 200)
-many_seeds(roles.disks roles --seeds 40 --faults disks,loss,delay,crash,torn)
-many_seeds(roles.journal_outages roles --seeds 40 --faults disks,outage,delay,partition,crash,torn)
-many_seeds(mail.seeds mail --seeds 2000)
-many_seeds(consent.seeds consent --seeds 2000)
-many_seeds(staff.seeds staff --seeds 500)
-many_seeds(roles.custody.seeds roles --custody --seeds 3)
+many_seeds(sup.seeds 300 sup)
+many_seeds(sup.lists_of_signatures 20 sup --steps 1000 --format 3 --signatures list)
+many_seeds(sup.real_ledger 60 sup --ledger real)
+many_seeds(sup.false_time 100 sup --faults loss,delay,partition,crash,lying,members,clocks,believed)
+many_seeds(sup.disasters 100 sup --faults loss,delay,partition,crash,torn,lying,disaster,clocks)
+many_seeds(med.seeds 200 med)
+many_seeds(both.seeds 60 both)
+many_seeds(both.comes_back_from_a_thousand_blocks 2 both --cut-off 1000 --faults none)
+many_seeds(both.upgrades 30 both --upgrade)
+many_seeds(both.crashes 100 both --faults crash,partition)
+many_seeds(both.flood 6 both --minutes 3 --faults flood,lying,partition)
+many_seeds(roles.seeds 200 roles)
+many_seeds(roles.disks 40 roles --faults disks,loss,delay,crash,torn)
+many_seeds(roles.journal_outages 40 roles --faults disks,outage,delay,partition,crash,torn)
+many_seeds(mail.seeds 2000 mail)
+many_seeds(consent.seeds 2000 consent)
+many_seeds(staff.seeds 500 staff)
+many_seeds(roles.custody.seeds 3 roles --custody)
 caduceus_check(sim.sup.members SLICE simulators SEEDED COMMAND ${CMAKE_COMMAND} -D LAB=${lab} -D SEED=@SEED@ -P ${here}/members_test.cmake)
 
 foreach(chain sup med both roles)
@@ -101,9 +104,8 @@ function(injected_bug chain plant seed)
 endfunction()
 
 # The twins have no seeds: they try every scenario.
-add_test(NAME sim.twins.finds.double-vote COMMAND ${lab} sim twins --rounds 2 --plant double-vote)
-set_tests_properties(sim.twins.finds.double-vote
-  PROPERTIES LABELS slice.injected-bugs TIMEOUT 600 PASS_REGULAR_EXPRESSION "voted twice|two blocks committed")
+caduceus_check(sim.twins.finds.double-vote SLICE injected-bugs COMMAND ${lab} sim twins --rounds 2 --plant double-vote)
+set_tests_properties(sim.twins.finds.double-vote PROPERTIES PASS_REGULAR_EXPRESSION "voted twice|two blocks committed")
 
 injected_bug(sup double-vote 4)
 injected_bug(sup vote-after-timeout 1)
@@ -219,5 +221,5 @@ injected_bug(roles blind-before-sync 1 ${custody} --steps 1 --newcomers 0 --open
 # A newcomer asks again who was given a wrong part.
 injected_bug(roles repeat-nonce 1 ${custody} --steps 1 --newcomers 6 --openers 0 --faults cheats)
 
-add_test(NAME caduceus.knows_nothing_of_the_laboratory
+caduceus_check(caduceus.knows_nothing_of_the_laboratory
   COMMAND ${CMAKE_COMMAND} -D CADUCEUS=$<TARGET_FILE:caduceus> -D LAB=${lab} "-DPLANTS=${plants}" -P ${here}/product_test.cmake)

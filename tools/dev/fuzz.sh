@@ -31,10 +31,9 @@ run_fuzzers() {
   for name in "${names[@]}"; do
     grep -qE "^FUZZ_(DECODER|TARGET)\($name[,)]" test/fuzz/*.cpp || die "no fuzz target $name: test/fuzz has them in its …_targets.cpp"
   done
-  setup
-  configure asan
-  ninja -C build/release fuzz_corpus
-  ninja -C "$fuzz_build" "$fuzz_program"
+  setup "${test_build_packages[@]}"
+  build_targets release fuzz_corpus
+  build_targets asan "$fuzz_program"
   mkdir -p "$fuzz_build"/{log,crashes}
   # Without a name the program lists its targets.
   mapfile -t all < <(FUZZ='' "$fuzz_build/test/fuzz/$fuzz_program" 2>/dev/null)

@@ -25,8 +25,7 @@ run_lint() {
     shift
   done
   for file; do [[ -f $file ]] || die "no file $file"; done
-  setup
-  install_missing "${clang_packages[@]}"
+  setup "${release_packages[@]}" "${test_build_packages[@]}" "${clang_packages[@]}" valgrind # clang-tidy reads the headers of all of them
   if (($# > 0)); then linted=("$@"); else mapfile -t linted < <(new_files); fi
   mapfile -t code < <(if (($# > 0)); then printf '%s\n' "$@"; else find src test bench; fi | grep -E '\.(cpp|h)$' | sort)
   mapfile -t scripts < <(printf '%s\n' "${linted[@]}" | grep -E '\.(mjs|js|ts|tsx)$')
@@ -43,7 +42,10 @@ run_lint() {
     lint_step 'architecture rules' check_architecture
     lint_step shellcheck shellcheck -x dev .ci/run tools/ceph/cluster.sh test/at_date.sh test/compat/build_release.sh
     lint_step 'packages that a fresh machine needs' check_packages
-    if [[ $what == all ]]; then lint_step 'each header compiles alone' ninja -C build/release all_verify_interface_header_sets; fi
+    if [[ $what == all ]]; then
+      lint_step 'each header compiles alone' build_targets release all_verify_interface_header_sets
+      lint_step 'each source compiles alone' build_targets dev
+    fi
   fi
   mapfile -t code < <(printf '%s\n' "${linted[@]}" | grep -E '\.(cpp|h)$')
   if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "$what" "${code[@]}"; fi
@@ -62,6 +64,7 @@ lint_step() {
 biome() { web/node_modules/.bin/biome check --error-on-warnings "$@"; }
 
 check_architecture() {
+  configure release
   ninja -C build/release --quiet build.ninja # its list of sources is as new as the CMakeLists.txt
   node tools/house_check.mjs --build build/release
 }
@@ -77,7 +80,9 @@ check_packages() {
 tidy() {
   local options=()
   [[ $1 != all ]] || options=(--all)
-  configure tidy &&
+  # The list of passed files is only a claim, so each commit's run in CI checks another part of it.
+  [[ -z ${CI-} ]] || options+=(--recheck "$(git rev-parse HEAD)")
+  configure release && configure tidy &&
     ninja -C build/tidy --quiet build.ninja &&
     ninja -C build/release --quiet wallet_module-configure &&
     node tools/tidy.mjs "${options[@]}" "${@:2}"

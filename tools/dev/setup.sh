@@ -7,24 +7,36 @@ read -r system codename < <(source /etc/os-release 2>/dev/null || true; echo "${
 boost_package=libboost-dev
 [[ $codename != bookworm ]] || boost_package=libboost1.81-dev
 
-base_packages=(
-  g++ cmake ninja-build make ccache mold git ca-certificates dpkg-dev file iproute2 procps
+# Each command installs only the groups that it needs. This one builds the program with preset quick.
+program_packages=(
+  clang-19 lld-19 llvm-19 cmake ninja-build ccache mold git ca-certificates procps xz-utils
   libssl-dev "$boost_package" libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
-  libvalijson-dev libcurl4-openssl-dev libpugixml-dev libzip-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev
-  libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
-  clang-19 lld-19 llvm-19 libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc binaryen googletest
-  libutf8proc-dev libfprint-2-dev libglib2.0-dev pkgconf python3-aiosmtpd python3-hl7 openssl curl
+  libcurl4-openssl-dev libpugixml-dev libzip-dev libsodium-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev libutf8proc-dev
+  libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc
 )
+# These build what is shipped: the optimised program, its wallet, the fingerprint reader's program and the Debian package.
+release_packages=(g++ binaryen dpkg-dev file libfprint-2-dev libglib2.0-dev pkgconf)
+# These build the tests, the simulators and the benchmarks.
+test_build_packages=(libgtest-dev libgmock-dev googletest librapidcheck-dev)
+# The quick tier runs these.
+quick_test_packages=(chromium faketime python3 openssl)
+# The other tests run these: a second browser, Chinese letters, a reverse proxy, a mail server, and tools of the system.
+slow_test_packages=(firefox-esr fonts-noto-cjk nginx python3-aiosmtpd python3-hl7 valgrind systemd iproute2 curl zstd)
 clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.
 ceph_packages=(ceph-mon ceph-mgr ceph-osd radosgw curl openssl)
-# Browsers for the tests of the pages, with Chinese letters, and a reverse proxy.
-page_packages=(chromium firefox-esr fonts-noto-cjk nginx)
 oldest_node=18
+
+# apt_as_root ARGUMENT…
+apt_as_root() {
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@"
+}
+
+as_root() { if ((EUID == 0)); then "$@"; else sudo "$@"; fi; }
 
 # install_missing PACKAGE…: with apt-get, and only if one is missing.
 install_missing() {
-  local package missing=() installed unknown as_root=()
+  local package missing=() installed unknown
   if ! command -v apt-get >/dev/null; then
     require_contents "$@"
     return
@@ -34,27 +46,23 @@ install_missing() {
     [[ $'\n'$installed == *$'\n'"$package ii "* ]] || missing+=("$package")
   done
   ((${#missing[@]} > 0)) || return 0
-  if ((EUID != 0)); then
-    command -v sudo >/dev/null || die "these packages are missing, and installing them needs root or sudo: ${missing[*]}"
-    as_root=(sudo)
-  fi
+  ((EUID == 0)) || command -v sudo >/dev/null || die "these packages are missing, and installing them needs root or sudo: ${missing[*]}"
   headline "setup: installing ${missing[*]}"
-  local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0)
-  "${apt[@]}" update || die 'apt-get update failed: is there a network, and may you use sudo?'
+  apt_as_root update || die 'apt-get update failed: is there a network, and may you use sudo?'
   unknown=$(printf '%s\n' "${missing[@]}" | grep -vxFf <(apt-cache pkgnames) | xargs) || true
   [[ -z $unknown ]] || die "apt has no such packages on this system ($system); Debian 12 and 13 have them: $unknown"
-  "${apt[@]}" install -y --no-install-recommends "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
+  apt_as_root install -y --no-install-recommends "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
   # Debian starts these servers on every interface. The tests run their own.
   for package in nginx prometheus; do
-    if [[ " ${missing[*]} " == *" $package "* && -d /run/systemd/system ]]; then "${as_root[@]}" systemctl disable --now "$package"; fi
+    if [[ " ${missing[*]} " == *" $package "* && -d /run/systemd/system ]]; then as_root systemctl disable --now "$package"; fi
   done
 }
 
-# Prints the packages whose headers our sources include, though no package of base_packages brings them: a fresh machine lacks them.
-unnamed_packages() {
+# Prints the packages whose headers our sources include, though no group above brings them: a fresh machine lacks them.
   local named header path
-  named=$(apt-cache depends --recurse --no-{recommends,suggests,conflicts,breaks,replaces,enhances} "${base_packages[@]}" | grep '^[a-z]' | sort -u)
-  grep -rhoE '^ *# *include <[^>]+>' src test bench --include='*.h' --include='*.cpp' | sed -E 's/.*<(.+)>/\1/' | sort -u | while read -r header; do
+  named=$(apt-cache depends --recurse --no-{recommends,suggests,conflicts,breaks,replaces,enhances} \
+    "${program_packages[@]}" "${release_packages[@]}" "${test_build_packages[@]}" valgrind | grep '^[a-z]' | sort -u)
+  grep -rhoE '^ *# *include <[^>]+>' src test bench --include='*.h' --include='*.cpp' | sed -E 's/.*<(.+)>/\1/' | grep -v ^valijson/ | sort -u | while read -r header; do
     for path in {/usr/include,/usr/include/x86_64-linux-gnu}/"$header"; do [[ ! -f $path ]] || readlink -f "$path"; done
   done | xargs dpkg-query -S | sed 's/:.*//' | sort -u | comm -23 - <(echo "$named")
 }
@@ -66,8 +74,9 @@ node_version() {
   echo "${version%%.*}"
 }
 
-install_base() {
-  local wanted=("${base_packages[@]}")
+# install_with_node PACKAGE…
+install_with_node() {
+  local wanted=("$@")
   # Another Node than Debian's does as well.
   if (($(node_version) < oldest_node)); then wanted+=(nodejs npm); elif ! command -v npm >/dev/null; then wanted+=(npm); fi
   install_missing "${wanted[@]}"
@@ -111,22 +120,43 @@ END
   cd "$root" && rm -r "$new/apt" && mv "$new" build/sources
 )
 
+# Only the headers of valijson are used. Debian's package depends on Qt, Poco and MariaDB for its adapters, so it is unpacked, not installed.
+unpack_valijson() (
+  [[ ! -d build/sources/valijson ]] || return 0
+  if ! command -v apt-get >/dev/null; then
+    require_contents libvalijson-dev
+    return
+  fi
+  headline 'setup: headers of valijson'
+  local new=$root/build/sources/valijson.new
+  rm -rf "$new" && mkdir -p "$new" && cd "$new" || return
+  local download=(apt-get -qq -o APT::Sandbox::User="$(id -un)" download libvalijson-dev)
+  "${download[@]}" 2>/dev/null || { apt_as_root update && "${download[@]}"; } || die 'apt-get could not fetch libvalijson-dev'
+  dpkg-deb --extract libvalijson-dev_*.deb . && rm libvalijson-dev_*.deb
+  cd "$root" && mv "$new" build/sources/valijson
+)
+
+# setup [PACKAGE…]: installs what preset quick needs for the program, and these packages.
 setup() {
   [[ $system == debian-1[23] ]] || warn "made for Debian 12 and 13, not tried on this system ($system)"
-  install_base
+  install_with_node "${program_packages[@]}" "$@"
   install_npm_packages
   fetch_sources
-  configure release
-  [[ -f build/release/libblst.a ]] || ninja -C build/release blst
+  unpack_valijson
 }
 
-# configure PRESET: when it was not yet, or the presets changed since. (Ninja itself sees changes of CMakeLists.txt.)
+# configure PRESET: installs the preset's compiler, and configures if the presets or the installed packages have changed, since CMake
+# leaves out what it finds no library for. Ninja itself sees changes of CMakeLists.txt.
 configure() {
   local stamp=build/$1/.configured
-  case $1 in asan | tsan | coverage | tidy) install_missing "${clang_packages[@]}" ;; esac
-  if [[ ! -f build/$1/build.ninja || ! $stamp -nt CMakePresets.json ]]; then
+  case $1 in
+    quick) ;;
+    asan | tsan | coverage | tidy) install_missing "${release_packages[@]}" "${clang_packages[@]}" ;;
+    *) install_missing "${release_packages[@]}" ;;
+  esac
+  if [[ ! -f build/$1/build.ninja || ! $stamp -nt CMakePresets.json || /var/lib/dpkg/status -nt $stamp ]]; then
     headline "configure $1"
-    cmake --preset "$1"
+    cmake --preset "$1" --log-level=WARNING >/dev/null
     touch "$stamp"
   fi
 }

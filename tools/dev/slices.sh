@@ -1,67 +1,45 @@
 # shellcheck shell=bash
-# The tests outside the quick tier, in slices, and how they share the machine. Sourced by ./dev.
+# The tests outside the quick tier, in slices. Sourced by ./dev.
 
-# A slice runs in one of three lanes:
-#   processes  real processes, one test at a time. They often wait.
-#   computing  has no clock to miss, and runs beside the first lane at the lowest priority.
-#   sanitized  is slow and has clocks. It is built in the second lane, and runs alone when both have ended.
-slice_names=()
-declare -A slice_lane
-# define_lane LANE SLICE…
-define_lane() {
-  local name
-  slice_names+=("${@:2}")
-  for name in "${@:2}"; do slice_lane[$name]=$1; done
-}
-define_lane processes compat web commands custody faults chains package monitoring benchmarks ceph
-define_lane computing vectors webassembly mutants injected-bugs simulators secrets core-asan
-define_lane sanitized servers-asan servers-tsan
+# ./dev test --long runs these, in this order. ./dev test --all runs every test that is in none of them.
+long_slices=(mutants core-asan servers-asan ceph servers-tsan full)
+slice_names=(compat web commands custody faults chains package monitoring benchmarks vectors webassembly injected-bugs simulators secrets
+  "${long_slices[@]}")
 
-run_slice() {
-  if [[ $1 == monitoring ]]; then check 'install Prometheus' install_missing prometheus; fi
+# labels_of SLICE…: prints the regular expression that matches their labels in ctest.
+labels_of() { (IFS='|' && echo "^slice\\.($*)\$"); }
+
+# install_for SLICE: installs the large packages that only this slice needs.
+install_for() {
+  local packages
   case $1 in
-    vectors) check vectors ./dev vectors ;;
-    core-asan)
-      sanitized_programs core asan
-      check libFuzzer ./dev fuzz --core --runs 2000
-      ;;
-    servers-asan | servers-tsan) sanitized_programs servers "${1#servers-}" ;;
-    *) ctests "$1" release "CADUCEUS_SEED=$CADUCEUS_SEED ./dev test" -L "^slice\\.$1\$" ;;
+    monitoring) packages=(prometheus) ;;
+    ceph) packages=("${ceph_packages[@]}") ;;
+    *-[at]san) packages=("${clang_packages[@]}") ;;
+    *) return 0 ;;
   esac
+  deadline='' step "install for $1" install_missing "${packages[@]}" # An interrupted apt-get would leave packages half installed.
+  ((step_status == 0)) || note_failure "install for $1" - "./dev test --slice $1"
 }
 
-# run_lane LANE SLICE…
-run_lane() {
-  local name
-  for name in "${@:2}"; do
-    if [[ ${slice_lane[$name]} == "$1" ]]; then run_slice "$name"; fi
-  done
-}
+# release_ctests STEP CTEST-OPTIONS…
+release_ctests() { ctests "$1" release "${CADUCEUS_SEED:+CADUCEUS_SEED=$CADUCEUS_SEED }./dev test --release" "${@:2}"; }
 
-run_computing_lane() {
-  local name server_programs
-  mapfile -t server_programs < <(test_programs servers)
-  renice -n 19 -p "$BASHPID" >/dev/null
-  run_lane computing "$@"
-  for name; do
-    # The slice itself reports a build that fails.
-    if [[ ${slice_lane[$name]} == sanitized ]]; then step "build $name" build_targets "${name#servers-}" "${server_programs[@]/%/_test}"; fi
-  done
-}
-
-# run_slices SLICE…
+# run_slices SLICE…: one ctest schedules the tests of all of them. Only the sanitizers' slices run apart, since they have builds of their own.
 run_slices() {
-  local beside
-  # In the background, sudo could not ask for a password.
-  if [[ $* =~ -[at]san ]]; then check 'install Clang' install_missing "${clang_packages[@]}"; fi
-  set -m # makes a group of processes, which can be ended as one
-  run_computing_lane "$@" >"$(log_of beside)" 2>&1 &
-  beside=$!
-  set +m
-  trap 'kill -- "-$beside" 2>/dev/null; exit 130' INT TERM
-  run_lane processes "$@"
-  headline "waiting for the slices that only compute: $(log_of beside)"
-  wait "$beside" || note_failure beside - "./dev test --slice $*"
-  trap - INT TERM
-  run_lane sanitized "$@"
+  local name plain=()
+  for name; do
+    [[ -n $deadline ]] || install_for "$name"
+    [[ $name == *-[at]san ]] || plain+=("$name")
+  done
+  ((${#plain[@]} == 0)) || release_ctests "${plain[*]}" -L "$(labels_of "${plain[@]}")"
+  for name; do
+    case $name in
+      core-asan)
+        sanitized_programs core asan
+        check libFuzzer ./dev fuzz --core --runs 2000
+        ;;
+      servers-asan | servers-tsan) sanitized_programs servers "${name#servers-}" ;;
+    esac
+  done
 }

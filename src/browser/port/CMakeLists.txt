@@ -9,9 +9,7 @@ endif()
 # Of the headers of this machine the module sees only these, which are the same for every processor.
 set(headers ${CMAKE_BINARY_DIR}/include)
 configure_file(${sodium}/../../builds/msvc/version.h ${headers}/sodium/version.h COPYONLY)
-foreach(library tl nlohmann)
-  file(CREATE_LINK /usr/include/${library} ${headers}/${library} SYMBOLIC)
-endforeach()
+file(CREATE_LINK /usr/include/nlohmann ${headers}/nlohmann SYMBOLIC)
 
 set(of_bearssl aead/gcm codec/dec32be codec/dec32le codec/enc32be codec/enc32le hash/ghash_ctmul64 hash/sha2small mac/hmac
     symcipher/aes_ct64 symcipher/aes_ct64_ctr symcipher/aes_ct64_enc)

@@ -42,7 +42,7 @@ PatientsAnswer answer_to(const DoctorSession& session, const roles::QuestionId& 
   return answer;
 }
 
-constexpr std::uint64_t hour = 3'600'000, minute = 60'000;
+constexpr std::uint64_t hour_ms = 3'600'000, minute_ms = 60'000;
 
 struct AskInput {
   CardInput patient;
@@ -131,7 +131,7 @@ Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet
                                          const Identity& hospital, const std::optional<roles::Party>& colleague) {
   const Time now = session.now();
   Rng& rng = session.random();
-  const roles::GrantQuestion question{rng.bytes<16>(), hospital, {input.purpose}, {input.words}, input.uses, now + input.hours * hour};
+  const roles::GrantQuestion question{rng.bytes<16>(), hospital, {input.purpose}, {input.words}, input.uses, now + input.hours * hour_ms};
   if (!input.hospital.empty()) return roles::ask_patient(change, session.self(), card, question, now, rng);
   const roles::ScopedQuestion request{question, input.scope(), {}};
   TRY_VOID(colleague ? roles::pass_on(change, session.self(), card, *colleague, request, now, rng)
@@ -180,7 +180,7 @@ Result<Reported<SentRequest>> ask_by_card(DoctorSession& session, const AskInput
   } else if (!input.wait) {
     report.say(session.say(has_agreed(session, patient) ? Phrase::seen_at_next_sync : Phrase::seen_after_keys));
   } else {
-    const std::uint64_t patience = std::min(input.hours * hour, input.minutes > 0 ? input.minutes * minute : UINT64_MAX);
+    const std::uint64_t patience = std::min(input.hours * hour_ms, input.minutes > 0 ? input.minutes * minute_ms : UINT64_MAX);
     TRY(AwaitedAnswer answer, receive_answer(session, input, *id, session.now() + patience, report));
     report.output.answer.emplace(std::move(answer));
   }

@@ -94,7 +94,7 @@ void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorSta
   }
 }
 
-Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput& input) {
+Result<Reported<DoctorStatus>> doctor_status(DoctorSession& session, const OfflineInput& input) {
   Reported<DoctorStatus> report;
   if (!input.is_offline) static_cast<void>(take_renewals(session));  // `sync` reports what goes wrong with that
   input.deliver_first(session, report);
@@ -217,7 +217,7 @@ void add_doctor_status(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "sync", "Receive messages, and send pending messages and signed records",
                             "doctor sync --dir dr-lee", sync));
   table.push_back(
-      operation(Effect::reads, "status", "Show your licence, pending work and any warnings", "doctor status --dir dr-lee --json", status));
+      operation(Effect::reads, "status", "Show your licence, pending work and any warnings", "doctor status --dir dr-lee --json", doctor_status));
 }
 
 }  // namespace caduceus

@@ -22,7 +22,7 @@ struct AnswerInput {
   }
 };
 
-std::string name_of(const roles::DisputedRecords::Record& record) { return record.hospital.name.value + ":" + place_name(record.place); }
+std::string disputed_name(const roles::DisputedRecords::Record& record) { return record.hospital.name.value + ":" + place_name(record.place); }
 
 // Says what was done to whom. A hospital of release 0.1.0 kept no more of it than the request's hash.
 std::string sentence_of(const Desk& desk, const roles::OpenDispute& dispute, const Context* context) {
@@ -61,7 +61,7 @@ HospitalDisputeRow dispute_row(const Desk& desk, const roles::OpenDispute& dispu
   if (context == nullptr) return row;
   DisputedAccess access{to_string(context->patient), to_string(context->doctor), context->time, {}, {}};
   if (context->is_opening) access.kind = "opened";
-  for (const auto& one : context->records.items) access.records.push_back({name_of(one), one.title.value});
+  for (const auto& one : context->records.items) access.records.push_back({disputed_name(one), one.title.value});
   row.access.emplace(std::move(access));
   return row;
 }
@@ -89,7 +89,7 @@ void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Cont
   std::string records;
   if (context != nullptr) {
     for (const auto& one : context->records.items) {
-      records += (records.empty() ? "" : "; ") + name_of(one) + " " + one_line(one.title.value);
+      records += (records.empty() ? "" : "; ") + disputed_name(one) + " " + one_line(one.title.value);
     }
   }
   if (!records.empty()) say(desk.say(Phrase::desk_dispute_records, {records}));

@@ -8,7 +8,7 @@ caduceus_library(base
   SEPARATE declassify.cpp rng.cpp
   USES tl::expected nlohmann_json::nlohmann_json)
 
-caduceus_test(base SOURCES bounded_json_test.cpp codec_test.cpp identity_test.cpp large_variant_test.cpp rng_test.cpp USES base)
+caduceus_test(base SOURCES bounded_json_test.cpp codec_test.cpp identity_test.cpp large_variant_test.cpp result_test.cpp rng_test.cpp USES base)
 
 # A target by itself, so that a new commit compiles one small file, and links only the programs that name their version.
 add_custom_target(look_up_version

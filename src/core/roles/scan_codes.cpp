@@ -9,7 +9,7 @@ namespace caduceus::roles {
 namespace {
 
 constexpr std::string_view card_prefix = "sos:", finger_prefix = "finger:";
-constexpr std::size_t check_bytes = 2;
+constexpr std::size_t checksum_bytes = 2;
 
 using CardDigits = std::pair<std::uint32_t, decltype(EmergencyCard::secret)>;
 using FingerDigits = std::pair<threshold::LockName, decltype(Template::value)>;
@@ -21,7 +21,7 @@ Byte hex_digit(unsigned value) { return static_cast<Byte>('0' + value + (((9U - 
 
 // Returns the head, and content and check in hexadecimal, with a hyphen after every `group` bytes.
 SecretBytes write_code(std::string_view head, SecretBytes content, std::size_t group) {
-  content.append(ByteView(check_of(head, content.expose()).expose()).first(check_bytes));
+  content.append(ByteView(check_of(head, content.expose()).expose()).first(checksum_bytes));
   SecretBytes text(as_bytes(head));
   for (std::size_t i = 0; i < content.size(); ++i) {
     const unsigned byte = content.expose()[i];
@@ -57,9 +57,9 @@ Checked<std::pair<std::string, Digits>> read_code(ByteView typed, std::string_vi
       return reject(Reject::code_mistyped);
     bytes.append({&byte, 1});
   }
-  if (bytes.size() < check_bytes) return reject(Reject::code_mistyped);
-  const ByteView content = bytes.expose().first(bytes.size() - check_bytes);
-  if (!equal_in_constant_time(bytes.expose().last(check_bytes), ByteView(check_of(head, content).expose()).first(check_bytes)))
+  if (bytes.size() < checksum_bytes) return reject(Reject::code_mistyped);
+  const ByteView content = bytes.expose().first(bytes.size() - checksum_bytes);
+  if (!equal_in_constant_time(bytes.expose().last(checksum_bytes), ByteView(check_of(head, content).expose()).first(checksum_bytes)))
     return reject(Reject::code_mistyped);
   auto digits = decode<Digits>(content);
   if (!digits) return reject(Reject::scan_kind);

@@ -12,7 +12,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::chrono::seconds ban_time{60};
+constexpr std::chrono::seconds caller_ban_time{60};
 constexpr std::uint64_t greeting_probe = 0;  // no other request to a hospital has this number
 constexpr std::uintmax_t least_free = 1U << 30U;  // bytes of the disk
 
@@ -187,7 +187,7 @@ void RecordServer::on_trouble(const std::string& what) { std::clog << "records: 
 
 void RecordServer::ban(PeerId peer, const std::string& why) {
   on_trouble(std::to_string(peer.value()) + ": " + why);
-  transport_->ban(peer, ban_time);
+  transport_->ban(peer, caller_ban_time);
 }
 
 bool RecordServer::has_room_for(const roles::RecordRequest& request) {

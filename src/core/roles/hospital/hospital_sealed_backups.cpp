@@ -7,7 +7,7 @@ namespace {
 
 constexpr Byte only{0};
 
-std::uint32_t day_of(Time now) { return static_cast<std::uint32_t>(now.value() / 86'400'000); }
+std::uint32_t day_number(Time now) { return static_cast<std::uint32_t>(now.value() / 86'400'000); }
 std::uint64_t size_of(const SealedBackup& backup) { return backup.sealed.value.size(); }
 
 }  // namespace
@@ -25,7 +25,7 @@ Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBack
   const bool grows = !before || size_of(backup) > before->summary.size;
   if (all > limits.bytes && grows && !step.get(reserved_backups, locator)) return reject(Reject::backups_full);
   step.put(sealed_backup_bytes, only, all);
-  put_long(step, sealed_backups, locator, HeldBackup{day_of(now), std::move(backup)});
+  put_long(step, sealed_backups, locator, HeldBackup{day_number(now), std::move(backup)});
   return {};
 }
 

@@ -1,0 +1,10 @@
+# Read by ctest, not by CMake. A test's cost is the longer of its two recorded times, because a story that mostly waits must start early, too.
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/../test/seconds.tsv rows REGEX "^[^#]")
+foreach(row IN LISTS rows)
+  string(REGEX MATCH "^(.+)\t([0-9]+)\t([0-9]+)$" row "${row}")
+  set(cost ${CMAKE_MATCH_2})
+  if(CMAKE_MATCH_3 GREATER cost)
+    set(cost ${CMAKE_MATCH_3})
+  endif()
+  set_tests_properties("${CMAKE_MATCH_1}" PROPERTIES COST ${cost})
+endforeach()
