@@ -63,16 +63,19 @@ struct Invocation {
   int status = 0;
 };
 
-void add_commands(const CommandDescription& description, const std::string& path, CLI::App& to, Invocation& invocation) {
+// A command that no word names is declared by its name alone: the options of all commands would take most of the program's start.
+void add_commands(const CommandDescription& description, const std::string& path, const std::vector<std::string>& words, CLI::App& to,
+                  Invocation& invocation) {
+  if (const std::string alias = command_alias(path); !alias.empty()) to.alias(alias);
+  if (!path.empty() && std::ranges::none_of(words, [&](const std::string& word) { return to.check_name(word); })) return;
   declare_options(description, to);
   // At this point the options still have their defaults, which the help shows.
   to.preparse_callback(
       [&invocation, &description, path](std::size_t /*words*/) { invocation.help = help_of(description, path, invocation.language); });
-  if (const std::string alias = command_alias(path); !alias.empty()) to.alias(alias);
   if (!description.commands.empty()) to.require_subcommand(1);
   for (const Command& one : description.commands) {
     const std::string& name = one.description().name;
-    add_commands(one.description(), command_path(path, name), *to.add_subcommand(name), invocation);
+    add_commands(one.description(), command_path(path, name), words, *to.add_subcommand(name), invocation);
   }
   if (!description.work) return;
   to.callback([&invocation, command = &description] {
@@ -160,7 +163,7 @@ int run_command_line(const Command& program, const std::string& version, int arg
   }
   words = *std::move(configured);
   std::ranges::reverse(words);  // as CLI11 takes them
-  add_commands(program.description(), "", app, invocation);
+  add_commands(program.description(), "", words, app, invocation);
   try {
     app.parse(words);
   } catch (const CLI::ParseError& error) {

@@ -216,8 +216,8 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::E
 void add_doctor_status(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "sync", "Receive messages, and send pending messages and signed records",
                             "doctor sync --dir dr-lee", sync));
-  table.push_back(
-      operation(Effect::reads, "status", "Show your licence, pending work and any warnings", "doctor status --dir dr-lee --json", doctor_status));
+  table.push_back(operation(Effect::reads, "status", "Show your licence, pending work and any warnings",
+                            "doctor status --dir dr-lee --json", doctor_status));
 }
 
 }  // namespace caduceus

@@ -22,7 +22,9 @@ struct AnswerInput {
   }
 };
 
-std::string disputed_name(const roles::DisputedRecords::Record& record) { return record.hospital.name.value + ":" + place_name(record.place); }
+std::string disputed_name(const roles::DisputedRecords::Record& record) {
+  return record.hospital.name.value + ":" + place_name(record.place);
+}
 
 // Says what was done to whom. A hospital of release 0.1.0 kept no more of it than the request's hash.
 std::string sentence_of(const Desk& desk, const roles::OpenDispute& dispute, const Context* context) {
