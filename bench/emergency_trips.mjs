@@ -3,8 +3,8 @@
 //   node bench/emergency_trips.mjs BUILD
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { until } from "../test/e2e/newcomers.mjs";
 import { delayed, networkWith } from "../test/e2e/slow_links.mjs";
+import { eventually } from "../tools/devnet/patience.mjs";
 import { Devnet, forTest, miners, runAndReset } from "../tools/devnet/world.mjs";
 
 const net = new Devnet(forTest("trips"));
@@ -22,7 +22,7 @@ async function prepare() {
     await net.of(doctor, "doctor", "write", ...card, notes);
   }
   await net.of("pat-a", "patient", "biometrics", "enrol", "--scan", ...(await net.touches(1, "1-4")));
-  await until("the index is written", async () => {
+  await eventually("the index is written", async () => {
     const synced = await net.of("pat-a", "patient", "sync");
     return synced.anchored === records && synced.not_in_index === 0;
   });

@@ -10,14 +10,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { openBrowser } from '../web/test/browser.mjs';
+import { scaled, until } from './devnet/patience.mjs';
 import { portsOfMyOwn } from './devnet/ports.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { values: options, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
 const pictures = options.check ? process.env.PICTURES : join(root, 'docs');
-const storyTimeout = 600_000; // ms
-const stepTimeout = 180_000; // ms; opening the phone is a whole recovery and a first sync
 const defaultPort = 7700;
 
 const phone = { width: 390, height: 780 };
@@ -36,7 +35,7 @@ class Reader {
 
   constructor(context) {
     this.#context = context;
-    context.setDefaultTimeout(stepTimeout);
+    context.setDefaultTimeout(scaled());
     context.on('page', (page) => {
       page.on('download', (download) => {
         this.#download = download;
@@ -81,7 +80,7 @@ class Reader {
   }
 
   async dropSavedFile(label) {
-    await until('a saved file', stepTimeout, () => this.#download);
+    await until('a saved file', () => this.#download);
     await this.#page.getByLabel(label).setInputFiles(await this.#download.path());
   }
 
@@ -146,14 +145,6 @@ async function toWebp(png) {
   return canvas.toDataURL('image/webp', 0.7).split(',')[1];
 }
 
-async function until(what, timeout, find) {
-  for (const end = Date.now() + timeout; Date.now() < end; await sleep(100)) {
-    const found = find();
-    if (found) return found;
-  }
-  throw new Error(`timed out waiting for ${what}`);
-}
-
 /** In the README's quotation, … stands for any text within a line. */
 function checkReadme(output, port) {
   const [, quoted] = /```text\n([^`]+)```/.exec(readFileSync(join(root, 'README.md'), 'utf8'));
@@ -181,10 +172,11 @@ async function duringDemo(command, port, visit) {
     output += text;
   });
   try {
-    await until('the links', storyTimeout, () => {
+    const hasLinks = () => {
       assert.equal(network.exitCode ?? network.signalCode, null, `caduceus try ended:\n${output}`);
       return output.includes('Ctrl-C');
-    });
+    };
+    await until('the links', hasLinks, { patience: 600_000 }); // The program first sets up a whole network.
     await visit(output.match(/http:\S+/g).at(-1), output);
   } finally {
     network.kill('SIGINT');

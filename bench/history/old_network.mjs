@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DoctorApp } from '../../test/e2e/history/doctor_app.mjs';
-import { until } from '../../test/e2e/newcomers.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, miners } from '../../tools/devnet/world.mjs';
 import { nthRecord } from './records.mjs';
@@ -72,7 +72,7 @@ export class OldNetwork extends Devnet {
       await sleep(2500);
       return this.hospitalsCpu - before < 250;
     };
-    await until('the hospitals are idle', isQuiet, patience);
+    await eventually('the hospitals are idle', isQuiet, { patience });
   }
   async resume() {
     const began = Date.now();
@@ -106,8 +106,8 @@ export class OldNetwork extends Devnet {
   }
 
   async #enrolPatient(wallet) {
-    const { invitation } = await until('h1 invites', () => this.of('h1', 'hospital', 'invite', '--role', 'patient'));
-    await until('the patient enrols', () => this.of(wallet, 'patient', 'start', invitation));
+    const { invitation } = await eventually('h1 invites', () => this.of('h1', 'hospital', 'invite', '--role', 'patient'));
+    await eventually('the patient enrols', () => this.of(wallet, 'patient', 'start', invitation));
     await this.of(wallet, 'patient', 'emergency', 'card', '--out', this.path(`${wallet}.card`));
     writeFileSync(this.path(`${wallet}.code`), (await this.of(wallet, 'patient', 'recovery')).code, { mode: 0o600 });
   }
@@ -117,10 +117,10 @@ export class OldNetwork extends Devnet {
     console.error('Writing the chains');
     this.#plan(past);
     await this.up();
-    await until('the accumulator has the old blocks', () => this.daemon('h1').errors.includes('have short proofs'), patience);
+    await eventually('the accumulator has the old blocks', () => this.daemon('h1').errors.includes('have short proofs'), { patience });
     await this.mining(10, async () => {
       const { med } = await this.of('h1', 'hospital', 'status');
-      await until('MED goes on', async () => (await this.of('h1', 'hospital', 'status')).med_final > med);
+      await eventually('MED goes on', async () => (await this.of('h1', 'hospital', 'status')).med_final > med);
       for (const size of past.sizes) await this.#enrolPatient(walletOf(size));
     });
     console.error('Writing the records and the grants');

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { namesOf } from '../../test/e2e/consents.mjs';
 import { DoctorApp, hasOldestAllergy } from '../../test/e2e/history/doctor_app.mjs';
-import { until } from '../../test/e2e/newcomers.mjs';
 import { RoundTrips } from '../../test/e2e/round_trips.mjs';
 import { networkWith } from '../../test/e2e/slow_links.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { cpuOf, oldDoctor, patience, walletOf } from './old_network.mjs';
 
 const [emergencyDoctor, consentedDoctor] = ['dr-chen', 'dr-garcia'];
@@ -94,7 +94,7 @@ export class PatientRows {
   async card() {
     const { net } = this;
     const status = () => net.of('h1', 'hospital', 'status');
-    const finalHeight = () => until('the block is final', () => status().then(({ med, med_final }) => med === med_final && med));
+    const finalHeight = () => eventually('the block is final', () => status().then(({ med, med_final }) => med === med_final && med));
     const open = ['doctor', 'emergency', 'open', '--page', '--card', net.path('new.card'), '--reason', '1', ...net.withPin];
     await net.mining(30, () => this.#patient('publish', '--patience', '1800'));
     await net.untilQuiet();
@@ -106,7 +106,7 @@ export class PatientRows {
     for (let opened; opened?.status !== 0; opened = await net.attemptOf(emergencyDoctor, ...open)) {
       assert(height < shownAt + 25, `the new card does not work: ${opened?.err}`);
       // The miner may find a block before it has the calls, so the count can be too high.
-      await net.mining(2, () => until('a block is mined', async () => (await status()).med > height));
+      await net.mining(2, () => eventually('a block is mined', async () => (await status()).med > height));
       height = await finalHeight();
     }
     await this.report('card', { ...cost, blocks: height - shownAt });

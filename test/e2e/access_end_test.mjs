@@ -2,7 +2,7 @@
 //   node access_end_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Agent } from './fhir/agent.mjs';
@@ -33,12 +33,8 @@ async function ask(path, headers, body) {
 const trySignIn = (headers = {}, words = passphrase()) => ask(`/api/v1/house/sign-in?name=${doctor}`, headers, words);
 
 // Repeats a request until it gets this answer.
-async function soon(status, words, request) {
-  for (const end = Date.now() + 60_000; ; await sleep(250)) {
-    const answer = await request();
-    if (answer.status === status && answer.text.includes(words)) return answer;
-    assert.ok(Date.now() < end, `expected ${status} with "${words}", got ${answer.status}: ${answer.text}`);
-  }
+function soon(status, words, request) {
+  return until(`status ${status} with "${words}"`, request, { holds: (answer) => answer.status === status && answer.text.includes(words) });
 }
 
 // Returns a new session and a new token, both working.

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
-import { until } from './newcomers.mjs';
 import { Person } from './pages/person.mjs';
 import { Town } from './pages/town.mjs';
 
@@ -36,11 +36,11 @@ async function write(author, ...resources) {
   const { records } = await net.of(author, 'doctor', 'write', ...card, ...files);
   return records.map((one) => `${net.hospitalOf(author)}:${one.place}`);
 }
-const allArrived = () => until('the wallet has all records', async () => (await patient('records')).records.length === written);
+const allArrived = () => eventually('the wallet has all records', async () => (await patient('records')).records.length === written);
 
 async function ask(options = [], reader = doctor) {
   const { question } = await doctor(...asking, ...options);
-  return until('the patient sees the request', async () => {
+  return eventually('the patient sees the request', async () => {
     await reader('sync');
     return (await patient('requests')).requests.find((one) => one.question === question);
   });
@@ -135,7 +135,7 @@ async function introducesAPatient() {
   const other = (...args) => net.of('pat-b', 'patient', ...args);
   await other('visit', '--hospital', 'h1');
   const { records } = await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-b', 'card'), synthea);
-  await until('the request and all records are there', async () => {
+  await eventually('the request and all records are there', async () => {
     await colleague('sync');
     return (await other('requests')).requests.length === 1 && (await other('records')).records.length === records.length;
   });
@@ -163,7 +163,8 @@ async function answersForAThousand() {
     await write(author, ...Array.from({ length }, (_, i) => result(written + i)));
   }
   await allArrived();
-  const answer = async () => patient('grant', (await until('the request', async () => (await patient('requests')).requests[0])).question);
+  const answer = async () =>
+    patient('grant', (await eventually('the request', async () => (await patient('requests')).requests[0])).question);
   const [fetched, given] = await Promise.all([
     doctor(...asking, '--uses', '1', '--wait', '--minutes', '5', '--out', net.path('all')),
     answer(),
@@ -181,7 +182,7 @@ async function takesBackAUsedUpConsent(person) {
   await person.sees('can still read the copies');
   await person.press('Stop sharing');
   await person.sees('can no longer read it.');
-  await until('the chart is gone', async () => (await doctor('chart', ...card)).summary.read === 0);
+  await eventually('the chart is gone', async () => (await doctor('chart', ...card)).summary.read === 0);
 }
 
 async function answersAReferralOnAPage(browser) {
@@ -219,7 +220,7 @@ async function answersAReferralOnAPage(browser) {
   assert(!(await doctor('grants')).grants.some((one) => one.question === question));
 
   await net.of('h2', 'hospital', 'revoke', '--doctor', 'dr-chen.h2');
-  await until('the wallet knows of the dismissal', async () =>
+  await eventually('the wallet knows of the dismissal', async () =>
     (await patient('grants')).grants.some((one) => one.dismissed && !/may read/.test(one.sentence)),
   );
   await assert.rejects(doctor(...asking, '--colleague', 'dr-chen.h2'), /no other doctor/);

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fetch as fetchGrant, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('backup'));
@@ -24,7 +24,6 @@ const signsIn = async (name) => (await post(`sign-in?name=${name}`, passphrase))
 const names = (lines) => lines.map((one) => one.name).sort();
 const lossesIn = (chart) =>
   chart.gaps.filter((one) => /restored from a backup.* from 2\d{3}-.* to 2\d{3}-.* may be missing/.test(one)).length;
-const soon = (what, ask) => until(what, ask, 60_000);
 let grant;
 
 async function start(...options) {
@@ -69,7 +68,7 @@ async function prepare() {
   await author('allergy', '--substance', 'Penicillin');
   await author('prescribe', '--medicine', 'Digoxin', '--dosage', 'daily');
   await untilPublished(net, 'h2');
-  await until('the index is there', async () => {
+  await eventually('the index is there', async () => {
     await wallet('sync');
     await wallet('publish');
     return (await wallet('records', '--verify')).records.every((one) => one.indexed);
@@ -103,7 +102,7 @@ async function theJournalLosesNothing() {
 
 async function anOutageLeavesAGap() {
   renameSync(net.path('journal'), net.path('away'));
-  await soon('a read goes on without the journal', async () => (await fetchGrant(net, grant)).status === 0);
+  await eventually('a read goes on without the journal', async () => (await fetchGrant(net, grant)).status === 0);
   await loseDisk();
   renameSync(net.path('away'), net.path('journal'));
   await restore();

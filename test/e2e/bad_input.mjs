@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { scaled } from '../../tools/devnet/patience.mjs';
 import { inParallel } from '../../tools/devnet/process.mjs';
 import { doctors, hospitals, patients } from '../../tools/devnet/world.mjs';
 
@@ -61,10 +62,10 @@ function* wrongLines({ words, options }, usual, files) {
   }
 }
 
-// Runs it in a folder to its end, at most two minutes: { status, signal, err }.
+// Runs it in a folder to its end or the time limit: { status, signal, err }.
 export function attempt(cwd, program, args) {
   return new Promise((done) => {
-    const child = execFile(program, args, { cwd, timeout: seconds(120), killSignal: 'SIGKILL', maxBuffer: 1 << 24 }, (error, out, err) => {
+    const child = execFile(program, args, { cwd, timeout: scaled(), killSignal: 'SIGKILL', maxBuffer: 1 << 24 }, (error, out, err) => {
       done({ status: error ? (error.code ?? -1) : 0, signal: error?.signal, out, err });
     });
     child.stdin.end();

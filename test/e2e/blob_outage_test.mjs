@@ -3,17 +3,11 @@
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('blob-outage'));
-
-async function until(what, ask, pause = 500) {
-  for (const end = Date.now() + 120_000; Date.now() < end; await sleep(pause)) {
-    if (await ask()) return;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 
 const takeAway = (name) => renameSync(net.path(name, 'blobs'), net.path(name, 'away'));
 const bringBack = (name) => renameSync(net.path(name, 'away'), net.path(name, 'blobs'));
@@ -102,7 +96,7 @@ async function emergency() {
   // One store returns after its hospital has refused. The doctor asks again, and brings the keyslot to the others.
   const before = failedReads('h3');
   const opening = open();
-  await until('h3 has refused', () => failedReads('h3') > before, 10);
+  await until('h3 has refused', () => failedReads('h3') > before, { pause: 10 });
   bringBack('h3');
   const opened = await opening;
   expect(opened.status === 0 && opened.json.comparison.holders.length === 2, opened.err);

@@ -2,9 +2,9 @@
 //   node break_in_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('break-in'));
@@ -20,12 +20,13 @@ const oldPassphrase = ['--old-passphrase-file', net.path('passphrase')];
 const recover = (at, from, ...args) =>
   net.attemptOf(at, 'hospital', 'recover-records', '--from', net.path(from), ...oldPassphrase, ...args, '--lang', 'en');
 const missing = ({ json, err }) => Object.fromEntries((json ?? assert.fail(err)).missing.map((one) => [one.htxm, one.reason]));
-const untilIndexed = () => until('the index is current', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
+const untilIndexed = () =>
+  eventually('the index is current', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
 const stranded = async () => (await patient('status', '--offline')).stranded_records;
 const periodWarning = /was restored from a backup\. Records, corrections/;
 
 async function beforeTheBreakIn() {
-  await until('the network has level 4', async () => (await old('members')).level >= 4);
+  await eventually('the network has level 4', async () => (await old('members')).level >= 4);
   await patient('visit', '--hospital', 'h1');
   const { identity } = await patient('status', '--offline');
   await old('name-patient', '--patient', identity, '--known-as', 'Greta Holm', '--born', '1955-04-03');
@@ -40,7 +41,7 @@ async function beforeTheBreakIn() {
   // A node states its progress when it starts.
   await net.daemon('h1').stop();
   await net.start('h1');
-  await until('the erasure is on SUP', () => old('erase', '--record', misfiled, '--reason', 'misfiled'));
+  await eventually('the erasure is on SUP', () => old('erase', '--record', misfiled, '--reason', 'misfiled'));
   // No statement covers this one, so only the late backup has it.
   await net.waitForSup(Date.now() + 2000);
   await prescribe('Heparin');
@@ -71,7 +72,7 @@ async function expel(height) {
   const last = await vote('h4', ...naming(height));
   assert.deepEqual([last.done, last.succession.done], [true, false]);
   await net.daemon('h1').stop();
-  await until('the wallet has another mailbox host', () => patient('sync'));
+  await eventually('the wallet has another mailbox host', () => patient('sync'));
   await untilIndexed();
   assert.equal(await stranded(), 4, 'no hospital has the prescriptions');
   assert.match((await recover('h2', 'backup')).err, /have not named this hospital/);
@@ -110,7 +111,7 @@ await runAndReset(net, async () => {
 
   const inWallet = async (htxm) => (await patient('sync')) && (await patient('records')).records.find((one) => one.htxm === htxm);
   for (const miner of miners) await net.daemon(miner).stop();
-  await until('the wallet has followed', async () => (await inWallet(warfarin)).hospital === 'h2');
+  await eventually('the wallet has followed', async () => (await inWallet(warfarin)).hospital === 'h2');
   assert.ok((await patient('sync')).not_in_index > 0, 'MED still names h1 as the place of the records');
   assert.equal(await stranded(), 4);
   for (const miner of miners) await net.start(miner);
@@ -119,7 +120,7 @@ await runAndReset(net, async () => {
   await untilIndexed();
   assert.equal(await stranded(), 2, 'heparin and digoxin have not moved');
   const emergency = (...args) => net.attemptOf('dr-chen', 'doctor', 'emergency', ...args, ...net.withPin, '--lang', 'en');
-  const opened = await until('the card works', async () => {
+  const opened = await eventually('the card works', async () => {
     const { json, err } = await emergency('open', '--card', net.path('emergency-card'), '--reason', 'unconscious');
     return json?.case ?? assert.fail(err);
   });
@@ -129,7 +130,7 @@ await runAndReset(net, async () => {
 
   assert.match((await whole('--reject', 'nothing')).err, /not an open change/);
   for (const args of [['--reject', allergy], []]) assert.deepEqual(missing(await whole(...args)), {});
-  await until('the wallet has the allergy back', async () => (await inWallet(allergy)).state !== 'erased');
+  await eventually('the wallet has the allergy back', async () => (await inWallet(allergy)).state !== 'erased');
   const unproven = await recover('h2', 'late-backup', '--unproven-backup');
   assert.deepEqual(missing(unproven), { [forged]: 'after_trusted', [allergy]: 'erased_later' });
   await patient('sync');

@@ -3,13 +3,14 @@
 //   node cautions_test.mjs BUILD      SCREENSHOTS=DIRECTORY saves each screen
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
 import { linkPatient } from './feeds/patients.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
 import { goToDay } from './notes.mjs';
 import { runWithPhones } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('cautions'));
 const app = (...args) => net.of('pat-a', 'patient', ...args, '--lang', 'en');

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const net = new Devnet(forTest('chart'));
@@ -19,9 +19,9 @@ const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const reader = (...args) => net.of('dr-okafor', 'doctor', ...args);
 const write = async (doctor, name) => (await net.of(doctor, 'doctor', 'write', ...card, input(name))).records[0].place;
 const published = (hospital) =>
-  until(`${hospital} has published`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
+  eventually(`${hospital} has published`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
 const indexed = () =>
-  until('the index is complete', async () => {
+  eventually('the index is complete', async () => {
     await patient('sync');
     return (await patient('records', '--verify')).records.every((one) => one.indexed);
   });
@@ -48,7 +48,7 @@ async function tellsAnEarlierReader(wrong) {
   assert.deepEqual(names((await chart()).summary.medicines), ['Insulin glargine 60 units']);
 
   await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', "another patient's");
-  const told = await until('the reader has a message', async () => {
+  const told = await eventually('the reader has a message', async () => {
     await net.of('dr-garcia', 'doctor', 'sync');
     const now = await chart();
     return now.records[0].status === 'withdrawn' && now;
@@ -98,7 +98,7 @@ async function isCompleteWhileTheWalletIsClosed(wrong) {
   assert.equal((await reader('chart', '--case', without.case, '--offline')).summary.is_complete, false);
   await showsTheGapByFhir();
   await net.start('h2');
-  await until('h2 lists the record', async () =>
+  await eventually('h2 lists the record', async () =>
     (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer),
   );
 
@@ -126,15 +126,11 @@ async function leavesOutWhatIsExcluded(secret) {
   await patient('exclude', '--hospital', 'h2', '--yes');
   assert.equal((await patient('exclusions')).exclusions.length, 2);
   const account = (await patient('init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/)[0];
-  await until(
-    'the index has one record, and h1',
-    async () => {
-      await patient('sync');
-      assert.equal((await net.of('pat-a', 'light', 'index', '--account', account)).entries, 2);
-      return true;
-    },
-    60_000,
-  );
+  await eventually('the index has one record, and h1', async () => {
+    await patient('sync');
+    assert.equal((await net.of('pat-a', 'light', 'index', '--account', account)).entries, 2);
+    return true;
+  });
   assert.deepEqual(await entries('dr-garcia'), ['h1:1.1']);
 
   await patient('include', '--record', `h1:${secret}`);

@@ -5,10 +5,10 @@
 import assert from 'node:assert/strict';
 import { renameSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('clock-jump'));
 const status = (hospital) => net.of(hospital, 'hospital', 'status');
@@ -24,7 +24,7 @@ writeFileSync(net.path('clock'), `${clockAhead(0).FAKETIME}\n`);
 async function setClocksAhead(days) {
   writeFileSync(net.path('clock.next'), `${clockAhead(days * 86_400).FAKETIME}\n`);
   renameSync(net.path('clock.next'), net.path('clock'));
-  for (const name of hospitals) await until(`${name} notices`, async () => Math.round((await status(name)).clock_jump / day) === days);
+  for (const name of hospitals) await eventually(`${name} notices`, async () => Math.round((await status(name)).clock_jump / day) === days);
 }
 
 async function restart(names, environment = env) {
@@ -48,11 +48,11 @@ async function acceptFalseTime(name) {
 async function takeTimeBack(scan, place) {
   await restart([...hospitals, ...miners]);
   const { med_final: before } = await status('h1');
-  await until('a block of MED from the future is final', async () => (await status('h1')).med_final > before + 1);
+  await eventually('a block of MED from the future is final', async () => (await status('h1')).med_final > before + 1);
   await restart([...hospitals, ...miners], {});
   assert.match((await status('h1')).warnings.join(), /accept-clock/);
   for (const name of ['h1', 'h2', 'h3']) await net.of(name, 'hospital', 'accept-clock');
-  for (const name of hospitals) await until(`${name} is back`, async () => (await status(name)).sup_time < Date.now() + 2000);
+  for (const name of hospitals) await eventually(`${name} is back`, async () => (await status(name)).sup_time < Date.now() + 2000);
   verified(await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h1', records: [place] })), 1);
   const open = ['doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', scan, '--reason', '1'];
   assert.equal((await net.of('dr-chen', ...open, ...net.withPin)).entries.length, 1);
@@ -74,17 +74,17 @@ async function main() {
   await expectBlocksOnTime();
   writeFileSync(net.path('note.txt'), 'after the jump');
   const { records } = await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path('note.txt'));
-  await until('the record is final', async () => (await status('h1')).unpublished === 0);
+  await eventually('the record is final', async () => (await status('h1')).unpublished === 0);
   verified(await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h1', records: [records[0].place] })), 1);
   const scan = net.path('scan');
   await run(net.lab, ['scan', '--new', '--out', scan]);
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h1');
-  await until('the index is written', async () => (await net.of('pat-a', 'patient', 'sync')).not_in_index === 0);
+  await eventually('the index is written', async () => (await net.of('pat-a', 'patient', 'sync')).not_in_index === 0);
 
   await setClocksAhead(1);
   for (const name of ['h1', 'h2', 'h3']) await acceptFalseTime(name);
   await net.waitForSup(Date.now() + day);
-  await until('h4 follows the quorum', async () => (await status('h4')).clock_jump === 0);
+  await eventually('h4 follows the quorum', async () => (await status('h4')).clock_jump === 0);
   await takeTimeBack(scan, records[0].place);
   await net.down();
 }

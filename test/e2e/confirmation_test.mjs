@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { expect } from '../../tools/demo/story.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, patients } from '../../tools/devnet/world.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('confirmation'));
 const [hospital, doctor, name] = ['h4', 'dr-okafor', 'dr-okafor.h4'];
@@ -115,7 +115,7 @@ async function main() {
   const { invitation } = await net.of(newcomer.hospital, 'hospital', 'invite', '--role', 'doctor', '--name', newcomer.name);
   await net.of(newcomer.folder, 'doctor', 'start', invitation);
   const [account] = (await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
-  await until('MED names the keyslot', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).slot === slot);
+  await eventually('MED names the keyslot', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).slot === slot);
   await net.of(newcomer.folder, 'doctor', 'backup', '--out', net.path('no-pin.backup'));
   await confirms();
   await revokes();

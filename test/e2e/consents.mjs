@@ -1,5 +1,5 @@
 // Steps that the stories about consented charts share.
-import { until } from './newcomers.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 
 /** @param {{ name: string }[]} lines of a chart */
 export const namesOf = (lines) => lines.map((one) => one.name).sort();
@@ -11,7 +11,7 @@ export const namesOf = (lines) => lines.map((one) => one.name).sort();
 export async function consent(net, doctor, patient, { topics = '', options = [], wallet = net } = {}) {
   const terms = ['--purpose', 'treatment', '--hours', '8760', '--uses', '100', ...(topics ? ['--topics', topics] : [])];
   const { question } = await net.of(doctor, 'doctor', 'ask', '--patient', net.path(patient, 'card'), ...terms);
-  await until('the patient has the request', async () => {
+  await eventually('the patient has the request', async () => {
     await wallet.of(patient, 'patient', 'sync');
     await net.of(doctor, 'doctor', 'sync');
     return (await wallet.of(patient, 'patient', 'requests')).requests.some((one) => one.question === question);

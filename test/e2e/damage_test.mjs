@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fetch as fetchGrant, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('damage'));
@@ -18,7 +18,7 @@ const wallet = (...args) => net.of('pat-a', 'patient', ...args, ...english);
 const author = (...args) => net.of('dr-chen', 'doctor', ...args, ...patient);
 const warnings = async () => (await hospital('status')).warnings.join('\n');
 const get = async (path) => (await (await fetch(`http://127.0.0.1:${net.port + 48}${path}`)).text()).trim();
-const untilReadiness = (state) => until(`h2 says ${state}`, async () => (await get('/readyz')) === state, 90_000);
+const untilReadiness = (state) => eventually(`h2 says ${state}`, async () => (await get('/readyz')) === state);
 const lines = (section) => section.map((one) => [one.name, one.certainty === 'unconfirmed']);
 const reasons = (reading) => reading.missing.map((one) => one.reason);
 const notes = {};
@@ -60,7 +60,7 @@ async function emergency(doctor) {
 
 async function untilIndexed() {
   await untilPublished(net, 'h2');
-  await until('the index has every record', async () => {
+  await eventually('the index has every record', async () => {
     await wallet('sync');
     const status = await wallet('status');
     return status.not_in_index === 0 && !status.locks_pending;
@@ -118,12 +118,12 @@ async function damageWithoutBackup() {
   assert.match((await wallet('status')).damage.join(), /short/);
   const listed = (await hospital('records', '--damaged')).records.map((one) => one.damaged && one.place);
   assert.deepEqual(listed, [notes.short.place, notes.long.place]);
-  await until('the metric counts both', async () => /^caduceus_records_damaged 2$/m.test(await get('/metrics')), 20_000);
+  await eventually('the metric counts both', async () => /^caduceus_records_damaged 2$/m.test(await get('/metrics')));
 }
 
 async function blobsPutBack() {
   for (const { blob, sound } of Object.values(notes)) writeFileSync(blob, sound);
-  await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
+  await eventually('the node notices', async () => !/damaged/.test(await warnings()));
   await wallet('sync');
   assert.doesNotMatch((await wallet('summary')).gaps.join('\n'), /damaged/);
   const { status, err } = await fetchGrant(net, singleUse, { who: 'dr-garcia', records: [notes.short.place] });
@@ -153,7 +153,7 @@ async function aFeedStopsADamagedOrder() {
   await wallet('sync');
   flipLastBit({ blob, sound });
   await put('stopped', 422).finally(() => writeFileSync(blob, sound));
-  await until('the node notices', async () => !/damaged/.test(await warnings()), 90_000);
+  await eventually('the node notices', async () => !/damaged/.test(await warnings()));
   const own = () => wallet('sync').then(() => wallet('summary'));
   const shown = (chart) => [...chart.alerts, ...chart.medicines].map((one) => one.name).join('\n');
   for (const chart of [await own(), (await emergency('dr-lee')).summary]) assert.match(shown(chart), /updates missing.*Lithium/s);
@@ -171,7 +171,7 @@ async function repairFromBackup() {
   rmSync(notes.long.blob);
   await restart();
   assert.equal((await fetchGrant(net, grant)).json.records.length, 5);
-  await until('the scrub has repaired them', async () => /repaired.*\(3\)/.test(await warnings()), 90_000);
+  await eventually('the scrub has repaired them', async () => /repaired.*\(3\)/.test(await warnings()));
   assert.ok(Object.values(notes).every(isSound));
 }
 
@@ -196,7 +196,7 @@ async function blobsHang() {
 }
 
 async function databaseHangs() {
-  await whileHanging('/h2/records', () => until('h2 asks for a restart', async () => /_stalled/.test(await get('/healthz')), 90_000));
+  await whileHanging('/h2/records', () => eventually('h2 asks for a restart', async () => /_stalled/.test(await get('/healthz'))));
   assert.match(net.daemon('h2').errors, /ALARM: the database is unavailable/);
 }
 
@@ -216,7 +216,7 @@ async function anExclusionWaits() {
   await net.attemptOf('pat-a', 'patient', 'include', '--record', `h2:${notes.long.place}`);
   assert.deepEqual(await stillHiddenAt(), ['h2']);
   await net.start('h2');
-  await until('h2 has confirmed', async () => {
+  await eventually('h2 has confirmed', async () => {
     await net.attemptOf('pat-a', 'patient', 'sync');
     return (await stillHiddenAt()).length === 0;
   });

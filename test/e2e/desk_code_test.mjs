@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet({ ...forTest('desk_code'), keepsAuthority: true });
@@ -13,7 +13,7 @@ const invite = async (hospital, ...args) => (await net.of(hospital, 'hospital', 
 const inviteNew = (hospital, name) => invite(hospital, '--known-as', name, '--born', '1980-03-02');
 const inviteAgain = (hospital, patient) => invite(hospital, '--patient', patient, '--reason', 'passport shown');
 const has = (folder, { htxm }) =>
-  until(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm), 30_000);
+  eventually(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));
 
 async function expectOneEntry(hospital, name, identity) {
   const { patients } = await net.of(hospital, 'hospital', 'patients');

@@ -2,8 +2,8 @@
 //   node devices_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('devices'));
 const phone = (...args) => net.of('pat-a', 'patient', ...args);
@@ -28,16 +28,16 @@ async function common(list, pick) {
 }
 function indexIsWritten(records) {
   const isDone = (synced) => !synced.locks_pending && synced.not_in_index === 0 && synced.anchored === records;
-  return until('the index is written', async () => (await onBoth('sync')).every(isDone));
+  return eventually('the index is written', async () => (await onBoth('sync')).every(isDone));
 }
 
 async function hospitalsAndRecordsReachBoth() {
   await tablet('visit', '--hospital', 'h2');
   assert.equal((await phone('visit', '--hospital', 'h2')).first, false);
   await write('dr-lee', 'biopsy');
-  await until('the phone has the first record', async () => (await phone('records')).records.length === 1);
+  await eventually('the phone has the first record', async () => (await phone('records')).records.length === 1);
   await write('dr-chen', 'x-ray');
-  await until('the tablet has both', async () => (await tablet('records')).records.length === 2);
+  await eventually('the tablet has both', async () => (await tablet('records')).records.length === 2);
   assert.deepEqual(await common('records', (one) => one.hospital), ['h1', 'h2']);
 }
 
@@ -74,7 +74,7 @@ async function oneDisputesAndTheOtherGetsTheAnswer() {
   const htxu = (await common('accesses', (one) => one.htxu)).at(-1);
   const { dispute } = await phone('dispute', htxu, '--words', 'I was awake');
   await net.of('h4', 'hospital', 'answer', '--dispute', dispute, '--words', 'We are sorry');
-  await until('the answer', async () => (await tablet('sync')).replies > 0);
+  await eventually('the answer', async () => (await tablet('sync')).replies > 0);
   await phone('sync');
   for (const { disputes } of await onBoth('accesses', '--offline')) assert.equal(disputes[0].reply, 'We are sorry');
 }

@@ -3,8 +3,8 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 
@@ -26,13 +26,10 @@ try {
   await net.down();
   for (const pid of pids) {
     // One that has ended is there until its parent, this process, has heard of it.
-    const lives = async (patience = Date.now() + 5_000) => {
-      for (; Date.now() < patience; await sleep(20)) {
-        try { process.kill(pid, 0); } catch { return false; }
-      }
-      return true;
-    };
-    expect(!(await lives()), `process ${pid} is left`);
+    await until(`process ${pid} is gone`, () => {
+      try { process.kill(pid, 0); } catch { return true; }
+      return false;
+    }, { pause: 20 });
   }
   const command = [join(here, '../../tools/devnet/devnet.mjs'), 'up', '--dir', net.dir, '--build', net.build, '--port', String(net.port)];
   const { status, out, err } = await run(process.execPath, command);

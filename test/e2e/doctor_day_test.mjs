@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { doctor, forTest, patient, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
-import { until } from './newcomers.mjs';
 import { chartSection } from './pages/chart.mjs';
 import { repeatedHistory, sayYes, writeHistory } from './pages/long_history.mjs';
 import { markup, Person } from './pages/person.mjs';
@@ -175,7 +175,10 @@ async function shortForms(person) {
     await fillInByKeyboard(person, `Resolve ${problem}`);
   });
   const names = (lines) => lines.map((one) => one.headline);
-  await until('the patient has the changes', async () => !names((await net.of(patient, 'patient', 'summary')).problems).includes(problem));
+  await eventually(
+    'the patient has the changes',
+    async () => !names((await net.of(patient, 'patient', 'summary')).problems).includes(problem),
+  );
   const own = await net.of(patient, 'patient', 'summary', '--ips', net.path('ips.json'));
   assert.ok(
     names(own.medicines).includes('Betahistine 16 mg') && !names(own.medicines).includes(medicine),

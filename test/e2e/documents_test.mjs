@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor, patient, Town } from './pages/town.mjs';
 
@@ -65,7 +65,7 @@ async function writes() {
 }
 
 async function givesThePatientTheOriginal() {
-  await until('the wallet has the records', async () => {
+  await eventually('the wallet has the records', async () => {
     await wallet('sync');
     return (await wallet('records')).records.length === 2;
   });

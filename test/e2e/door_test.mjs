@@ -3,10 +3,10 @@
 //   node door_test.mjs BUILD [KEEP]   KEEP: a folder that gets the genesis and a receipt, as an example
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
 import { patient, Town } from './pages/town.mjs';
@@ -27,14 +27,6 @@ let browser;
 
 const ask = (path, headers = { Accept: 'application/json' }) => fetch(`${chain}${path}`, { headers });
 const verify = (file) => run(net.program, ['verify', file, '--genesis', net.path('genesis'), '--json']);
-
-async function until(what, look, patience = 180_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(500)) {
-    const found = await look();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 
 async function step(title, work) {
   const began = Date.now();

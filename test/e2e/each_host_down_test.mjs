@@ -2,9 +2,9 @@
 // hospital, so both mailboxes are down. A revocation also reaches a doctor and a care team while the storing hospital is off.
 //   node each_host_down_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, doctors, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll, namesOf } from './consents.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('each-host-down'));
 const doctorAt = (hospital) => Object.keys(doctors).find((name) => doctors[name] === hospital);
@@ -27,7 +27,7 @@ async function whileHanging(host, work) {
 async function enrol(host) {
   const { invitation } = await net.of(host, 'hospital', 'invite', '--role', 'patient');
   await net.of(walletAt(host), 'patient', 'start', invitation);
-  await until('the patient is linked', () => net.of(walletAt(host), 'patient', 'visit', '--hospital', storingFor(host)));
+  await eventually('the patient is linked', () => net.of(walletAt(host), 'patient', 'visit', '--hospital', storingFor(host)));
   await net.of(doctorAt(storingFor(host)), 'doctor', 'allergy', ...cardAt(host), '--substance', 'Latex');
   await net.of(walletAt(host), 'patient', 'sync');
 }
@@ -56,7 +56,7 @@ async function grantAndRevoke(host, { isFirstContact }) {
 
 // The host now gets every message that its recipient has already read as a copy.
 async function afterReturn(host) {
-  await until('nothing waits', async () => {
+  await eventually('nothing waits', async () => {
     const { unsent, refused, questions } = await net.of(walletAt(host), 'patient', 'sync');
     const { grants } = await net.of(doctorAt(host), 'doctor', 'sync');
     assert.deepEqual([unsent, refused, questions, grants], [0, 0, 0, 0]);

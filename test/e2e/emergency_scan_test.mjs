@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { concat, text, u8, u32, variable } from '../../tools/vectors/protocol/encoding.mjs';
-import { until } from './newcomers.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
 
@@ -49,7 +49,7 @@ async function makeEmergencies(patient, reads) {
   const emergency = (...args) => net.of('dr-lee', 'doctor', 'emergency', ...args, ...net.withPin);
   await write(patient);
   await net.of(patient, 'patient', 'biometrics', 'enrol', ...scan, '--holder', 'h2');
-  await until('the record is in the index', async () => {
+  await eventually('the record is in the index', async () => {
     const { anchored, not_in_index } = await net.of(patient, 'patient', 'sync');
     return anchored === 1 && not_in_index === 0;
   });

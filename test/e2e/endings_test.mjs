@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('endings'));
@@ -34,7 +34,7 @@ async function restore() {
 
 await runAndReset(net, async () => {
   await net.up();
-  await until('the network has level 3', async () => (await net.of('h1', 'hospital', 'members')).level >= 3);
+  await eventually('the network has level 3', async () => (await net.of('h1', 'hospital', 'members')).level >= 3);
   for (const patient of ['pat-a', 'pat-b']) await net.of(patient, 'patient', 'visit', '--hospital', 'h1');
   const kept = await writeNote(net, 'dr-lee', 'pat-a', 'kept');
   const erased = await writeNote(net, 'dr-lee', 'pat-a', 'erased');
@@ -50,7 +50,7 @@ await runAndReset(net, async () => {
   await net.of('h1', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'on request');
   await net.of('pat-a', 'patient', 'recovery', '--new');
   const { invitation } = await net.of('h3', 'hospital', 'invite', '--role', 'patient');
-  await until('the new identity is enrolled', () => net.of('new', 'patient', 'start', invitation));
+  await eventually('the new identity is enrolled', () => net.of('new', 'patient', 'start', invitation));
   await net.of('new', 'patient', 'replace-keys', '--old', net.path('pat-b'));
   const renewed = await net.of('h2', 'hospital', 'renew', '--doctor', 'dr-chen.h2', '--days', '3000');
   const hired = await net.of('h2', 'hospital', 'invite', '--role', 'doctor', '--name', 'dr-new.h2');
@@ -60,13 +60,13 @@ await runAndReset(net, async () => {
   verified(await fetch(net, good), 1);
   assert.match((await fetch(net, revoked)).err, /grant_revoked/);
   assert.match((await fetch(net, ofErased)).err, /record_erased/);
-  await until("the erased record's bytes are gone again", () => blobs() === blobsInBackup - 1);
+  await eventually("the erased record's bytes are gone again", () => blobs() === blobsInBackup - 1);
   assert.match((await fetch(net, stolen)).err, /grant_forged/);
   for (const hospital of hospitals) await assert.rejects(net.of('pat-b', 'patient', 'visit', '--hospital', hospital), /name_replaced/);
   await assert.rejects(writeNote(net, 'dr-lee', 'pat-b', 'for the thief'), /patient_moved/);
 
   // The new wallet links again by itself, and its record can be shared.
-  const again = await until('the new wallet has the record under a new number', async () => {
+  const again = await eventually('the new wallet has the record under a new number', async () => {
     await net.of('new', 'patient', 'sync');
     const { records } = await net.of('new', 'patient', 'records', '--offline');
     return records.find((one) => one.htxm === moved.htxm && Number.parseInt(one.place, 10) > 65_536);

@@ -6,8 +6,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { DevnetWithNewcomers, until } from './newcomers.mjs';
+import { DevnetWithNewcomers } from './newcomers.mjs';
 import { openPhone, Tab } from './wallet/town.mjs';
 
 // Only the hospitals and one miner begin here. The hospital h1 serves the wallet.
@@ -98,7 +99,7 @@ async function interrupted(invitation) {
 }
 
 function anchored(patient) {
-  return until(`${patient} has a record`, async () => {
+  return eventually(`${patient} has a record`, async () => {
     await net.of(patient, 'patient', 'sync');
     return (await net.of(patient, 'patient', 'records', '--verify')).records.find((one) => one.state === 'anchored');
   });
@@ -154,7 +155,7 @@ async function fifthHospital() {
   const applied = await net.applyEnrolled('h5');
   await net.admit('h1', 'h5', applied);
   for (const member of ['h2', 'h3']) await net.of(member, ...admit, applied);
-  await until('h5 has shares', async () => (await net.of('h5', 'hospital', 'shares')).holders.includes('h5'));
+  await eventually('h5 has shares', async () => (await net.of('h5', 'hospital', 'shares')).holders.includes('h5'));
   await net.of('bea', 'patient', 'start', await net.invite('h5', 'bea', 'patient'));
   tell('h5 has joined, holds shares, and enrols');
 }

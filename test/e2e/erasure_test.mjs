@@ -3,9 +3,9 @@
 //   node erasure_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay, untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('erasure'));
@@ -55,7 +55,7 @@ async function hideAndUndo(clerk, records) {
   const read = async () => (await emergency('read', '--case', opened.json.case, '--all', '--out', net.path('seen'))).json.summary;
   expectGap(await read());
   assert.notEqual(await inWallet(records[0]), 'erased');
-  const offered = await until('the proposal marks the hidden records', async () => {
+  const offered = await eventually('the proposal marks the hidden records', async () => {
     const { records: all } = await patient('proposal', '--all');
     return all.some((one) => one.hidden) && all;
   });
@@ -75,7 +75,7 @@ const verdicts = ({ erasures }) => erasures.map((one) => [one.htxm, one.rejected
 await runAndReset(net, async () => {
   mkdirSync(net.path('doctors'), { mode: 0o700 });
   await net.up();
-  await until('the network has level 3', async () => (await hospital('members')).level >= 3);
+  await eventually('the network has level 3', async () => (await hospital('members')).level >= 3);
   await patient('visit', '--hospital', 'h1');
   await written('prescribe', '--medicine', 'Warfarin', '--dosage', '5 mg daily');
   await consent(net, 'dr-okafor', 'pat-a', { options: ['--follow'] });
@@ -84,7 +84,7 @@ await runAndReset(net, async () => {
   const { htxm: misfiled } = await writeNote(net, 'dr-lee', 'pat-a', 'misfiled');
   await untilPublished(net, 'h1');
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
-  await until('the card works', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
+  await eventually('the card works', () => patient('sync').then((now) => !now.locks_pending && now.not_in_index === 0));
   expectWhole(await chart());
   const [clerk, colleague] = [await newClerk('colin'), await newClerk('mei')];
   await hideAndUndo(clerk, [allergy, stop]);
@@ -95,8 +95,8 @@ await runAndReset(net, async () => {
   await clerk('cancel-order', undone);
   assert.equal(await stateOf(misfiled), 'hidden');
   await net.waitForSup(await goToDay(net, 8));
-  await until('the approved erasure is final', async () => (await stateOf(misfiled)) === 'erased');
-  await until('the unapproved one has lapsed', async () => (await stateOf(allergy)) === 'readable');
+  await eventually('the approved erasure is final', async () => (await stateOf(misfiled)) === 'erased');
+  await eventually('the unapproved one has lapsed', async () => (await stateOf(allergy)) === 'readable');
   expectWhole(await chart());
 
   // The cutoff counts in seconds.
@@ -104,7 +104,7 @@ await runAndReset(net, async () => {
   await net.waitForSup(erased_at + 2000);
   const { time } = await hospital('erase', '--record', allergy, '--reason', 'by mistake');
   assert.deepEqual((await chart()).allergies, []);
-  await until('the wallet has the receipt', async () => (await inWallet(allergy)) === 'erased');
+  await eventually('the wallet has the receipt', async () => (await inWallet(allergy)) === 'erased');
   assert.match((await patient('summary', '--lang', 'en')).gaps.join(), /has erased are not in this summary \(1\)/);
   assert.deepEqual(verdicts(await restore()), [
     [misfiled, false],
@@ -117,12 +117,12 @@ await runAndReset(net, async () => {
   ];
   assert.deepEqual(verdicts(await hospital('reject-erasures', '--after', new Date(time).toISOString())), chosen);
   await net.start('h1');
-  await until('the earlier erasure is repeated', async () => (await stateOf(misfiled)) === 'erased');
+  await eventually('the earlier erasure is repeated', async () => (await stateOf(misfiled)) === 'erased');
   assert.equal(await stateOf(stop), 'readable', 'the restore has lost the undo');
   expectWhole(await chart());
-  await until('the wallet has the record back', async () => (await patient('sync')) && (await inWallet(allergy)) !== 'erased');
+  await eventually('the wallet has the record back', async () => (await patient('sync')) && (await inWallet(allergy)) !== 'erased');
 
   // An erasure is answered once the journal has all that was queued.
-  await until('the rejection is on SUP', () => hospital('erase', '--record', misfiled, '--reason', 'again'));
+  await eventually('the rejection is on SUP', () => hospital('erase', '--record', misfiled, '--reason', 'again'));
   assert.deepEqual(verdicts(await restore()), chosen);
 });

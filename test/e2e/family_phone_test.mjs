@@ -81,7 +81,7 @@ async function oneCodeAndOneConfirmation({ wrong, keep }) {
   await tab.unlock();
   await tab
     .heading('Your other devices are signed out')
-    .waitFor({ timeout: 180_000 })
+    .waitFor()
     .finally(async () => {
       const steps = await tab.page.evaluate(() => calls.filter((one) => one.name === 'shut-out-step'));
       for (const { ms, error, report, troubles } of steps) console.log(Math.round(ms), error ?? report?.shut_out?.stage, troubles);

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
 
@@ -14,10 +15,6 @@ const net = new Devnet(forTest('faults'));
 const bundle = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');
 const faketime = '/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1';
 
-async function until(what, work, patience = 90_000) {
-  for (const limit = Date.now() + patience; Date.now() < limit; await sleep(300)) if (await work()) return;
-  throw new Error(`${what}: not within ${patience / 1000} s`);
-}
 const acknowledged = new Set();  // records, by their htxm, that a doctor was told are kept
 const write = async (number) => {
   const end = await net.attemptOf('dr-chen', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), '--emr', net.path('emr'), '--only', String(number), '--again');

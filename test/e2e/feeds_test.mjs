@@ -3,13 +3,13 @@
 //   node feeds_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import * as fhir from './feeds/fhir.mjs';
 import * as hl7 from './feeds/hl7v2.mjs';
 import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { ndjson, writeFiles } from './import/exports.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('feeds'));
 const [fhirPort, mllpPort] = [net.port + 44, net.port + 45];
@@ -68,7 +68,7 @@ async function hl7OverMllp() {
 
 async function patientsChart() {
   const stored = await storedCount();
-  await until(
+  await eventually(
     'the wallet has every record',
     async () => (await askSyncedWallet(net, 'h2', nora.wallet, 'records')).records.length === stored,
   );

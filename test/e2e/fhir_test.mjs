@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { scaled, until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Agent, clients, resourcesOf } from './fhir/agent.mjs';
@@ -190,7 +190,7 @@ async function details(agent, { id, token, count }) {
 async function stoppedAtOnce() {
   const command = ['doctor', 'serve', '--dir', net.path('dr-chen'), '--port', String(net.port + 47), '--fhir', `127.0.0.1:${net.port + 46}`];
   for (let i = 0; i < 12; i++) {
-    const agent = spawn(net.program, [...command, '--json', ...net.words], { timeout: 60_000, killSignal: 'SIGKILL' });
+    const agent = spawn(net.program, [...command, '--json', ...net.words], { timeout: scaled(), killSignal: 'SIGKILL' });
     agent.stdout.once('data', () => agent.kill('SIGTERM'));
     const [status, signal] = await once(agent, 'exit');
     expect(status === 0, `it ended with ${status ?? signal}`);
@@ -213,17 +213,16 @@ async function elsewhere() {
 async function emergency(net, agent) {
   const scan = net.path('scan'), card = net.path('pat-a', 'card');
   const records = async () => (await net.of('pat-a', 'patient', 'records', '--verify')).records;
-  const until = async (holds, what) => {
-    for (const end = Date.now() + 180_000; !(await records()).every(holds); await sleep(500)) {
-      expect(Date.now() < end, `in vain: ${what}`);
-      await net.of('pat-a', 'patient', 'sync');
-    }
-  };
+  const syncUntil = (holds, what) => until(what, async () => {
+    if ((await records()).every(holds)) return true;
+    await net.of('pat-a', 'patient', 'sync');
+    return false;
+  });
   expect((await run(net.lab, ['scan', '--new', '--out', scan])).status === 0, 'no scan');
-  await until(({ state }) => state === 'anchored', 'her records are anchored');
+  await syncUntil(({ state }) => state === 'anchored', 'her records are anchored');
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h3');
   await net.of('pat-a', 'patient', 'publish');
-  await until(({ indexed }) => indexed, 'her index is whole');
+  await syncUntil(({ indexed }) => indexed, 'her index is whole');
   const opened = await net.of(agent.doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
   const newest = opened.entries.find(({ title }) => title.includes('kit') || title.includes('Observation')) ?? opened.entries[0];
   await net.of(agent.doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${newest.hospital}:${newest.place}`, '--out', net.path('urgent'),
@@ -304,14 +303,10 @@ async function main() {
     ids['pat-a'] = await write(writer, token, 'pat-a', 24);
     ids['pat-b'] = await write(writer, token, 'pat-b', 22);
   });
-  await step('the patients have them', async () => {
-    for (const end = Date.now() + 60_000; ; await sleep(300)) {
-      for (const name of Object.keys(people)) await net.of(name, 'patient', 'sync');
-      const counts = await Promise.all(Object.keys(people).map(async (name) => (await net.of(name, 'patient', 'records')).records.length));
-      if (counts.join() === '25,23') return;
-      expect(Date.now() < end, `records: ${counts}`);
-    }
-  });
+  await step('the patients have them', () => until('the patients have 25 and 23 records', async () => {
+    for (const name of Object.keys(people)) await net.of(name, 'patient', 'sync');
+    return Promise.all(Object.keys(people).map(async (name) => (await net.of(name, 'patient', 'records')).records.length));
+  }, { holds: (counts) => counts.join() === '25,23' }));
   await step('another doctor reads them, and nothing is lost', async () => {
     const her = await readAll(reader, 'pat-a', ids['pat-a']);
     await readAll(reader, 'pat-b', ids['pat-b']);

@@ -6,6 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
+import { scaled } from '../../tools/devnet/patience.mjs';
 import { askForRetry, environment, fail, touch } from './virtual_reader.mjs';
 
 const program = resolve(process.argv[2], 'caduceus-reader');
@@ -16,7 +17,7 @@ const matchOnChip = { FP_VIRTUAL_DEVICE: join(folder, 'chip'), FP_DRIVERS_WHITEL
 
 // Runs the program, checks its exit status and standard error, and returns its standard output.
 async function run(args, { status = 0, says = /^/, env = {} } = {}) {
-  const options = { cwd: folder, env: { ...environment, ...env }, encoding: 'buffer', timeout: 60_000 };
+  const options = { cwd: folder, env: { ...environment, ...env }, encoding: 'buffer', timeout: scaled() };
   const [error, out, err] = await new Promise((done) => execFile(program, args, options, (...result) => done(result)));
   assert.equal(error ? error.code : 0, status, `${args.join(' ')}: ${err}`);
   assert.match(String(err), says);

@@ -1,9 +1,10 @@
 // The first run of the patient's app in Firefox, a restart of the browser, and a forgotten password.
 //   node firefox_test.mjs BUILD
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { inFirefox } from './wallet/firefox.mjs';
 import { invite, runSteps } from './wallet/first_run.mjs';
-import { TownWithWallets, until } from './wallet/town.mjs';
+import { TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('firefox'));
 const password = 'seven herons 七只苍鹭';

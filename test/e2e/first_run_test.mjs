@@ -2,9 +2,10 @@
 //   node first_run_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { invite, look, runSteps, storedFolders, withinTaps } from './wallet/first_run.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = Object.assign(new TownWithWallets(forTest('first-run')), { host: 'localhost' });
 const byPasskey = 'Use face, fingerprint or screen lock';

@@ -2,12 +2,13 @@
 //   node following_pages_test.mjs BUILD [FOLDER]    screenshots go to the folder
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { until } from '../../tools/devnet/patience.mjs';
 import { doctor, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { chartSection } from './pages/chart.mjs';
 import { openHerPage } from './pages/consent.mjs';
 import { checkLegibility } from './pages/legibility.mjs';
 import { Person } from './pages/person.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('following_pages'));
 const wrong = [];

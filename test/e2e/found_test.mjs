@@ -7,9 +7,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Daemon, run } from '../../tools/devnet/process.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const { dir, build, port } = forTest('found');
 const program = join(build, 'caduceus');
@@ -108,7 +108,7 @@ async function loseDisk(...options) {
 
 async function expectAnchored(count) {
   await as('lee', `doctor allergy --patient ann/card --substance Substance${count}`);
-  await until('the records are final', async () => (await status()).unpublished === 0, 90_000);
+  await eventually('the records are final', async () => (await status()).unpublished === 0);
   await as('ann', 'patient sync');
   const { records } = await as('ann', 'patient records --verify');
   // The front desk's notices never go to MED.
@@ -133,7 +133,7 @@ async function revivesWithoutFork() {
     assert.ok(restored.chains && restored.complete, JSON.stringify(restored));
     assert.doesNotMatch(restored.warnings.join(), /earlier state/);
     await start('h1');
-    await until('SUP goes on', async () => (await status()).sup > sup + 1, 20_000);
+    await eventually('SUP goes on', async () => (await status()).sup > sup + 1, { patience: 20_000 });
     assert.equal(await block(), seen);
   }
   assert.match(await warnings(), /restore-shares/);
@@ -174,7 +174,7 @@ async function revivesWithoutJournal() {
   mkdirSync('backups/new-journal');
   writeFileSync('h1.conf', readFileSync('h1.conf', 'utf8').replace('backups/h1/journal', 'backups/new-journal'));
   await start('h1');
-  await until('the restore has brought the link back', async () => (await openLink(link)) === 200);
+  await eventually('the restore has brought the link back', async () => (await openLink(link)) === 200);
   assert.equal((await as('ann', 'patient sync')).standings[0].closure, 'pending');
   await as('ann', 'patient close-account --undo');
   assert.equal(await openLink(link), 404);
@@ -192,7 +192,7 @@ async function abstainsOnceAnotherHasJoined(network) {
   );
   await start('h2');
   await as('h1', `hospital admit --application ${applied.file} --fingerprint`, applied.fingerprint);
-  await until('h2 votes', async () => (await as('h2', 'hospital members')).votes, 60_000);
+  await eventually('h2 votes', async () => (await as('h2', 'hospital members')).votes);
   await refused(/only the founding hospital/, 'h2', 'hospital invite --role hospital --name h3 --out h3.invitation');
   await invite('cy');
   await as('cy', 'patient start cy.invitation');
@@ -213,7 +213,7 @@ async function revivesAfterAllDisksAreLost() {
   await as('h2', restore.replace('h1', 'h2'));
   await Promise.all([start('h1'), start('h2')]);
   assert.equal((await as('h2', 'hospital resume --survivor h1')).resumed, true);
-  await until('SUP goes on', async () => (await status()).sup > sup + 5, 30_000);
+  await eventually('SUP goes on', async () => (await status()).sup > sup + 5, { patience: 30_000 });
 }
 
 try {

@@ -9,8 +9,8 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:https';
 import { connect } from 'node:net';
 import { userInfo } from 'node:os';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
+import { until } from '../../tools/devnet/patience.mjs';
 import { inParallel } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Phone } from './gateway/phone.mjs';
@@ -83,10 +83,10 @@ async function startNginx() {
   writeFileSync(net.path('nginx.conf'), config);
   nginx = spawn('/usr/sbin/nginx', ['-c', net.path('nginx.conf'), '-g', 'daemon off;'], { stdio: ['ignore', 'inherit', 'inherit'] });
   await once(nginx, 'spawn');
-  for (let tries = 0; !(await new Phone(proxy, addresses.home).ask('/').catch(() => false)); ++tries) {
-    assert.ok(nginx.exitCode === null && tries < 600, 'nginx did not start');
-    await sleep(100);
-  }
+  await until('nginx answers', () => {
+    assert.equal(nginx.exitCode, null, 'nginx did not start');
+    return new Phone(proxy, addresses.home).ask('/').catch(() => false);
+  });
 }
 
 // Returns the files that the service worker keeps.

@@ -5,12 +5,13 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { until } from '../../tools/devnet/patience.mjs';
 import { desk, doctor, forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { openWithPin } from './pages/emergency.mjs';
 import { checkLegibility } from './pages/legibility.mjs';
 import { fixture } from './pages/long_history.mjs';
 import { markup, Person } from './pages/person.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('goals'));
 const [locale = 'en-GB', pictures = process.env.PICTURES] = process.argv.slice(3);

@@ -4,8 +4,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '../../tools/demo/story.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, hospitals } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 class Hospitals extends Devnet {
   get members() { return [...hospitals, 'm1', 'dr-lee']; }
@@ -15,7 +15,7 @@ const command = ['pkg', 'hand-over', '--genesis', net.path('genesis'), ...hospit
 const handOver = (...more) => net.attemptOf('authority', ...command, ...more);
 const shares = (name = 'h1') => net.of(name, 'hospital', 'shares');
 const refused = (outcome, why) => expect(outcome.status === 1 && why.test(outcome.err), `not refused for ${why}: ${outcome.err || outcome.out}`);
-const allHold = (after) => until('all hold shares', async () => {
+const allHold = (after) => eventually('all hold shares', async () => {
   const now = await shares();
   return now.round > after && now.lacking.length === 0 && now.current && now;
 });
@@ -52,10 +52,10 @@ async function goesOnAfterAKill() {
   await net.daemon('h4').stop();
   const child = spawn(net.program, [...command, '--anyway', '--dir', net.path('authority'), ...net.words], { stdio: 'ignore' });
   const ended = new Promise((done) => { child.on('exit', done); });
-  await until('the round begins', async () => (await shares()).phase !== 'over');
+  await eventually('the round begins', async () => (await shares()).phase !== 'over');
   child.kill('SIGKILL');
   await ended;
-  const done = await until('the same command goes on', async () => {
+  const done = await eventually('the same command goes on', async () => {
     const outcome = await handOver('--anyway');
     if (outcome.status !== 0) throw new Error(outcome.err);
     return outcome.json;
@@ -78,7 +78,7 @@ async function sharesComeByThemselves() {
   await net.start('h2');
   now = await allHold(now.round);
   expect(/ALARM: the file of this hospital's shares/.test(net.daemon('h2').errors), net.daemon('h2').errors);
-  await until('the damaged file goes', () => readdirSync(net.path('h2')).filter((name) => name.startsWith('shares')).length === 1);
+  await eventually('the damaged file goes', () => readdirSync(net.path('h2')).filter((name) => name.startsWith('shares')).length === 1);
   await net.of('h3', 'hospital', 'rotate');
   const began = Date.now();
   now = await allHold(now.round);

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { exchangeOn, framed, messageCount, order, oru, pid, result } from './feeds/hl7v2.mjs';
 import { askSyncedWallet } from './feeds/patients.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay } from './notes.mjs';
 import { Person } from './pages/person.mjs';
 import { look } from './wallet/first_run.mjs';
@@ -75,7 +75,7 @@ async function withoutAnyTheDeskIsAsked(clerk) {
   await clerk.press('Edit name and date of birth');
   await clerk.fill('Born', '1980-02-03');
   await clerk.confirm('Save');
-  await until('the adult has the result', () => hasTest('unknown'), 30_000);
+  await eventually('the adult has the result', () => hasTest('unknown'));
   assert.deepEqual((await hospital('patients', '--birth-date-needed')).patients, []);
 }
 
@@ -95,7 +95,7 @@ async function aDeadlineComesWithWarnings(clerk, newPhone, wrong) {
   await phone.close();
 
   await net.waitForSup(await goToDay(net, 4));
-  await until('the deadline has passed', async () => (await hospital('held')).records.length === 0, 30_000);
+  await eventually('the deadline has passed', async () => (await hospital('held')).records.length === 0);
   const tab = await Tab.open(net, await newPhone({ profile }), wrong);
   await tab.page.evaluate(() => {
     const note = () => (globalThis.hasShown ||= document.body.textContent.includes('Tumour'));

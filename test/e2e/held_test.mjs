@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { doctor, forTest } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll } from './consents.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay, untilPublished, writeNote } from './notes.mjs';
 import { Person } from './pages/person.mjs';
 import { look } from './wallet/first_run.mjs';
@@ -141,7 +141,7 @@ async function aChildTakesOver() {
 
   await net.write(card, 'e.json', biopsy);
   await untilPublished(net, 'h1');
-  await until('the card works', () => app('parent', 'sync').then((now) => !now.locks_pending && now.not_in_index === 0));
+  await eventually('the card works', () => app('parent', 'sync').then((now) => !now.locks_pending && now.not_in_index === 0));
   const emergency = (...args) => net.of('dr-garcia', 'doctor', 'emergency', ...args, ...net.withPin);
   const opened = await emergency('open', '--card', net.path('sos'), '--reason', 'unconscious');
   const read = await emergency('read', '--case', opened.case, '--all', '--out', net.path('seen'));
@@ -160,14 +160,14 @@ async function aChildTakesOver() {
 
   await net.of('h1', 'hospital', 'represent', '--patient', identity, '--end');
   await app('jo', 'start', (await invite('--patient', identity, '--reason', 'passport shown')).invitation);
-  await until('the patient has the test', async () => secret.test(await summaryOf('jo')), 30_000);
+  await eventually('the patient has the test', async () => secret.test(await summaryOf('jo')));
   assert.match(JSON.stringify((await app('jo', 'accesses')).accesses), secret);
 }
 
 async function theDeadlineReleases() {
   const { opaque_entries } = await calmHistory('pat-a');
   await net.waitForSup(await goToDay(net, 4));
-  await until('the biopsy arrives', async () => secret.test(await summaryOf('pat-a')), 30_000);
+  await eventually('the biopsy arrives', async () => secret.test(await summaryOf('pat-a')));
   const history = await calmHistory('pat-a');
   assert.equal(history.opaque_entries, undefined);
   const reads = history.accesses.filter((one) => secret.test(one.titles.join()));
@@ -187,7 +187,7 @@ async function aWithdrawnResultHidesNoOtherRead() {
   await fetchAll(net, 'dr-garcia', await consent(net, 'dr-garcia', 'pat-a', { topics: 'all', options: ['--follow'] }));
   await as('dr-lee', 'withdraw', card, '--record', misfiled.place, '--reason', 'Wrong patient');
   await net.waitForSup(await goToDay(net, 8));
-  await until('the scan arrives', async () => /Own scan/.test(await summaryOf('pat-a')), 30_000);
+  await eventually('the scan arrives', async () => /Own scan/.test(await summaryOf('pat-a')));
   const history = await app('pat-a', 'accesses');
   assert.doesNotMatch(JSON.stringify(history), /Misfiled/);
   const read = history.accesses.find((one) => one.doctor.startsWith('dr-garcia') && /Own scan/.test(one.titles.join()));
@@ -204,7 +204,7 @@ async function aLateWithdrawalDisclosesTheRead() {
   const [misfiled, own] = [await hold('Misfiled scan'), await hold('Own scan')];
   await fetchAll(net, 'dr-garcia', await consent(net, 'dr-garcia', 'guardian', { topics: 'all', options: ['--follow'] }));
   await as('dr-lee', 'release', card, '--record', own);
-  await until('the scan arrives', async () => /Own scan/.test(await summaryOf('guardian')), 30_000);
+  await eventually('the scan arrives', async () => /Own scan/.test(await summaryOf('guardian')));
   const readAfterSync = async () => {
     await app('guardian', 'sync');
     const { accesses } = await app('guardian', 'accesses', '--offline');

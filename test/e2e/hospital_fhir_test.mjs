@@ -7,13 +7,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { kitClient, medplumClient, smartClient } from '../../tools/fhir_clients.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { allergy, mrn, person, result, to } from './feeds/fhir.mjs';
 import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { Person } from './pages/person.mjs';
 
 const net = new Devnet(forTest('hospital-fhir'));
@@ -97,7 +97,7 @@ async function tokensAndBadInput() {
   await put(503, allergy('Patient/unsent', 'Soy', '3'), { ...lab, prefer: 'unresolved=retry' });
   await hospital('watch-feed', '--source', 'lab', '--minutes', '90');
   const watched = () => hospital('feeds', '--source', 'lab', '--journal');
-  await until('the PATCH is counted', async () => (await watched()).feeds[0].refused === 3);
+  await eventually('the PATCH is counted', async () => (await watched()).feeds[0].refused === 3);
   const { feeds, journal } = await watched();
   const { last, silence_minutes: limit, ...counts } = feeds[0];
   assert.ok(last > 0 && limit === 90);
@@ -345,7 +345,7 @@ async function doctorsAndErasure() {
   verified(await fetchGrant(net, grant), 1);
   await send(200, 'DELETE', 'AllergyIntolerance/mango');
   await wallet(nora, 'emergency', 'card', '--out', net.path('card'));
-  await until('the index is complete', async () => {
+  await eventually('the index is complete', async () => {
     const synced = await net.of(nora.wallet, 'patient', 'sync');
     return !synced.locks_pending && synced.not_in_index === 0;
   });

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
+import { scaled } from '../../tools/devnet/patience.mjs';
 import { bug, run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
@@ -131,7 +132,7 @@ function writeVisits(round) {
 // `storing` resolves when the first records are acknowledged, and `ended` with the status and the last count of them.
 function startImport(round) {
   const args = ['hospital', 'import', net.path(`round-${round}`), '--dir', net.path('h1'), '--lang', 'en', ...net.words];
-  const child = spawn(net.program, args, { timeout: 300_000 });
+  const child = spawn(net.program, args, { timeout: scaled() });
   let said = '';
   const ended = once(child, 'close').then(([status]) => {
     assert.doesNotMatch(said, bug);

@@ -2,21 +2,13 @@
 // from a backup of before says so.
 //   node index_test.mjs BUILD
 import { writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('index'));
 const scan = net.path('scan'), backup = net.path('pat-a.backup');
-
-async function until(what, ask, patience = 180_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
-    const found = await ask();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 
 let written = 0;
 async function write(count) {

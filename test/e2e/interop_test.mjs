@@ -2,10 +2,10 @@
 //   node interop_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { share } from '../../tools/demo/consent.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
 
@@ -325,9 +325,7 @@ async function staffPortal() {
     (await api(`house/sign-in?name=${doctor}`, readFileSync(net.path('passphrase'), 'utf8').trim())).headers
       .get('set-cookie')
       ?.split(';')[0];
-  const soon = async (holds) => {
-    for (const end = Date.now() + 90_000; !(await holds()); await sleep(500)) assert.ok(Date.now() < end, `in vain: ${holds}`);
-  };
+  const soon = (holds) => until(String(holds), holds);
   const desk = (...args) => net.of('h2', 'hospital', ...args);
   symlinkSync(net.path(doctor), net.path('doctors', doctor));
   await net.of(B.folder, 'patient', 'visit', '--hospital', 'h2');

@@ -2,8 +2,9 @@
 //   node join_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { DevnetWithNewcomers, until } from './newcomers.mjs';
+import { DevnetWithNewcomers } from './newcomers.mjs';
 
 const net = new DevnetWithNewcomers({ ...forTest('join'), keepsAuthority: true });
 const invitation = (name) => net.path(`${name}.invitation`);
@@ -51,7 +52,7 @@ async function getKeysApproved() {
 }
 
 async function applyDespiteMistakes(id) {
-  await until('h5 has keys, and asks for the id', async () => /--network-id/.test((await join('h5')).err), 20_000);
+  await eventually('h5 has keys, and asks for the id', async () => /--network-id/.test((await join('h5')).err));
   assert.match((await join('h5', '--network-id', id.slice(0, 8))).err, /first 32 digits/);
   const forged = await join('h5', '--network-id', 'ab'.repeat(32));
   assert.match(forged.err, /do not join/);
@@ -82,8 +83,8 @@ await runAndReset(net, async () => {
   for (const member of ['h2', 'h3']) await admit(member, ...application);
   assert.deepEqual((await net.membersAt('h2')).members, ['h1', 'h2', 'h3', 'h4']);
   await admit('h4', ...application);
-  await until('h5 is a member', async () => (await join('h5')).json?.state === 'member');
-  await until('h5 holds a share', async () => (await net.of('h5', 'hospital', 'shares')).holders.includes('h5'));
+  await eventually('h5 is a member', async () => (await join('h5')).json?.state === 'member');
+  await eventually('h5 holds a share', async () => (await net.of('h5', 'hospital', 'shares')).holders.includes('h5'));
   await net.of('pat-a', 'patient', 'sync');
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h5');
   assert.equal((await net.of('h5', 'hospital', 'status')).patients, 1);

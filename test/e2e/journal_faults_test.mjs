@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { fetch, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('journal-faults'));
@@ -14,8 +14,7 @@ const hospital = (...args) => net.of('h2', 'hospital', ...args, '--lang', 'en');
 const wallet = (...args) => net.of('pat-a', 'patient', ...args);
 const author = (...args) => net.attemptOf('dr-chen', 'doctor', ...args, '--patient', net.path('pat-a', 'card'));
 const warnings = async () => (await hospital('status')).warnings.join('\n');
-const soon = (what, ask) => until(what, ask, 60_000);
-const journalIs = (state) => soon(`the journal is ${state}`, async () => (await hospital('status')).journal.state === state);
+const journalIs = (state) => eventually(`the journal is ${state}`, async () => (await hospital('status')).journal.state === state);
 const backUp = () => hospital('backup', '--out', net.path('base'));
 const copyTo = (name) => cpSync(net.path('h2'), net.path(name), { recursive: true });
 const serve = (name, ...more) => ['hospital', 'serve', '--dir', net.path(name), '--json', '--lang', 'en', ...net.words, ...more];
@@ -23,7 +22,7 @@ const fenced = /has newer entries than this data directory/;
 let grant;
 
 async function refusesToStart(name, why, ...options) {
-  const { status, err } = await run(net.program, serve(name, ...options), { timeout: 30_000 });
+  const { status, err } = await run(net.program, serve(name, ...options));
   assert.equal(status, 1, err);
   assert.match(err, why);
 }
@@ -83,7 +82,7 @@ async function onlyNewRecordsWaitInAnOutage() {
     assert.match(net.daemon('h2').errors, /ALARM: The journal's destination/);
     await net.daemon('h2').stop({ signal: 'SIGKILL' });
     await net.start('h2');
-    await soon('a read goes on', async () => (await fetch(net, grant)).status === 0);
+    await eventually('a read goes on', async () => (await fetch(net, grant)).status === 0);
     await wallet('revoke', '--grant', grant);
     assert.match((await fetch(net, grant)).err, /grant_revoked/);
     const emergency = (...args) => net.of('dr-lee', 'doctor', 'emergency', ...args, ...net.withPin);
@@ -118,7 +117,7 @@ async function anOldSnapshotDoesNotStart() {
 }
 
 async function chartsNameASilentFeedUntilItIsRetired() {
-  await soon('the feed is overdue', async () => /lab has sent nothing/.test(await warnings()));
+  await eventually('the feed is overdue', async () => /lab has sent nothing/.test(await warnings()));
   for (const gaps of await chartsSay('gaps')) assert.match(gaps, /has sent no records since/);
   await hospital('watch-feed', '--source', 'lab', '--minutes', '0');
   assert.doesNotMatch((await chartsSay('gaps')).join(), /has sent no records/);
@@ -129,7 +128,7 @@ async function aPausedNodeStopsAfterAFailover() {
   const { pid } = net.daemon('h2');
   process.kill(pid, 'SIGSTOP');
   try {
-    await soon('the node is paused', () => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') T '));
+    await eventually('the node is paused', () => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') T '));
     copyTo('standby');
     const network = JSON.parse(readFileSync(net.path('standby', 'network.json'), 'utf8'));
     for (const [i, port] of ['sup', 'med', 'records'].entries()) network.hospitals.h2[port] = `127.0.0.1:${net.port + 46 + i}`;
@@ -138,7 +137,7 @@ async function aPausedNodeStopsAfterAFailover() {
   } finally {
     process.kill(pid, 'SIGCONT');
   }
-  await soon('the old node stops', () => !net.daemon('h2').pid);
+  await eventually('the old node stops', () => !net.daemon('h2').pid);
   assert.match(net.daemon('h2').errors, fenced);
   const standby = await net.of('standby', 'hospital', 'status');
   assert.deepEqual([standby.records, standby.journal.state], [records, 'up']);

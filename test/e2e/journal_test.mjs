@@ -7,8 +7,8 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('journal'));
@@ -103,7 +103,7 @@ async function killUnderLoad(grant, hasBackup) {
 async function start() {
   const began = Date.now();
   await net.start('h2');
-  await until('h2 has caught up', async () => {
+  await eventually('h2 has caught up', async () => {
     const status = await hospital('status');
     return status.sup_time > began && status.journal.state === 'up';
   });
@@ -145,7 +145,7 @@ async function checkEmergency() {
   const doctor = (...args) => net.of('dr-garcia', 'doctor', ...args, '--lang', 'en');
   // An unacknowledged exclusion takes the hospital out of the index. A sync would end that, but also repair a lost exclusion.
   const last = records.findLast((one) => one.isSpare && one.fate !== 'current');
-  const opened = await until('the index has the hospital', async () => {
+  const opened = await eventually('the index has the hospital', async () => {
     await wallet('exclude', '--record', `h2:${last.place}`, '--yes');
     await sleep(10_000); // for MED, since unlocks are costly
     const found = await doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);

@@ -5,9 +5,9 @@ import { createHash, randomBytes } from 'node:crypto';
 import { closeSync, createReadStream, mkdtempSync, openSync, readFileSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 
 const mebibytes = Number(process.argv[3] ?? 256);
@@ -59,14 +59,11 @@ try {
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
   await timed('import', () => net.call('emr', 'import', image, '--out', net.path('emr')));
   await timed('write', () => net.of('dr-chen', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), '--emr', net.path('emr')));
-  await timed('anchored', async () => {
-    for (const limit = Date.now() + 600_000; ; await sleep(500)) {
-      expect(Date.now() < limit, 'the record is not anchored within 600 s');
-      await net.of('pat-a', 'patient', 'sync');
-      const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
-      if (records[0]?.state === 'anchored') return;
-    }
-  });
+  await timed('anchored', () => until('the record is anchored', async () => {
+    await net.of('pat-a', 'patient', 'sync');
+    const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
+    return records[0]?.state === 'anchored';
+  }));
   const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] });
   const fetched = await timed('fetch', () => net.of('dr-okafor', 'doctor', 'fetch', '--grant', grant, '--out', net.path('fetched')));
   expect(fetched.records[0].verified && fetched.records[0].state === 'anchored', JSON.stringify(fetched));

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { until } from '../../tools/devnet/patience.mjs';
 import { desk, doctor, forTest, patient } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { consent, namesOf } from './consents.mjs';
@@ -12,7 +13,7 @@ import { linkPatient } from './feeds/patients.mjs';
 import { goToDay, writeNote } from './notes.mjs';
 import { Person } from './pages/person.mjs';
 import { runWithPhones } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 class TownWithFeed extends TownWithWallets {
   mllp = this.pagesPort(patient); // which is free, since the patient has phones

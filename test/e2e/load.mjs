@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { hospitals, patients } from '../../tools/devnet/world.mjs';
 import { bug, run } from '../../tools/devnet/process.mjs';
 
@@ -102,15 +103,8 @@ export class Load {
     return undefined;
   }
   // Again until it works: what is not sure to have happened may be said again.
-  async until(what, work, patience = 120_000) {
-    for (const limit = Date.now() + patience; ; await sleep(300)) {
-      const outcome = await work();
-      if (outcome) return outcome;
-      if (Date.now() > limit) {
-        this.note(`${what}: not within ${patience / 1000} s`);
-        return undefined;
-      }
-    }
+  until(what, work) {
+    return until(what, work).catch((error) => this.note(error.stack));
   }
 
   // A doctor writes one record after the other.
@@ -228,7 +222,7 @@ export class Load {
         const mine = await this.did(patient, 'patient', 'records', '--verify');
         for (const one of mine?.records ?? []) if (one.state === 'anchored') missing.delete(one.htxm);
         return missing.size === 0;
-      }, 180_000);
+      });
       for (const htxm of missing) this.note(`record ${htxm} of ${patient} was acknowledged and is not anchored`);
     }
     // Who has uses left reads on, until nothing is left: a use that was forgotten would be one more.

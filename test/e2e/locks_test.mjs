@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('locks'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -22,7 +22,7 @@ function file(name, content) {
 }
 
 function isActive(wallet = 'pat-a') {
-  return until('the keyslot is active', async () => {
+  return eventually('the keyslot is active', async () => {
     const synced = await net.of(wallet, 'patient', 'sync');
     return !synced.locks_pending && synced.not_in_index === 0;
   });
@@ -138,7 +138,7 @@ async function hospitalsCompleteRenewal() {
   await opens('dr-chen', byCard('fourth'));
   for (const name of hospitals) await net.daemon(name).stop();
   for (const name of [...hospitals, ...miners]) await net.start(name);
-  await until('the new card works', () =>
+  await eventually('the new card works', () =>
     opens('dr-garcia', byCard('fifth')).then(
       () => true,
       () => false,

@@ -2,10 +2,10 @@
 // After a change of card, the doctor is told that the index has entries that cannot be read.
 //   node long_index_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { DoctorApp } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
-import { until } from './newcomers.mjs';
 import { loseInRestore, untilPublished, writeNote } from './notes.mjs';
 
 const records = 140; // The first page of an index has the ids 0 to 127.
@@ -15,7 +15,7 @@ const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const unlock = (doctor) => net.attemptOf(doctor, 'doctor', 'emergency', 'open', '--card', card, '--reason', '1', ...net.withPin);
 
 function untilIndexed(count) {
-  return until(`the index has ${count} records`, async () => {
+  return eventually(`the index has ${count} records`, async () => {
     const { anchored, not_in_index } = await patient('sync');
     return anchored === count && not_in_index === 0;
   });
@@ -38,7 +38,7 @@ await runAndReset(net, async () => {
     await untilPublished(net, 'h1');
     await untilIndexed(records + 1);
   });
-  await until('h1 has caught up', async () => (await net.of('h1', 'hospital', 'status')).votes_again === 0);
+  await eventually('h1 has caught up', async () => (await net.of('h1', 'hospital', 'status')).votes_again === 0);
 
   const { json: opened } = await unlock('dr-okafor');
   expectLoss((await net.of('dr-okafor', 'doctor', 'chart', '--case', opened.case, '--offline')).summary);
@@ -53,7 +53,7 @@ await runAndReset(net, async () => {
   });
 
   await patient('emergency', 'card', '--renew', '--patience', '0', '--out', card);
-  const hospitals = await until('the new card works', async () => (await unlock('dr-garcia')).json?.hospitals);
+  const hospitals = await eventually('the new card works', async () => (await unlock('dr-garcia')).json?.hospitals);
   assert.match(hospitals.at(-1).text, /Some entries of the emergency index cannot be read/);
   await net.down();
 });

@@ -1,15 +1,15 @@
 // A patient signs out a lost phone and a computer from a new phone, while a hospital is down and the tab is closed twice.
 //   node lost_phone_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { eventually, until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { doctor, patient } from './pages/town.mjs';
 import { recoverOnComputer, runWithPhones, seesRecords } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('lost_phone'));
 const onComputer = (...args) => net.of(patient, 'patient', ...args);
 const writeAtH2 = (card, name) => net.of('dr-chen', 'doctor', 'write', '--patient', card, net.file(name, name));
-const eventually = (what, work) => until(what, () => work().catch(() => undefined));
 
 async function share(hospital, purpose) {
   const { question } = await net.ask(net.card, purpose, ['--hospital', hospital]);

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { loseInRestore, untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('lost-records'));
@@ -29,7 +29,7 @@ function prescribe(token, id, newStatus) {
 
 async function catchUp() {
   await untilPublished(net, 'h2');
-  await until('the index has the current records, and no others', async () => {
+  await eventually('the index has the current records, and no others', async () => {
     await patient('sync');
     await patient('publish');
     const { records } = await patient('records', '--verify');
@@ -84,7 +84,7 @@ await runAndReset(net, async () => {
     verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1', '2.1'] })), 2);
     expectChart(await heldChart(), ['Digoxin', 'Warfarin'], 0);
   });
-  await until('h2 has caught up', async () => (await hospital('status')).votes_again === 0);
+  await eventually('h2 has caught up', async () => (await hospital('status')).votes_again === 0);
   await patient('sync');
   expectChart(await patient('summary'), ['Digoxin?', 'Insulin?', 'Lithium?', 'Warfarin'], 3);
   assert.match((await patient('summary')).completeness.join(), /was restored from a backup/);

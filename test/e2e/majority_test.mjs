@@ -1,12 +1,13 @@
 // A parent hands a child's records over at majority. The authority still enrols here, so the tokens for new keys are its own.
 //   node majority_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { look } from './pages/both_languages.mjs';
 import { Person } from './pages/person.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets({ ...forTest('majority'), keepsAuthority: true });
 const statusOf = async (tab) => (await tab.lastCall('status')).report;
@@ -34,7 +35,7 @@ async function represent(tab, ...more) {
 }
 
 async function finishSigningOut(tab) {
-  await tab.page.getByText('Your other devices are signed out').first().waitFor({ timeout: 180_000 }); // enrols, then asks every member
+  await tab.page.getByText('Your other devices are signed out').first().waitFor();
   await tab.press('Continue');
   return tab.writeCodeDown();
 }

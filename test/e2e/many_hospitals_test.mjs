@@ -3,10 +3,9 @@
 //   node many_hospitals_test.mjs BUILD HOSPITALS
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { inParallel, run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, forTest, hospitals, miners, patients, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const count = Number(process.argv[3]);
 assert(Number.isInteger(count) && count >= 4 && count <= 40, 'HOSPITALS must be from 4 to 40');
@@ -14,7 +13,7 @@ while (hospitals.length < count) hospitals.push(`h${hospitals.length + 1}`);
 miners.length = 1;
 patients.length = 0;
 for (const name of Object.keys(doctors).slice(1)) delete doctors[name];
-const patience = 600_000;
+const patience = 600_000; // A real network's blocks are a minute apart.
 
 class LargeNetwork extends Devnet {
   // Each block of ports serves sixteen hospitals.
@@ -66,7 +65,7 @@ async function allHoldShares(round) {
     const shares = await net.of('h2', 'hospital', 'shares');
     return shares.current && shares.round >= round && shares.holders.length === count && shares;
   };
-  const shares = await until('all hospitals hold shares', held, patience);
+  const shares = await eventually('all hospitals hold shares', held, { patience });
   assert.equal(shares.round, round, 'no round has failed');
   assert.equal(shares.threshold, Math.floor((count - 1) / 3) + 1);
 }
@@ -82,11 +81,10 @@ async function indexRecord() {
   assert.equal((await run(net.lab, ['scan', '--new', '--out', net.path('scan')])).status, 0);
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', ...scan(), '--holder', 'h1');
   const isIndexed = async () => {
-    await sleep(2000);
     const synced = await net.of('pat-a', 'patient', 'sync');
     return synced.anchored === 1 && synced.not_in_index === 0 && !synced.locks_pending;
   };
-  await until('the record is in the emergency index', isIndexed, patience);
+  await eventually('the record is in the emergency index', isIndexed, { patience, pause: 2000 });
 }
 
 async function emergency() {

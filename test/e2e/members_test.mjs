@@ -8,10 +8,11 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { Dice } from './kills.mjs';
 import { Load } from './load.mjs';
-import { DevnetWithNewcomers, until } from './newcomers.mjs';
+import { DevnetWithNewcomers } from './newcomers.mjs';
 
 const net = new DevnetWithNewcomers({ dir: mkdtempSync(join(tmpdir(), 'members-')), build: resolve(process.argv[2]), port: portsOfMyOwn(), keepsAuthority: true });
 const dice = new Dice(Number(process.argv[3] ?? 1));
@@ -38,7 +39,7 @@ async function withKill(victim, change) {
 
 // The same command again is harmless, so it is given until the members say that it has happened.
 function untilChanged(action, hospital, command) {
-  return until(`${action} ${hospital}`, async () => {
+  return eventually(`${action} ${hospital}`, async () => {
     if ((await net.membersAt('h1')).changes.some((one) => one.action === action && one.hospital === hospital)) return true;
     await command();
     return false;
@@ -57,7 +58,7 @@ function write(doctor, patient, text) {
   return net.of(doctor, 'doctor', 'write', '--patient', net.path(patient, 'card'), net.path(`${text}.txt`));
 }
 function anchored(patient, hospital, count) {
-  return until(`${patient} has ${count} records at ${hospital}`, async () => {
+  return eventually(`${patient} has ${count} records at ${hospital}`, async () => {
     await net.of(patient, 'patient', 'sync');
     const { records } = await net.of(patient, 'patient', 'records', '--verify');
     const there = records.filter((one) => one.hospital === hospital && one.state === 'anchored');
@@ -67,7 +68,7 @@ function anchored(patient, hospital, count) {
 }
 
 function holdShares(asked, count, needed) {
-  return until(`any ${needed} of ${count} hospitals hold the master secrets`, async () => {
+  return eventually(`any ${needed} of ${count} hospitals hold the master secrets`, async () => {
     const { holders, threshold, current } = await net.of(asked, 'hospital', 'shares');
     return current && holders.length === count && threshold === needed;
   });
@@ -81,10 +82,10 @@ async function grow() {
   const { epoch, motions } = await net.membersAt('h3');
   expect(epoch === 0 && motions.length === 1 && motions[0].approvers.join() === 'h1,h2', JSON.stringify(motions));
   await withKill('h4', async () => {
-    await until('h3 approves', () => net.of('h3', 'hospital', 'admit', '--hospital', 'h5', '--fingerprint', fingerprint));
-    await until('h5 votes', async () => (await net.membersAt('h5')).votes);
+    await eventually('h3 approves', () => net.of('h3', 'hospital', 'admit', '--hospital', 'h5', '--fingerprint', fingerprint));
+    await eventually('h5 votes', async () => (await net.membersAt('h5')).votes);
   });
-  await until('h5 has an account', () => net.register('h5'));
+  await eventually('h5 has an account', () => net.register('h5'));
   await net.handOver();
   tell('h5 has joined, and the authority has handed over');
   await withKill('h5', () => net.join('h6', hospitals));
@@ -134,7 +135,7 @@ async function useOldKeys() {
   renameSync(net.path('h2 before'), net.path('h2'));
   await net.start('h2');
   const { epoch } = await net.membersAt('h1');
-  await until('the old h2 learns of all epochs', async () => (await epochAt('h2')) === epoch);
+  await eventually('the old h2 learns of all epochs', async () => (await epochAt('h2')) === epoch);
   const thief = await net.membersAt('h2');
   expect(!thief.votes && /lacks its consensus key/.test(thief.warning) && thief.motions.length === 0, JSON.stringify(thief));
   refused(await net.attemptOf('h2', 'hospital', 'expel', '--hospital', 'h1'), /lacks its consensus key/);
@@ -147,7 +148,7 @@ async function useOldKeys() {
 
 async function closeFounder() {
   await net.of('h7', 'hospital', 'take-over', '--hospital', 'h1');
-  const closed = await until('h1 closes', () => net.of('h1', 'hospital', 'close', '--successor', 'h7', '--for-good'));
+  const closed = await eventually('h1 closes', () => net.of('h1', 'hospital', 'close', '--successor', 'h7', '--for-good'));
   expect(closed.patients === 2 && closed.records > load.written.filter((one) => one.patient === 'pat-a').length, JSON.stringify(closed));
   await net.retire('h1');
   const lee = await net.attemptOf('dr-lee', 'doctor', 'status');
@@ -180,7 +181,7 @@ async function replaceKeys(grant) {
   const partly = await net.attemptOf('new', ...replace);
   expect(partly.status === 1 && partly.json?.waiting.join() === 'h7', `with a hospital down: ${partly.err} ${partly.out}`);
   await net.start('h7');
-  const done = await until('the same command goes on', () => net.of('new', ...replace));
+  const done = await eventually('the same command goes on', () => net.of('new', ...replace));
   expect(done.hospitals.includes('h7') && done.hospitals.includes('h2') && done.waiting.length === 0, JSON.stringify(done));
   refused(await fetch(net, grant), /grant_/);
   const [record] = await anchored('new', 'h7', 1);

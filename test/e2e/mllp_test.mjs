@@ -8,6 +8,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { doctor, share } from '../../tools/demo/consent.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { exchangeOn, framed, message, messageCount, order, oru, pid, result, verdicts } from './feeds/hl7v2.mjs';
@@ -257,10 +258,8 @@ async function kills() {
     while (!isOver) {
       const name = `Test-${messageCount()}`;
       const block = framed(oru([ola, order(name), result(name, 1)]));
-      let verdict;
-      for (const end = Date.now() + 180_000; !verdict && Date.now() < end; await sleep(verdict ? 0 : 100))
-        [verdict] = await exchange(block);
-      assert.match(String(verdict), /^AA (already_)?stored$/);
+      const verdict = await until(`${name} is answered`, async () => (await exchange(block))[0], { pause: 100 });
+      assert.match(verdict, /^AA (already_)?stored$/);
       repeats += Number(verdict.includes('already'));
       acknowledged.push(name);
     }

@@ -7,10 +7,10 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { skip } from './machines/machines.mjs';
-import { until } from './newcomers.mjs';
 import { writeNote } from './notes.mjs';
 
 if ((await run('promtool', ['--version'])).status !== 0) skip('Prometheus is not installed: ./dev test --slice monitoring');
@@ -32,7 +32,7 @@ async function prometheus(path) {
   return answer.data;
 }
 const query = async (expression) => (await prometheus(`query?query=${encodeURIComponent(expression)}`)).result;
-const becomes = (expression) => until(expression, async () => (await query(expression)).length > 0, 60_000);
+const becomes = (expression) => eventually(expression, async () => (await query(expression)).length > 0);
 
 async function checkFiles() {
   const check = (text, ...more) => {
@@ -80,12 +80,12 @@ while True: print(manager.recv(100).decode(), flush=True)`;
   children.at(-1).stdout.on('data', (data) => {
     notified += data;
   });
-  await until('the service manager listens', () => existsSync(net.path('notify')));
+  await eventually('the service manager listens', () => existsSync(net.path('notify')));
   await net.daemon('h1').stop();
   net.serveOptions.h1 = ['--config', net.path('h1.conf'), '--gateway-connections', '16'];
   const started = await net.start('h1', { env: { NOTIFY_SOCKET: net.path('notify'), WATCHDOG_USEC: '2000000' } });
   assert.deepEqual([started.metrics, started.mining], [`http://${instance}/metrics`, true]);
-  await until('h1 is ready', async () => (await get('/readyz')).ok);
+  await eventually('h1 is ready', async () => (await get('/readyz')).ok);
   assert.equal((await get('/healthz')).status, 200);
   assert.equal((await get('/')).status, 404);
   assert.equal((await get('/metrics', { method: 'POST' })).status, 405);
@@ -98,7 +98,7 @@ async function checkConnectionLimit(port) {
     sockets.push(connect(port, '127.0.0.1').resume());
     await once(sockets.at(-1), 'connect');
   }
-  await until(`port ${port} keeps eight`, () => sockets.filter((one) => !one.destroyed).length === 8, 20_000);
+  await eventually(`port ${port} keeps eight`, () => sockets.filter((one) => !one.destroyed).length === 8, { patience: 20_000 });
   for (const one of sockets) one.destroy();
 }
 

@@ -2,8 +2,8 @@
 //   node moved_ports_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('moved-ports'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -33,7 +33,7 @@ async function copyDrawsNobodyAway() {
   await setUpAtNewPorts('h4', 'copy');
   const copy = net.daemon('copy');
   await copy.start(net.program, ['hospital', 'serve', '--dir', net.path('copy'), '--json', ...net.words]);
-  await until('the copy finds the real node', () => copy.errors.includes('also runs at')).finally(() => copy.stop());
+  await eventually('the copy finds the real node', () => copy.errors.includes('also runs at')).finally(() => copy.stop());
   assert.ok(!readFileSync(net.path('h1', 'endpoints')).includes(`:${net.port + 47}`));
 }
 
@@ -41,7 +41,7 @@ async function copyDrawsNobodyAway() {
 async function recordArrives(count) {
   writeFileSync(net.path('note.txt'), `Visit ${count}.\n`);
   await net.of('dr-okafor', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path('note.txt'));
-  await until(`record ${count} is confirmed`, async () => (await net.attemptOf('pat-a', 'patient', 'sync')).json?.anchored === count);
+  await eventually(`record ${count} is confirmed`, async () => (await net.attemptOf('pat-a', 'patient', 'sync')).json?.anchored === count);
 }
 
 await runAndReset(net, async () => {

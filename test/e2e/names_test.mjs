@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fetch, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
-import { until } from './newcomers.mjs';
 import { jargonOn } from './pages/jargon.mjs';
 import { markup, Person } from './pages/person.mjs';
 import { desk, patient, Town } from './pages/town.mjs';
@@ -36,9 +36,9 @@ async function byCommand() {
     '--speciality-zh',
     '儿科',
   );
-  await until('neither claim counts', async () => (await listed('dr-new')).length === 0);
+  await eventually('neither claim counts', async () => (await listed('dr-new')).length === 0);
   await net.of('dr-new', 'doctor', 'start', invitation);
-  await until('the employer is known', async () => (await listed('dr-new')).length > 0);
+  await eventually('the employer is known', async () => (await listed('dr-new')).length > 0);
   assert.deepEqual(
     (await listed('dr-new')).map((one) => [one.hospital, one.name.en, one.speciality.zh]),
     [['hospital:h2#1', 'Dr New', '儿科']],
@@ -101,7 +101,7 @@ async function whileOneHangs() {
   process.kill(pid, 'SIGSTOP');
   try {
     await at('h2', 'name-doctor', '--doctor', 'dr-new', '--full-name', 'Dr Newer');
-    await until('the new name is known', async () => (await listed('dr-new'))[0].name.en === 'Dr Newer');
+    await eventually('the new name is known', async () => (await listed('dr-new'))[0].name.en === 'Dr Newer');
   } finally {
     process.kill(pid, 'SIGCONT');
   }
@@ -109,7 +109,7 @@ async function whileOneHangs() {
 
 async function whenOthersAreGone() {
   await at('h2', 'revoke', '--doctor', 'dr-chen.h2');
-  await until('the dismissal is known', async () => (await listed('dr-chen.h2'))[0].licensed_until === 0);
+  await eventually('the dismissal is known', async () => (await listed('dr-chen.h2'))[0].licensed_until === 0);
   await net.daemon('h2').stop();
   const file = net.path('pat-b', 'directories');
   writeFileSync(file, readFileSync(file).subarray(0, 100));

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { loseInRestore, untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('new_keys'));
@@ -17,17 +17,17 @@ const inviteAgain = (hospital, patient) => invite(hospital, '--patient', patient
 const emergency = (doctor, ...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
 const open = (doctor, card) => emergency(doctor, 'open', '--card', card, '--reason', '1');
 const has = (folder, { htxm }) =>
-  until(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));
+  eventually(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));
 const patientsOf = async (doctor) => (await net.of(doctor, 'doctor', 'patients')).patients.map((one) => [one.patient, one.name]);
 
 async function expectRefused(folder, hospital) {
-  await until(`${hospital} refuses ${folder}`, async () =>
+  await eventually(`${hospital} refuses ${folder}`, async () =>
     /name_replaced/.test((await net.attemptOf(folder, 'patient', 'visit', '--hospital', hospital)).err),
   );
 }
 
 const confirmed = (folder) =>
-  until('every member has the notice', async () => {
+  eventually('every member has the notice', async () => {
     const history = await app(folder, 'accesses');
     return history.earlier_keys.unknown.length === 0 && history;
   });

@@ -2,13 +2,14 @@
 // A card that is replaced just before the tab closes works, although all nodes restart before the next block.
 //   node new_phone_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, miners } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
 import { runWithPhones } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('new_phone'));
 const [few, many] = [200, 2000];

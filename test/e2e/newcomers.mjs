@@ -1,20 +1,10 @@
 // A devnet that hospitals join, as docs/operations.md says it. Nobody but a newcomer gets a network file that names it.
 import { writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, hospitals } from '../../tools/devnet/world.mjs';
 
-export async function until(what, ask, patience = 180_000) {
-  let why = '';
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
-    try {
-      const found = await ask();
-      if (found) return found;
-    } catch (error) {
-      why = error.message;
-    }
-  }
-  throw new Error(`in vain: ${what} ${why}`);
-}
+// The compatibility tests import it from here.
+export { eventually as until } from '../../tools/devnet/patience.mjs';
 
 export class DevnetWithNewcomers extends Devnet {
   newcomers = [];
@@ -49,10 +39,10 @@ export class DevnetWithNewcomers extends Devnet {
   // After the hand-over the first member invites a hospital, and the others give their word for its keys.
   async enrolByMembers(name, [inviting, ...others]) {
     const token = this.path(`${name}.token`), enrol = ['enrol', '--token', token];
-    await until(`${inviting} invites ${name}`, () => this.of(inviting, 'hospital', 'invite', '--role', 'hospital', '--name', name, '--out', token));
-    const [, fingerprint] = await until(`${name} waits`, async () => /--fingerprint "(.*)"/.exec((await this.attemptOf(name, ...enrol)).err));
-    for (const member of others) await until(`${member} admits ${name}`, () => this.of(member, 'hospital', 'admit', '--hospital', name, '--fingerprint', fingerprint));
-    await until(`${name} enrols`, () => this.of(name, ...enrol));
+    await eventually(`${inviting} invites ${name}`, () => this.of(inviting, 'hospital', 'invite', '--role', 'hospital', '--name', name, '--out', token));
+    const [, fingerprint] = await eventually(`${name} waits`, async () => /--fingerprint "(.*)"/.exec((await this.attemptOf(name, ...enrol)).err));
+    for (const member of others) await eventually(`${member} admits ${name}`, () => this.of(member, 'hospital', 'admit', '--hospital', name, '--fingerprint', fingerprint));
+    await eventually(`${name} enrols`, () => this.of(name, ...enrol));
   }
   async applyEnrolled(name) {
     this.newcomers.push(name);
@@ -68,11 +58,11 @@ export class DevnetWithNewcomers extends Devnet {
   }
   // The members approve one after the other, until they are a quorum. Then the newcomer's node takes its seat by itself.
   async join(name, members) {
-    const { quorum } = await until(`${members[0]} answers`, () => this.membersAt(members[0]));
+    const { quorum } = await eventually(`${members[0]} answers`, () => this.membersAt(members[0]));
     await this.enrolByMembers(name, members.slice(0, quorum));
     const fingerprint = await this.applyEnrolled(name);
-    for (const member of members.slice(0, quorum)) await until(`${member} approves of ${name}`, () => this.admit(member, name, fingerprint));
-    await until(`${name} votes`, async () => (await this.membersAt(name)).votes);
-    await until(`${name} has an account`, () => this.register(name));
+    for (const member of members.slice(0, quorum)) await eventually(`${member} approves of ${name}`, () => this.admit(member, name, fingerprint));
+    await eventually(`${name} votes`, async () => (await this.membersAt(name)).votes);
+    await eventually(`${name} has an account`, () => this.register(name));
   }
 }

@@ -1,9 +1,9 @@
 // A doctor hands an emergency to a nurse, who reads, records an allergy and cannot prescribe. The patient sees both by name.
 //   node night_shift_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('night_shift'));
 const card = ['--patient', net.path('pat-a', 'card')];
@@ -25,7 +25,7 @@ async function prepare() {
   const nurse = ['--role', 'doctor', '--name', 'kim.h1', '--full-name', 'Robin Kim', '--profession', 'nurse'];
   await kim('start', (await net.of('h1', 'hospital', 'invite', ...nurse)).invitation);
   const [account] = (await patient('init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
-  await until('the index has both hospitals and the allergy', async () => {
+  await eventually('the index has both hospitals and the allergy', async () => {
     await patient('sync');
     return (await net.attemptOf('pat-a', 'light', 'index', '--account', account)).json?.entries >= 3;
   });

@@ -1,11 +1,11 @@
 // Steps that the stories about time, restores and ended rights share.
 import { rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { hospitals, miners } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
-import { until } from './newcomers.mjs';
 
 export const untilPublished = (net, hospital) =>
-  until(`${hospital} has published its records`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
+  eventually(`${hospital} has published its records`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
 
 /** Writes a note of this text, and returns its record. */
 export async function writeNote(net, doctor, patient, text) {

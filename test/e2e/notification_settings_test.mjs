@@ -1,13 +1,14 @@
 // In Chromium, a patient turns notifications on, and the service worker shows what the hospital pushes.
 //   node notification_settings_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { PushService } from '../../tools/push_service.mjs';
 import { startMailServer } from './notifications/mail_server.mjs';
 import { checkLegibility } from './pages/legibility.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('notification-settings'));
 const [push, mail] = [await PushService.start(), await startMailServer()];

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { PushService } from '../../tools/push_service.mjs';
 import { startMailServer } from './notifications/mail_server.mjs';
-import { until } from './wallet/town.mjs';
 
 const net = new Devnet(forTest('notifications'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);

@@ -5,9 +5,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
-import { until } from './newcomers.mjs';
 import { markup, Person } from './pages/person.mjs';
 import { Town } from './pages/town.mjs';
 
@@ -67,7 +67,7 @@ async function aMonthsWork() {
   await patient('emergency', 'finger', '--code', net.file('finger', code));
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
   await patient('emergency', 'lookup', '--id-number', '480131-1234');
-  await until('the index is complete', async () => {
+  await eventually('the index is complete', async () => {
     const synced = await patient('sync');
     return !synced.locks_pending && synced.not_in_index === 0;
   });
@@ -299,7 +299,7 @@ async function afterARestore() {
 async function aLateDispute() {
   const { htxu } = (await patient('accesses')).accesses.find((one) => one.kind === 'read' && one.doctor.includes('dr-okafor'));
   await patient('dispute', '--htxu', htxu, '--words', 'I was awake.');
-  await until('the justified emergency is open again', async () =>
+  await eventually('the justified emergency is open again', async () =>
     (await hospital('emergencies', '--open')).emergencies.some((one) => one.disputed && one.doctor.includes('dr-okafor')),
   );
 }
@@ -320,7 +320,7 @@ async function paging() {
   for (const one of id.slice(0, 53)) await post(clerk, 'hospital/name-patient', { patient: one, 'known-as': 'Inés Quiroga' });
   assert.equal((await (await post(clerk, 'hospital/patients', { id })).json()).report.patients.length, 53);
   const shows = (rows) =>
-    until(`${rows} patients`, async () => (await rowsOf(clerk, 'Patients').filter({ hasText: 'Quiroga' }).count()) === rows);
+    eventually(`${rows} patients`, async () => (await rowsOf(clerk, 'Patients').filter({ hasText: 'Quiroga' }).count()) === rows);
   await clerk.follow('Patients');
   await clerk.fill('Find a patient', 'quir ines');
   await shows(50);

@@ -3,8 +3,8 @@
 //   node operations_test.mjs BUILD
 import { copyFileSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { blocksOf } from './machines/guide.mjs';
 import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
@@ -46,12 +46,6 @@ async function follow(after) {
   }
 }
 const status = async (name) => (await on(name, 'as hospital status --dir $DIR --json')).json;
-async function until(what, ask, patience = 180_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(500)) {
-    if (await ask().catch(() => false)) return;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 const readJson = (name, path) => JSON.parse(readFileSync(net.root(name, path), 'utf8'));
 
 // Replaces the package in /srv/exchange by the same files under a higher version, so that apt has an upgrade to install. Returns that version.
@@ -84,19 +78,19 @@ async function main() {
   await follow('lost');
   const waiting = await status('h2');
   expect(waiting.votes_again > 0 && waiting.publishes_again > 0 && waiting.patients === before.patients, JSON.stringify(waiting));
-  await until('h2 is back', async () => {
+  await eventually('h2 is back', async () => {
     const now = await status('h2');
     return now.votes_again === 0 && now.publishes_again === 0 && now.sup >= before.sup && !now.another_votes;
   });
   await on('h2', 'systemctl start caduceus-backup@h2.service; cd /srv/caduceus-backup/h2; sha256sum --check --quiet --strict manifest');
 
   await follow('chains');
-  await until('the miner has the chain, and h3 votes again', async () => {
+  await eventually('the miner has the chain, and h3 votes again', async () => {
     const miner = (await on('m1', 'as miner status --dir $DIR --json')).json;
     const now = await status('h3');
     return miner.height >= now.med_final && now.votes_again === 0;
   });
-  const inStep = () => until('all hospitals are in step', async () => {
+  const inStep = () => eventually('all hospitals are in step', async () => {
     const all = await Promise.all(hospitals.map(status));
     const heights = all.map((one) => one.sup);
     return Math.max(...heights) - Math.min(...heights) <= 5 && all.every((one) => one.votes_again === 0 && Date.now() - one.sup_time < 30_000);
@@ -110,7 +104,7 @@ async function main() {
   }
   await follow('versions');
   const program = (await on('h1', 'caduceus --version --json')).json;
-  await until('h1 knows the version of every member', async () => {
+  await eventually('h1 knows the version of every member', async () => {
     const { versions } = (await on('h1', 'as hospital members --dir $DIR --json')).json;
     return hospitals.every((name) => versions[name] === `${program.version}+${program.commit}`);
   });
@@ -125,18 +119,18 @@ async function main() {
   const typed = blocks.filter((one) => one.after === 'joins' && one.on.includes('h5')).flatMap((one) => one.script.trim().split(/(?<!\\)\n/));
   expect(typed.length <= 5, `a new hospital needs ${typed.length} commands`);
   await follow('joins');
-  await until('h5 is a member', async () => (await on('h1', 'as hospital members --dir $DIR --json')).json.members.includes('h5'));
+  await eventually('h5 is a member', async () => (await on('h1', 'as hospital members --dir $DIR --json')).json.members.includes('h5'));
   await on('h5', blocks[0].script);
-  await until('h5 votes', async () => (await on('h5', 'as hospital members --dir $DIR --json')).json.votes);
+  await eventually('h5 votes', async () => (await on('h5', 'as hospital members --dir $DIR --json')).json.votes);
   for (const change of ['rotates', 'closes']) await follow(change);
-  await until('the patient has her record at h5', async () => {
+  await eventually('the patient has her record at h5', async () => {
     const { records } = (await on('patient', 'as patient sync --dir $DIR; as patient records --dir $DIR --verify --json')).json;
     return records.some((one) => one.hospital === 'h5' && one.state === 'anchored');
   });
   await follow('expelled');
   const { epoch, members } = (await on('h5', 'as hospital members --dir $DIR --json')).json;
   expect(epoch === 4 && members.join() === 'h2,h3,h5', `epoch ${epoch} has ${members}`);
-  await until('the three hold the master secrets', async () => {
+  await eventually('the three hold the master secrets', async () => {
     const { holders, current } = (await on('h5', 'as hospital shares --dir $DIR --json')).json;
     return current && holders.join() === 'h2,h3,h5';
   });

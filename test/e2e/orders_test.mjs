@@ -2,9 +2,9 @@
 //   node orders_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { startMailServer } from './notifications/mail_server.mjs';
-import { until } from './wallet/town.mjs';
 
 const net = new Devnet(forTest('orders'));
 const mail = await startMailServer();

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, patients, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { delayed, networkWith } from './slow_links.mjs';
 
 const net = new Devnet(forTest('outage'));
@@ -32,7 +32,7 @@ async function prepare(patient) {
 }
 
 function isIndexed(patient) {
-  return until(`the index of ${patient} is complete`, async () => {
+  return eventually(`the index of ${patient} is complete`, async () => {
     await net.of(patient, 'patient', 'sync');
     const { records } = await net.of(patient, 'patient', 'records', '--verify');
     return records.length === 2 && records.every((one) => one.indexed);

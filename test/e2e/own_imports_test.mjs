@@ -6,11 +6,12 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { scaled, until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('own_imports'));
 const screenshots = process.argv[3] ?? process.env.SCREENSHOTS;
@@ -98,7 +99,7 @@ async function add(file, title) {
   await choose(file, title);
   await tab.press('Add to my records');
 }
-const stored = () => tab.button('Add another').waitFor({ timeout: 300_000 }); // for a thousand files on a busy machine
+const stored = () => tab.button('Add another').waitFor({ timeout: scaled(300_000) }); // for a thousand files
 
 async function exportsOnThePhone() {
   tab = await Tab.enrol(net, phone, wrong, (await invite('Nora Berg')).link);

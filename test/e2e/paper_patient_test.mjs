@@ -7,12 +7,12 @@ import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { exchangeOn, framed, message, pid } from './feeds/hl7v2.mjs';
 import { goToDay, untilPublished } from './notes.mjs';
 import { Person } from './pages/person.mjs';
-import { until } from './wallet/town.mjs';
 
 const net = new Devnet(forTest('paper_patient'));
 const [portal, mllpPort] = [`127.0.0.1:${net.port + 47}`, net.port + 48];

@@ -2,9 +2,10 @@
 // stops sharing another hospital's record.
 //   node phone_failover_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { until } from '../../tools/devnet/patience.mjs';
 import { doctors, forTest, hospitals, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { Town } from './pages/town.mjs';
-import { openPhone, Tab, until } from './wallet/town.mjs';
+import { openPhone, Tab } from './wallet/town.mjs';
 
 const gatewayOf = (hospital) => `127.0.0.1:${net.port + 3 + hospitals.indexOf(hospital)}`;
 const after = (hospital, steps) => hospitals[(hospitals.indexOf(hospital) + steps) % hospitals.length];

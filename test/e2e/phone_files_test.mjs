@@ -5,10 +5,11 @@ import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { patient } from './pages/town.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('phone_files'));
 const inTree = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { blocksOf } from './machines/guide.mjs';
 import { currentPackage, isolate, Machines } from './machines/machines.mjs';
-import { until } from './newcomers.mjs';
 
 const { file } = currentPackage(resolve(process.argv[2]));
 const hospitals = ['h1', 'h2', 'h3', 'h4'];
@@ -100,14 +100,14 @@ async function growToFour() {
   for (const count of [1, 2, 3]) {
     known.NEW = hospitals[count];
     assert.match(await follow('join', { new: known.NEW, members: hospitals.slice(0, count) }), /h1 founded this network alone/);
-    await until(`${known.NEW} votes`, async () => (await look(known.NEW, 'hospital members')).votes, 60_000);
+    await eventually(`${known.NEW} votes`, async () => (await look(known.NEW, 'hospital members')).votes);
   }
   assert.match(await warnings('h1'), /Run caduceus hospital hand-over/);
   assert.match(await follow('hand-over'), /offline key: +[0-9a-f]{4} /);
   for (const name of ['h1', 'h4']) assert.doesNotMatch(await warnings(name), /master secrets|four hospitals/);
   const copies = 'find /var/lib/caduceus /srv/caduceus-backup -name master.keystore -o -name backup-authority';
   assert.equal((await on('h1', copies)).out, '');
-  await until('the authority has stopped', async () => !(await on('h1', 'ss -Htln')).out.includes(':7000'), 10_000);
+  await eventually('the authority has stopped', async () => !(await on('h1', 'ss -Htln')).out.includes(':7000'));
 }
 
 async function failOver() {

@@ -4,9 +4,10 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
-import { DevnetWithNewcomers, until } from './newcomers.mjs';
+import { DevnetWithNewcomers } from './newcomers.mjs';
 
 const net = new DevnetWithNewcomers(forTest('pruning'));
 const gateway = `127.0.0.1:${net.port + 48}`;
@@ -27,7 +28,7 @@ async function writeAndIndex() {
   const notes = Array.from({ length: count }, (_, i) => net.path('notes', `${i}.txt`));
   for (const note of notes) writeFileSync(note, note === notes[0] ? note.padEnd(longNote) : note);
   const { records } = await net.of('dr-chen', 'doctor', 'write', '--patient', card, ...notes);
-  await until('the records and the extension are final', async () => {
+  await eventually('the records and the extension are final', async () => {
     const { unpublished, med_final } = await status('h2');
     return unpublished === 0 && med_final > 25;
   });
@@ -36,7 +37,7 @@ async function writeAndIndex() {
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan);
   await net.of('pat-a', 'patient', 'publish');
   const account = (await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/)[0];
-  await until('the index is final', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).entries > count);
+  await eventually('the index is final', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).entries > count);
   let calls = 0;
   for (let height = (await status('h2')).med_final; height > before; --height)
     calls += (await ask('h2', 'block', '--height', `${height}`)).json.calls;
@@ -58,13 +59,13 @@ async function restoreAmongPruningPeers() {
     const options = ['--dir', net.path(name), '--cpu-share', await net.minersShare(), ...pruning, '--json', ...net.words];
     await net.daemon(name).start(net.program, ['miner', 'serve', ...options]);
   }
-  await until('h1 has pruned', async () => (await ask('h1', 'block', '--height', `${height}`)).status !== 0);
+  await eventually('h1 has pruned', async () => (await ask('h1', 'block', '--height', `${height}`)).status !== 0);
   rmSync(net.path('h2'), { recursive: true });
   await net.call('hospital', 'restore', '--from', net.path('backup'), '--dir', net.path('h2'), '--old-machine-is-off', ...net.words);
   await net.start('h2');
-  await until('h2 and m2 start from a state', () => hasJoined('h2') && hasJoined('m2'));
+  await eventually('h2 and m2 start from a state', () => hasJoined('h2') && hasJoined('m2'));
   const { med_final } = await status('h1');
-  await until('h2 follows the chain', async () => (await status('h2')).med_final > med_final);
+  await eventually('h2 follows the chain', async () => (await status('h2')).med_final > med_final);
 }
 
 function blobOfLongNote() {
@@ -82,7 +83,9 @@ async function verifyAgain() {
   const { med_final } = await status('h1');
   // The verifier takes records for settled after 100 blocks. A busy machine mines slowly, so only a lack of progress fails.
   for (let blocks = 15; blocks <= 105; blocks += 15) {
-    await until(`${blocks} more blocks are final`, async () => (await status('h1')).med_final > med_final + blocks, 300_000);
+    await eventually(`${blocks} more blocks are final`, async () => (await status('h1')).med_final > med_final + blocks, {
+      patience: 300_000,
+    });
   }
   const first = (await verify('h1')).json;
   assert.equal(first.records, count);
@@ -107,7 +110,7 @@ async function closeHospital() {
   const body = blobOfLongNote();
   renameSync(net.path('backup'), net.path('unmounted')); // the node would repair the record from it
   renameSync(body, net.path('lost'));
-  const partly = await until('h2 closes without a lost body', async () => {
+  const partly = await eventually('h2 closes without a lost body', async () => {
     const outcome = await net.attemptOf(...close);
     return outcome.err.includes('are lost') && outcome;
   });
@@ -115,7 +118,7 @@ async function closeHospital() {
   renameSync(net.path('lost'), body);
   assert.equal((await net.of(...close)).records, count);
   await net.retire('h2');
-  return until('the records are proven at h1', async () => {
+  return eventually('the records are proven at h1', async () => {
     await net.of('pat-a', 'patient', 'sync');
     const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
     const moved = records.filter((one) => one.hospital === 'h1' && one.state === 'anchored' && !one.title.includes('has closed'));
@@ -126,7 +129,7 @@ async function closeHospital() {
 // SUP is pruned 256 blocks at a time.
 async function proveWithoutSupBlocks(record, { height }) {
   const page = async (path) => (await fetch(`http://${gateway}/chain/${path}.json`)).json();
-  await until('h1 has pruned SUP', async () => (await page(`med/${height}`)).confirmed_by === null, 300_000);
+  await eventually('h1 has pruned SUP', async () => (await page(`med/${height}`)).confirmed_by === null, { patience: 300_000 });
   const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('late receipt'));
   assert.equal(receipt.standing, 'confirmed');
   const short = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('short'), '--short');

@@ -3,10 +3,10 @@
 //   node reader_agreement_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { namesOf } from './consents.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { loseInRestore, untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('reader_agreement'));
@@ -29,7 +29,7 @@ async function withMedicinesByFhir(who, work) {
 }
 
 async function openEmergency() {
-  await until('the index is current', async () => {
+  await eventually('the index is current', async () => {
     await patient('sync');
     await patient('publish');
     const { records } = await patient('records', '--verify');

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { doctor, share } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('readers'));
@@ -29,9 +29,9 @@ async function throughFhir(agent, grant, erased) {
   for (const file of copies()) assert.doesNotMatch(readFileSync(file, 'latin1'), /penicillin/);
 
   await net.of('h1', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'on request');
-  await until('the erased record is gone', async () => (await documents()).length === 1 && copies().length === 1);
+  await eventually('the erased record is gone', async () => (await documents()).length === 1 && copies().length === 1);
   await net.of('pat-a', 'patient', 'revoke', '--grant', grant);
-  await until('the other copy is gone', () => copies().length === 0);
+  await eventually('the other copy is gone', () => copies().length === 0);
   for (const id of ids) assert.equal((await read(id)).status, 404);
   assert.doesNotMatch((await agent.ask('Consent', { token })).text, /"status": ?"active"|penicillin/);
 }

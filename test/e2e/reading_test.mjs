@@ -1,9 +1,9 @@
 // A doctor gets what can be had: one record was erased, one hospital is down, and the rest arrives all the same, in an emergency and by a grant.
 //   node reading_test.mjs BUILD
 import { existsSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
@@ -23,14 +23,11 @@ async function write(writer, name, text) {
   const { records } = await net.of(writer, 'doctor', 'write', '--patient', card, '--emr', `${file}.emr`);
   return records[0];
 }
-async function anchored(count) {
-  for (const end = Date.now() + 180_000; Date.now() < end; await sleep(300)) {
-    await net.of('pat-a', 'patient', 'sync');
-    const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
-    if (records.filter(({ state }) => state === 'anchored').length === count) return;
-  }
-  throw new Error(`in vain: ${count} records are anchored`);
-}
+const anchored = (count) => until(`${count} records are anchored`, async () => {
+  await net.of('pat-a', 'patient', 'sync');
+  const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
+  return records.filter(({ state }) => state === 'anchored').length === count;
+});
 const names = (rows) => rows.map(({ hospital, place }) => `${hospital}:${place}`).sort().join(' ');
 const readAll = async (opened, out) => {
   const end = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', ` ${opened.case.slice(0, 10).toUpperCase()}\n`, '--all', '--out', net.path(out),
@@ -80,10 +77,7 @@ async function main() {
   await anchored(4);
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h3', '--holder', 'h4');
   await net.of('pat-a', 'patient', 'publish');
-  for (const end = Date.now() + 90_000; Date.now() < end; await sleep(300)) {
-    const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
-    if (records.every(({ indexed }) => indexed)) break;
-  }
+  await until('the index has every record', async () => (await net.of('pat-a', 'patient', 'records', '--verify')).records.every(({ indexed }) => indexed));
   // The patient gives no grant for a record that she knows to be erased.
   const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: there.map(({ place }) => place), who: doctor, uses: 2 });
   await inAnEmergency(there[2]);

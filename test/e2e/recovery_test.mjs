@@ -2,22 +2,15 @@
 // her records again. The lost computer is found; later she ends the code.
 //   node recovery_test.mjs BUILD
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, doctors, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('recovery'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const doctorOf = (hospital) => Object.keys(doctors).find((name) => doctors[name] === hospital);
 
-async function until(what, ask, patience = 180_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(500)) {
-    const found = await ask();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 async function write(hospital, text) {
   writeFileSync(net.path(`${hospital}.txt`), text);
   await net.of(doctorOf(hospital), 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path(`${hospital}.txt`));

@@ -3,8 +3,8 @@
 //   node renewals_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('renewals'));
@@ -29,13 +29,13 @@ await runAndReset(net, async () => {
   const before = await status('h1');
 
   const now = await goToDay(net, 11 * 365, ['h1', 'h3', 'h4', ...miners]);
-  await until("MED's time has moved on", async () => (await status('h1')).med_final > before.med_final + 12);
+  await eventually("MED's time has moved on", async () => (await status('h1')).med_final > before.med_final + 12);
   await net.start('h2');
   await net.waitForSup(now);
   assert.ok(before.certificate_expires < now && now < (await status('h1')).certificate_expires);
 
   for (const doctor of ['dr-chen', 'dr-okafor']) await renew(doctor);
-  await until('the late record is on MED', async () => {
+  await eventually('the late record is on MED', async () => {
     await net.of('dr-chen', 'doctor', 'sync');
     return (await status('h2')).unpublished === 0;
   });
@@ -43,5 +43,5 @@ await runAndReset(net, async () => {
   verified(await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: [late.place] })), 1);
 
   const { invitation } = await net.of('h1', 'hospital', 'invite', '--role', 'patient');
-  await until('a newcomer enrols under the renewed certificate', () => net.of('newcomer', 'patient', 'start', invitation));
+  await eventually('a newcomer enrols under the renewed certificate', () => net.of('newcomer', 'patient', 'start', invitation));
 });

@@ -2,8 +2,8 @@
 //   node representative_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay, untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('representative'));
@@ -14,7 +14,7 @@ const start = async (folder, ...args) =>
   (await app(folder, 'start', (await desk('invite', '--role', 'patient', ...args)).invitation)).identity;
 const representativeIn = async (folder) => (await app(folder, 'status')).representative;
 const recordIn = async (folder, { htxm }) => (await app(folder, 'records')).records.find((one) => one.htxm === htxm);
-const has = (folder, record) => until(`${folder} has the record`, () => recordIn(folder, record), 30_000);
+const has = (folder, record) => eventually(`${folder} has the record`, () => recordIn(folder, record));
 const grantOf = async (patient, hospital, record) =>
   share(net, { patient, hospital, records: [(await has(patient, record)).place], time: ['--hours', '240'] });
 const replaceKeys = (old, folder) => app(folder, 'replace-keys', '--old', net.path(old));
@@ -75,7 +75,7 @@ async function aChild() {
   const grant = await grantOf('mary', 'h2', record);
   await expectGiver('mary', grant, { name: 'Mary Lee', relationship: 'parent' });
   verified(await fetch(net, grant), 1);
-  await until('the index is written', () => app('mary', 'sync').then((synced) => !synced.locks_pending && synced.not_in_index === 0));
+  await eventually('the index is written', () => app('mary', 'sync').then((synced) => !synced.locks_pending && synced.not_in_index === 0));
 
   // The parent's app is not opened, and h2 was only shown the statement.
   await net.waitForSup(await goToDay(net, 3));

@@ -3,8 +3,8 @@
 //   node restore_test.mjs BUILD
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { share, fetch, verified } from '../../tools/demo/consent.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 
@@ -13,13 +13,6 @@ const backup = net.path('backup');
 
 function expect(condition, what) {
   if (!condition) throw new Error(what);
-}
-async function until(what, ask, patience = 120_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
-    const found = await ask();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
 }
 const status = () => net.of('h2', 'hospital', 'status');
 const back_up = () => net.of('h2', 'hospital', 'backup', '--out', backup);
@@ -57,7 +50,7 @@ async function oldCopyOfADoctor() {
   renameSync(old, now);
   const refused = await write('pat-a').then(() => undefined, (error) => error);
   expect(refused?.message.includes('slot_waiting'), `an old copy signs at once: ${refused}`);
-  await until('the doctor may sign again', () => write('pat-a').then(() => true, () => false), 60_000);
+  await until('the doctor may sign again', () => write('pat-a').then(() => true, () => false));
   await anchored('h2');
 }
 

@@ -1,9 +1,9 @@
 // Messages that a mailbox host has taken reach their recipients although it goes down, or loses them in a restore.
 //   node restored_mailbox_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent } from './consents.mjs';
-import { until } from './newcomers.mjs';
 import { loseInRestore } from './notes.mjs';
 
 const net = new Devnet(forTest('restored-mailbox'));
@@ -34,12 +34,12 @@ await runAndReset(net, async () => {
     lost.request = await ask();
   });
   // Until then the senders would leave copies with a fallback.
-  await until('h1 serves', () => patient('notifications'));
-  await until('both senders have repeated their messages', async () => {
+  await eventually('h1 serves', () => patient('notifications'));
+  await eventually('both senders have repeated their messages', async () => {
     const { grants } = await doctor('grants');
     assert.deepEqual(await requests(), [lost.request]);
     assert.deepEqual(Object.fromEntries(grants.map((one) => [one.grant, one.state])), { [revoked]: 'revoked', [lost.grant]: 'in_force' });
     return true;
   });
-  await until('the repeats end', async () => (await doctor('sync')) && (await patient('sync')).letters === 0);
+  await eventually('the repeats end', async () => (await doctor('sync')) && (await patient('sync')).letters === 0);
 });

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('resume'));
 const card = ['--patient', net.path('pat-a', 'card')];
@@ -23,18 +23,18 @@ async function restoreTogether(lost) {
     assert.ok(!existsSync(net.path(name, 'shares')));
     await net.start(name);
   }
-  await until('the status asks to resume', async () => (await at(lost[0], 'status')).needs_resume);
+  await eventually('the status asks to resume', async () => (await at(lost[0], 'status')).needs_resume);
 }
 
 async function writeAndShare(text) {
   writeFileSync(net.path(`${text}.txt`), text);
   const { records } = await net.of('dr-chen', 'doctor', 'write', ...card, net.path(`${text}.txt`));
-  await until('the record is final', async () => (await at('h2', 'status')).unpublished === 0);
+  await eventually('the record is final', async () => (await at('h2', 'status')).unpublished === 0);
   verified(await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: [records[0].place] })), 1);
 }
 
 function dealtAfter(round) {
-  return until('all hospitals have new shares', async () => {
+  return eventually('all hospitals have new shares', async () => {
     const now = await at('h4', 'shares');
     assert.ok(now.round > round && now.lacking.length === 0 && now.phase === 'over', `after round ${round}: ${JSON.stringify(now)}`);
     return true;
@@ -96,7 +96,7 @@ async function main() {
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
   await writeAndShare('before');
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', ...scan, '--holder', 'h2');
-  await until('the index is complete', async () => (await net.of('pat-a', 'patient', 'sync')).not_in_index === 0);
+  await eventually('the index is complete', async () => (await net.of('pat-a', 'patient', 'sync')).not_in_index === 0);
   await twoAreRestored();
   await threeAreRestored();
   for (const name of hospitals) {

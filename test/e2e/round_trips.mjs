@@ -8,6 +8,7 @@ import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { defaultPatience, scaled } from '../../tools/devnet/patience.mjs';
 
 function isAsleep(pid) {
   try {
@@ -67,15 +68,15 @@ export class RoundTrips {
   }
 
   /** Runs a command that prints JSON. Returns its output, its round trips, and the hospitals that it connected to. */
-  async count(program, args, timeout = 120_000) {
+  async count(program, args, timeout = defaultPatience) {
     [this.#round, this.#links] = [0, []];
     let outcome;
-    const { pid } = execFile(program, args, { timeout }, (error, out) => {
+    const { pid } = execFile(program, args, { timeout: scaled(timeout) }, (error, out) => {
       outcome = { error, out };
     });
     while (!outcome) {
       this.#poll(pid);
-      await sleep(15);
+      await sleep(scaled(15)); // The limit for an answer counts in polls.
     }
     const trips = this.#round;
     this.#round = Infinity;

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { PushService } from '../../tools/push_service.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('senders'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -47,24 +47,24 @@ await runAndReset(net, async () => {
   await net.up();
   await patient('visit', '--hospital', 'h1');
   await patient('notify', '--email', 'someone@home.example');
-  await until('status names the refusal', async () => /notifications.*answered 504/.test(await warnings()));
+  await eventually('status names the refusal', async () => /notifications.*answered 504/.test(await warnings()));
   assert.match(commands[0], /^EHLO \S+\.\S+$/);
 
   const [slow, brief] = [await throttledBrowser(429, 3600), await throttledBrowser(406, 1)];
   await patient('notify', '--test');
-  await until('406 is retried twice', () => brief.attempts >= 3);
+  await eventually('406 is retried twice', () => brief.attempts >= 3);
   assert.deepEqual([slow.attempts, tokens.size, mailAttempts(), await failures(smtp)], [1, 1, 1, 1]);
   assert.ok((await failures(push.origin)) > 0);
   brief.answer = undefined;
 
   refusal = '530 5.7.0 sign in first';
   await patient('notify', '--email', 'other@home.example');
-  await until('the message has come due again', async () => (await failures(smtp)) >= 3);
+  await eventually('the message has come due again', async () => (await failures(smtp)) >= 3);
   assert.equal(mailAttempts(), 2, 'a refused sign-in pauses all mail');
-  await until('the throttled push arrives', () => brief.messages.length === 1);
+  await eventually('the throttled push arrives', () => brief.messages.length === 1);
 
   await net.daemon('h1').stop();
   net.serveOptions.h1.push('--smtp-helo', 'node.hospital.example');
   await net.start('h1');
-  await until('a restart ends the pause', () => commands.includes('EHLO node.hospital.example'));
+  await eventually('a restart ends the pause', () => commands.includes('EHLO node.hospital.example'));
 });

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('staff_log'));
 const portal = `127.0.0.1:${net.port + 48}`;
@@ -102,7 +102,7 @@ async function asTheyCome() {
   });
   try {
     await hospital('token', 'make', '--name', 'radiology');
-    await until('the follower prints it', () => /radiology.*"started".*radiology.*"done"/s.test(printed));
+    await eventually('the follower prints it', () => /radiology.*"started".*radiology.*"done"/s.test(printed));
     assert.doesNotMatch(printed, /sign-in/);
   } finally {
     follower.kill();
@@ -117,7 +117,7 @@ async function withTheNodeStopped() {
   for (const file of readdirSync(queue())) assert.doesNotMatch(readFileSync(queue(file), 'latin1'), /colin|pharmacy|Ann Moss/);
   writeFileSync(queue('0.event'), 'damaged');
   await net.start('h1');
-  await until('the node empties the queue', () => readdirSync(queue()).join() === '0.damaged');
+  await eventually('the node empties the queue', () => readdirSync(queue()).join() === '0.damaged');
   const newest = await outcomes('--kind', 'change', '--newest', '5');
   assert.deepEqual(newest, ['damaged-entry failed', 'serve done', 'name-patient failed', 'token make done', 'clerk done']);
   assert.equal((await entries('--action', 'clerk'))[0].details, 'name="colin" remove');

@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { markup, Person } from './pages/person.mjs';
-import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
 
 // What release 0.2.0 takes, from Today.
 const releasedClicks = { invitation: 2, readmission: 5 };

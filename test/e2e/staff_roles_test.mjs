@@ -2,8 +2,8 @@
 //   node staff_roles_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 // Whatever is not listed here must be refused to clerks and privacy officers.
 const names = (text) => text.trim().split(/\s+/);
@@ -141,7 +141,7 @@ async function uploadsAreBounded() {
   await create('uploader');
   const clerk = await signIn('uploader');
   for (let i = 0; i <= 64; ++i) assert.equal((await clerk.request('files?name=file', 'text')).status, i < 64 ? 200 : 507);
-  await until('the refusal is logged', async () =>
+  await eventually('the refusal is logged', async () =>
     (await logged('--account', 'uploader')).some((one) => one.action === 'upload' && one.outcome === 'refused'),
   );
 }
@@ -167,7 +167,7 @@ async function givingARole() {
   const earlier = await signIn('unassigned');
   await account('unassigned', '--role', 'clerk');
   assert.ok([401, 403].includes((await earlier.call('identifiers')).status));
-  await until('the session ends', async () => /role was changed/.test((await earlier.request('me')).detail));
+  await eventually('the session ends', async () => /role was changed/.test((await earlier.request('me')).detail));
   assert.equal((await (await signIn('unassigned')).request('me')).role, 'clerk');
   assert.doesNotMatch(await warnings(), /have no role/);
 }

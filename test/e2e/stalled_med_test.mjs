@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('stalled-med'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -21,13 +21,13 @@ await runAndReset(net, async () => {
   writeFileSync(net.path('note.txt'), 'Allergic to penicillin.\n');
   await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path('note.txt'));
   await patient('emergency', 'card');
-  await until('the first card works', isActive);
+  await eventually('the first card works', isActive);
   assert.equal(await isWarned(), false);
 
   for (const name of miners) await net.daemon(name).stop();
   assert.match(await told('emergency', 'card', '--new', '--patience', '0', '--out', net.path('new')), /No card works until/);
   await sleep(55_000); // no warning is due before a minute has passed
-  await until('the operator is warned', isWarned);
+  await eventually('the operator is warned', isWarned);
   assert.ok((await patient('sync')).chain_stalled_since > 0);
   const status = await told('status', '--offline');
   assert.match(status, /confirmed no changes since/);
@@ -36,7 +36,7 @@ await runAndReset(net, async () => {
   await net.daemon('h2').stop();
   net.serveOptions.h2 = ['--mine', 'yes', '--cpu-share', '5'];
   await net.start('h2');
-  await until('the new card works', isActive);
+  await eventually('the new card works', isActive);
   assert.equal((await patient('sync')).chain_stalled_since, undefined);
   assert.equal(await isWarned(), false);
   const opened = await net.of('dr-lee', 'doctor', 'emergency', 'open', '--card', net.path('new'), '--reason', '1', ...net.withPin);

@@ -4,8 +4,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('start'));
@@ -35,12 +35,8 @@ async function writes(doctor, folder, text) {
   writeFileSync(note, text);
   return net.of(doctor, 'doctor', 'write', '--patient', net.path(folder, 'card'), note);
 }
-async function has(folder, count) {
-  for (const end = Date.now() + 60_000; ; await sleep(300)) {
-    const { records } = await net.of(folder, 'patient', 'records');
-    if (records.length === count) return;
-    expect(Date.now() < end, `${folder} has other records than ${count}: ${about(records)}`);
-  }
+function has(folder, count) {
+  return until(`${folder} has ${count} records`, () => net.of(folder, 'patient', 'records'), { holds: ({ records }) => records.length === count });
 }
 
 async function aPatientWhoIsInterrupted() {

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { until } from './newcomers.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 import { markup, Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
@@ -61,7 +61,7 @@ async function documentsByCommand() {
 }
 
 async function inAnEmergency() {
-  await until('the index is complete', async () => {
+  await eventually('the index is complete', async () => {
     const synced = await patient('sync');
     return !synced.locks_pending && synced.not_in_index === 0;
   });
@@ -108,7 +108,7 @@ async function aReportOutlastsAnOutageAndALostPhone() {
   const second = await report('是左膝。');
   assert.equal(second.sent, false);
   await net.start('h2');
-  await until('the report is sent', async () => (await patient('error', 'list')).reports[1].state === 'sent');
+  await eventually('the report is sent', async () => (await patient('error', 'list')).reports[1].state === 'sent');
   assert.deepEqual(
     (await h2('error-reports')).reports.map((one) => one.words),
     ['The date is wrong.', '是左膝。'],

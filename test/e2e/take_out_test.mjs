@@ -7,12 +7,13 @@ import { createCipheriv, createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { until } from '../../tools/devnet/patience.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { SHLViewer } from '../../tools/node_modules/kill-the-clipboard/dist/index.esm.js';
 import { setChildrenClock } from './clock.mjs';
 import { markup } from './pages/person.mjs';
 import { recoverOnComputer, runWithPhones, seesRecords } from './wallet/phones.mjs';
-import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('take_out'));
 const screenshots = process.argv[3] ?? process.env.SCREENSHOTS;

@@ -3,9 +3,9 @@
 //   node trips_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent } from './consents.mjs';
-import { until } from './newcomers.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
 
@@ -42,7 +42,7 @@ async function fetches(places) {
   await reader('ask', ...card, '--hospital', 'h2', '--purpose', 'treatment', '--uses', '10');
   await patient('sync');
   await reader('sync');
-  await until('the records are final', async () => {
+  await eventually('the records are final', async () => {
     await patient('sync');
     const { records } = await patient('records', '--verify');
     return records.length >= places.length && records.every((one) => one.state === 'anchored');

@@ -7,9 +7,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../tools/devnet/patience.mjs';
 import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
 
-const patience = 300_000; // ms, for any one step on a busy machine
 const dir = mkdtempSync(join(tmpdir(), 'try-'));
 const path = (...names) => join(dir, ...names);
 
@@ -27,12 +27,14 @@ const hasEnded = () => program.exitCode !== null || program.signalCode !== null;
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => program.kill('SIGINT'));
 
 /** Waits for a condition, and fails at once if the program or its story has stopped. */
-async function until(what, holds) {
-  for (const end = Date.now() + patience; !(await holds()); await sleep(50)) {
+function whileRunning(what, holds) {
+  const look = async () => {
+    if (await holds()) return true;
     assert(!hasEnded(), `the program ended before ${what}`);
     assert(!output.stderr.includes('the story stopped'), `the story stopped before ${what}`);
-    assert(Date.now() < end, `timed out before ${what}`);
-  }
+    return false;
+  };
+  return until(what, look, { patience: 300_000, pause: 50 }); // One wait covers the program's whole story.
 }
 
 /** @returns {{ pid: number, parent: number, words: string[] }[]} the processes whose command line names something in the test's folder */
@@ -63,7 +65,7 @@ async function untilLinks() {
   const steps = () => readdirSync(path('done')).filter((name) => !name.includes('.')); // without temporary files
   while (!hasLinks()) {
     const done = steps();
-    await until(`the step after ${done.join(', ')}`, () => hasLinks() || steps().length > done.length);
+    await whileRunning(`the step after ${done.join(', ')}`, () => hasLinks() || steps().length > done.length);
     const added = steps().filter((step) => !done.includes(step));
     console.log(`${Math.round(process.uptime())} s: ${added.join(', ') || 'links'}`);
   }
@@ -71,13 +73,13 @@ async function untilLinks() {
 
 /** Stands in for a very busy computer: three of the four hospitals get no processor time while people enrol. */
 async function survivesFrozenHospitals() {
-  await until('the first person is invited', () => readdirSync(dir).some((name) => name.endsWith('.invitation')));
+  await whileRunning('the first person is invited', () => readdirSync(dir).some((name) => name.endsWith('.invitation')));
   const frozen = ['h2', 'h3', 'h4'].map(nodeOf);
   const reported = output.stderr.length;
   try {
     for (const pid of frozen) process.kill(pid, 'SIGSTOP');
     assert.equal(output.stdout, '', 'the enrolment was over before the hospitals were frozen');
-    await until('it reports a retry', () => output.stderr.slice(reported).includes('this is tried again'));
+    await whileRunning('it reports a retry', () => output.stderr.slice(reported).includes('this is tried again'));
   } finally {
     for (const { pid } of processesInFolder()) if (frozen.includes(pid)) process.kill(pid, 'SIGCONT');
   }
@@ -104,7 +106,7 @@ async function signIn(link, party) {
 /** Calls operations as a page does, first from its stored data and then from the network, until the story ends. Returns how many. */
 async function useDuringStory(call, operations) {
   let calls = 0;
-  await until('the story ends', async () => {
+  await whileRunning('the story ends', async () => {
     if (existsSync(path('done', 'emergency'))) return true;
     const operation = operations[Math.floor(calls / 2) % operations.length];
     await call(operation, { offline: calls++ % 2 === 0 });
@@ -116,12 +118,12 @@ async function useDuringStory(call, operations) {
 }
 
 async function checkStory(patient) {
-  await until('the patient sees the consented read and the emergency access', async () => {
+  await whileRunning('the patient sees the consented read and the emergency access', async () => {
     const { accesses } = await patient('accesses');
     const kinds = accesses.filter((access) => access.doctor.startsWith('dr-okafor')).map((access) => access.kind);
     return ['consented', 'opened', 'read'].every((kind) => kinds.includes(kind));
   });
-  await until('the patient knows all hospitals and doctors by name', async () => {
+  await whileRunning('the patient knows all hospitals and doctors by name', async () => {
     const { hospitals, doctors } = await patient('directory');
     return [...hospitals, ...doctors].filter(({ name }) => name.en && name.zh).length === 7;
   });
@@ -135,7 +137,7 @@ async function checkStory(patient) {
 async function endsAtCtrlC() {
   assert.notDeepEqual(processesInFolder(), []);
   process.kill(-program.pid, 'SIGINT'); // a terminal signals the whole process group
-  await until('it ends', hasEnded);
+  await whileRunning('it ends', hasEnded);
   assert.equal(program.exitCode, 0);
   assert.deepEqual(processesInFolder(), []);
   assert(existsSync(path('rosa', 'card')), 'the folder that --dir names is kept');
@@ -161,6 +163,6 @@ try {
   process.exitCode = 1;
 } finally {
   program.kill('SIGINT');
-  for (const end = Date.now() + patience; !hasEnded(); await sleep(50)) if (Date.now() > end) program.kill('SIGKILL');
+  await until('the program ends', hasEnded).catch(() => program.kill('SIGKILL'));
   rmSync(dir, { recursive: true, force: true });
 }

@@ -2,8 +2,8 @@
 // chart, lists tell the truth, nothing is lost with a computer.
 //   node user_test.mjs BUILD
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 
@@ -11,13 +11,6 @@ const net = new Devnet(forTest('user'));
 const card = net.path('pat-a', 'card');
 const about = (value) => JSON.stringify(value).slice(0, 800);
 
-async function until(what, ask, patience = 120_000) {
-  for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
-    const found = await ask();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 const failed = [];
 async function part(title, work) {
   const began = Date.now();

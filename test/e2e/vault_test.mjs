@@ -4,21 +4,14 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const build = resolve(process.argv[2]);
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn(), keepsAuthority: true });
 const shown = JSON.stringify;
-
-async function until(what, ask) {
-  for (const end = Date.now() + 120_000; Date.now() < end; await sleep(300)) {
-    if (await ask()) return;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 
 async function scan(name, ...how) {
   expect((await run(net.lab, ['scan', ...how, '--out', net.path(name)])).status === 0, 'no scan');

@@ -3,11 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { scaled, until } from '../../tools/devnet/patience.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'virtual-reader-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-const patienceMs = 30_000;
 
 // Add these variables to the environment of caduceus-reader, or of the process that spawns it. They hide real readers.
 export const environment = { FP_VIRTUAL_IMAGE: join(folder, 'socket'), FP_DRIVERS_WHITELIST: 'virtual_image' };
@@ -16,7 +15,7 @@ export const environment = { FP_VIRTUAL_IMAGE: join(folder, 'socket'), FP_DRIVER
 function deliver(bytes) {
   return new Promise((resolve, reject) => {
     const socket = connect(environment.FP_VIRTUAL_IMAGE, () => socket.write(bytes));
-    socket.setTimeout(patienceMs, () => socket.destroy(new Error('caduceus-reader did not finish the touch')));
+    socket.setTimeout(scaled(), () => socket.destroy(new Error('caduceus-reader did not finish the touch')));
     socket.on('error', (error) => {
       if (!['ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'EPIPE'].includes(error.code)) reject(error);
     });
@@ -27,11 +26,7 @@ function deliver(bytes) {
 // Sends two integers and pixels: a width and a height, or a negative command and its argument.
 async function send(header, pixels = Buffer.alloc(0)) {
   const bytes = Buffer.concat([Buffer.from(Int32Array.from(header).buffer), pixels]);
-  const deadline = Date.now() + patienceMs;
-  while (!(await deliver(bytes))) {
-    if (Date.now() > deadline) throw new Error('no caduceus-reader is waiting for a finger');
-    await sleep(20);
-  }
+  await until('a caduceus-reader waits for a finger', () => deliver(bytes), { pause: 20 });
 }
 
 // Waits for a reader, presents an 8-bit binary PGM to it, and resolves when the touch is over.

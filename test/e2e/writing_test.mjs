@@ -2,9 +2,9 @@
 //   node writing_test.mjs BUILD
 import { rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from '../../tools/demo/story.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('writing'));
@@ -63,13 +63,11 @@ async function correctedAndWithdrawn() {
 }
 
 async function thePatientSeesIt() {
-  for (const end = Date.now() + 60_000; ; await sleep(300)) {
-    await net.of('pat-a', 'patient', 'sync');
-    const { records } = await net.of('pat-a', 'patient', 'records');
+  const holds = ({ records }) => {
     const at = (place) => records.find((one) => one.place === place);
-    if (records.length === 5 && at('1.1').replaced_by?.includes('4.1') && at('3.1').withdrawn) return;
-    expect(Date.now() < end, `what replaces what: ${JSON.stringify(records)}`);
-  }
+    return records.length === 5 && at('1.1').replaced_by?.includes('4.1') && at('3.1').withdrawn;
+  };
+  await until('the patient sees what replaces what', () => net.of('pat-a', 'patient', 'sync').then(() => net.of('pat-a', 'patient', 'records')), { holds });
 }
 
 async function lostInARestore() {

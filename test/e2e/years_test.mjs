@@ -3,9 +3,9 @@
 //   node years_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from './newcomers.mjs';
 import { goToDay, untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('years'));
@@ -31,7 +31,7 @@ async function main() {
   for (const hospital of ['h1', 'h2']) await patient('visit', '--hospital', hospital);
   const first = await write('dr-lee', 'first');
   await patient('biometrics', 'enrol', '--scan', scan, '--holder', 'h1');
-  await until('the index is complete', async () => (await patient('sync')).not_in_index === 0);
+  await eventually('the index is complete', async () => (await patient('sync')).not_in_index === 0);
   writeFileSync(net.path('code'), (await patient('recovery')).code, { mode: 0o600 });
 
   await write('dr-lee', 'second');

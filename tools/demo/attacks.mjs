@@ -62,9 +62,9 @@ export async function attacks(story, net) {
     const wanted = await share(net, { patient: 'pat-a', hospital: 'h1', records: [at('h1')[0].place] });
     await net.daemon('h2').stop({ signal: 'SIGKILL' });
     verified(await fetch(net, wanted), 1);
-    const after = await story.until(() => net.of('h1', 'hospital', 'status'), (now) => now.sup > before.sup && now.med > before.med, { patience: 60_000 });
+    const after = await story.until(() => net.of('h1', 'hospital', 'status'), (now) => now.sup > before.sup && now.med > before.med);
     await net.start('h2');
-    verified(await story.until(() => fetch(net, grant), (outcome) => outcome.status === 0, { show: (outcome) => outcome.err, patience: 60_000 }), 1);
+    verified(await story.until(() => fetch(net, grant), (outcome) => outcome.status === 0, { show: (outcome) => outcome.err }), 1);
     return { sup: after.sup - before.sup, med: after.med - before.med };
   });
   await story.step('audit', async () => {

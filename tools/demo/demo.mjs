@@ -68,7 +68,7 @@ async function records(story, net) {
   });
   await story.step('anchored', async () => {
     const state = async () => (await Promise.all(hospitals.map((name) => net.of(name, 'hospital', 'status')))).reduce((sum, one) => sum + one.unpublished, 0);
-    await story.until(state, (left) => left === 0, { show: (left) => `${46 - left} / 46`, patience: 90_000 });
+    await story.until(state, (left) => left === 0, { show: (left) => `${46 - left} / 46` });
     const seen = await story.until(() => wallets(net, '--verify'), (all) => all.every((one) => one.state === 'anchored'), {
       show: (all) => `${all.filter((one) => one.state === 'anchored').length} / 46` });
     return { records: seen.length, height: (await net.of('h1', 'hospital', 'status')).med_final };

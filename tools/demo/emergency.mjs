@@ -17,14 +17,14 @@ export async function emergency(story, net) {
     await story.until(async () => {
       await net.of('pat-a', 'patient', 'sync');
       return net.of('pat-a', 'patient', 'records', '--verify');
-    }, ({ records }) => records.length === 25 && records.every((one) => one.state === 'anchored'), { patience: 90_000 });
+    }, ({ records }) => records.length === 25 && records.every((one) => one.state === 'anchored'));
     return { record: written.place };
   });
   await story.step('biometrics', async () => {
     const done = await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', ...enrolled, '--finger', 'right-index');
     await net.of('pat-a', 'patient', 'emergency', 'card', '--out', emergencyCard);
     const { records } = await story.until(() => net.of('pat-a', 'patient', 'records', '--verify'), ({ records }) => records.every((one) => one.indexed),
-      { show: ({ records }) => `${records.filter((one) => one.indexed).length} / ${records.length}`, patience: 90_000 });
+      { show: ({ records }) => `${records.filter((one) => one.indexed).length} / ${records.length}` });
     expect(done.version === 4, `the keyslot has version ${done.version}`);
     return { holders: done.holders.length, entries: records.length };
   });
@@ -32,7 +32,7 @@ export async function emergency(story, net) {
   await story.step('allergy', async () => {
     await net.of('dr-lee', 'doctor', 'write', ...card, join(here, 'allergy.json'));
     await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', 'another patient\'s');
-    await story.until(() => net.of('h1', 'hospital', 'status'), ({ unpublished }) => unpublished === 0, { patience: 90_000 });
+    await story.until(() => net.of('h1', 'hospital', 'status'), ({ unpublished }) => unpublished === 0);
     return {};
   });
   const open = ['doctor', 'emergency', 'open', ...card, '--reason', '1'];

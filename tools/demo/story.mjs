@@ -1,6 +1,6 @@
 // How the demo tells what it does: a line a step, with the time it took; in colours where somebody looks, one JSON object a step for programs.
 import { performance } from 'node:perf_hooks';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../devnet/patience.mjs';
 
 export class Refuted extends Error {}
 
@@ -68,18 +68,16 @@ export class Story {
   }
 
   // Asks again until it holds. `look()` returns what is there, `holds(it)` whether that is enough, `show(it)` how far it is.
-  async until(look, holds, { show = () => '', patience = 60_000, every = 300 } = {}) {
+  until(look, holds, { show = () => '' } = {}) {
     const step = this.waiting;
-    const end = Date.now() + patience;
-    for (;;) {
-      const seen = await look();
-      if (holds(seen)) return seen;
-      expect(Date.now() < end, `not after ${patience / 1000} s: ${show(seen) || JSON.stringify(seen)}`);
+    const isEnough = (seen) => {
+      if (holds(seen)) return true;
       const far = show(seen);
       if (far) this.wait(`${step}: ${far}`);
       this.waiting = step;
-      await sleep(every);
-    }
+      return false;
+    };
+    return until(step, look, { holds: isEnough });
   }
 
   closing(ok, error) {

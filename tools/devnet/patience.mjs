@@ -23,24 +23,27 @@ export function scaled(ms = defaultPatience) {
 }
 
 /**
+ * @template T
  * @typedef {object} Waiting
+ * @property {(seen: T) => unknown} [holds] Whether a look's result ends the wait. By default any truthy result does. With this, a failure
+ *   shows the whole result, and not just `false`.
  * @property {number} [patience] The time limit in milliseconds. It is scaled here, so the caller does not scale it.
  * @property {number} [pause] The milliseconds between two looks.
  * @property {boolean} [despiteErrors] Whether an error of a look means "not yet". By default it ends the wait.
  */
 
 /**
- * Calls `look` until it returns something truthy, and returns that. The last look begins after the time limit, so a test that
+ * Calls `look` until its result holds, and returns that. The last look begins after the time limit, so a test that
  * got no processor time for a while does not fail on an old observation.
  * @template T
  * @param {string} what The condition, for the failure's message.
  * @param {() => T | Promise<T>} look
- * @param {Waiting} [waiting]
+ * @param {Waiting<T>} [waiting]
  * @returns {Promise<NonNullable<T>>}
  */
 export async function until(what, look, waiting = {}) {
   if (typeof waiting !== 'object') throw new TypeError(`until takes { patience, pause }, not ${inspect(waiting)}`);
-  const { patience = defaultPatience, pause = 300, despiteErrors = false } = waiting;
+  const { holds = Boolean, patience = defaultPatience, pause = 300, despiteErrors = false } = waiting;
   const limit = scaled(patience);
   const end = performance.now() + limit;
   for (;;) {
@@ -48,8 +51,8 @@ export async function until(what, look, waiting = {}) {
     let seen;
     try {
       const found = await look();
-      if (found) return found;
-      seen = inspect(found);
+      if (holds(found)) return found;
+      if (isLast) seen = inspect(found, { depth: 4, maxArrayLength: 30, maxStringLength: 2000 });
     } catch (error) {
       if (!despiteErrors) throw error;
       seen = error instanceof Error ? error.message : inspect(error);
@@ -64,7 +67,7 @@ export async function until(what, look, waiting = {}) {
  * @template T
  * @param {string} what
  * @param {() => T | Promise<T>} look
- * @param {Waiting} [waiting]
+ * @param {Waiting<T>} [waiting]
  * @returns {Promise<NonNullable<T>>}
  */
 export function eventually(what, look, waiting = {}) {

@@ -37,6 +37,16 @@ test('a failure names the condition, the scaled limit and the last result', asyn
   );
 });
 
+test('a predicate judges the result, which a failure then shows', async () => {
+  const counts = [1, 2, 0, 3];
+  assert.equal(await until('none', () => counts.shift(), { holds: (count) => count === 0, pause: 1 }), 0);
+  const waiting = { holds: ({ records }) => records === 3, patience: 5, pause: 1 };
+  await assert.rejects(
+    until('three', () => ({ records: 2 }), waiting),
+    /last seen: \{ records: 2 \}/,
+  );
+});
+
 test('an error ends until at once, and eventually only at the limit', async () => {
   let looks = 0;
   const look = () => assert.fail(`look ${++looks}`);

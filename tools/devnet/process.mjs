@@ -2,14 +2,15 @@
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { defaultPatience, scaled, until } from './patience.mjs';
 
 // What a program says when it has a bug.
 export const bug = /CHECK\(|terminate called|Sanitizer|runtime error: /;
 
-// Runs to the end: { status, out, err, json }. json: the last line of what it printed, if it is JSON.
-export function run(program, args, { input = '', timeout = 120_000 } = {}) {
+// Runs to the end: { status, out, err, json }. json: the last line of what it printed, if it is JSON. The time limit is scaled here.
+export function run(program, args, { input = '', timeout = defaultPatience } = {}) {
   return new Promise((done) => {
-    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout });
+    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout: scaled(timeout) });
     let out = '', err = '';
     child.stdout.on('data', (data) => { out += data; });
     child.stderr.on('data', (data) => { err += data; });
@@ -52,7 +53,7 @@ export class Daemon {
   }
 
   // Until it has said, in one line of JSON, that it is ready. Returns that line. `env`: more than this process has.
-  async start(program, args, { patience = 60_000, env = {} } = {}) {
+  async start(program, args, { patience, env = {} } = {}) {
     if (this.pid) return JSON.parse(this.log.split('\n')[0] || '{}');
     const out = openSync(`${this.path}.log`, 'w'), err = openSync(`${this.path}.err`, 'a');
     const child = spawn(program, args, { stdio: ['ignore', out, err], detached: true, env: { ...process.env, ...env } });
@@ -63,12 +64,12 @@ export class Daemon {
     child.unref();
     let isOver = false;
     ended.then(() => { isOver = true; });
-    for (const until = Date.now() + patience; Date.now() < until; await sleep(30)) {
+    return until(`${this.name} is ready (${this.path}.err)`, () => {
       const text = this.log;
       if (text.includes('\n')) return JSON.parse(text.split('\n')[0]);
       if (isOver) throw new Error(`${this.name} did not start: ${this.errors.split('\n').at(-1) || 'it said nothing'} (${this.path}.err)`);
-    }
-    throw new Error(`${this.name} is not ready after ${patience / 1000} s (${this.path}.err)`);
+      return undefined;
+    }, { patience, pause: 30 });
   }
 
   // With SIGTERM; with SIGKILL when it does not end.
@@ -76,8 +77,7 @@ export class Daemon {
     const pid = this.pid;
     if (pid) {
       process.kill(pid, signal);
-      const until = Date.now() + patience;
-      while (this.pid && Date.now() < until) await sleep(20);
+      await until(`${this.name} ends`, () => !this.pid, { patience, pause: 20 }).catch(() => {});
       if (this.pid) process.kill(pid, 'SIGKILL');
       while (this.pid) await sleep(20);
     }

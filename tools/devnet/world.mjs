@@ -10,8 +10,8 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { copyCachedNetwork } from './cache.mjs';
+import { until } from './patience.mjs';
 import { portsOfMyOwn } from './ports.mjs';
 import { Daemon, inParallel, run } from './process.mjs';
 
@@ -158,12 +158,9 @@ export class Devnet {
     }
   }
   // Waits until a member has the names of all hospitals and doctors: nodes copy them from each other within seconds.
-  async waitForNames(name, party, patience = 120_000) {
-    for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
-      const known = await this.of(name, party, 'directory');
-      if ([...known.hospitals, ...known.doctors].filter((one) => one.name.en).length >= Object.keys(profiles).length) return;
-    }
-    throw new Error(`${name} lacks names after ${patience / 1000} s`);
+  async waitForNames(name, party) {
+    const named = (known) => [...known.hospitals, ...known.doctors].filter((one) => one.name.en).length;
+    await until(`${name} has all names`, () => this.of(name, party, 'directory'), { holds: (known) => named(known) >= Object.keys(profiles).length });
   }
 
   async copyFromCache() {
@@ -179,13 +176,9 @@ export class Devnet {
     });
   }
   // Waits until every hospital has committed a block made after `time`. A hospital refuses requests while its newest block is old.
-  async waitForSup(time, patience = 120_000) {
-    const end = Date.now() + patience;
+  async waitForSup(time) {
     for (const name of hospitals) {
-      while (!((await this.attemptOf(name, 'hospital', 'status')).json?.sup_time > time)) {
-        if (Date.now() > end) throw new Error(`${name} has committed no new block of SUP after ${patience / 1000} s`);
-        await sleep(200);
-      }
+      await until(`${name} commits a new block of SUP`, () => this.attemptOf(name, 'hospital', 'status'), { holds: ({ json }) => json?.sup_time > time });
     }
   }
 

@@ -2,6 +2,7 @@
 import { accessSync, constants } from "node:fs";
 import path from "node:path";
 import { chromium } from "playwright-core";
+import { scaled } from "../../tools/devnet/patience.mjs";
 
 const names = ["chromium", "chromium-browser", "google-chrome"];
 
@@ -42,6 +43,6 @@ export async function openBrowser({ film, profile, ...screen } = {}) {
   const found = folders.flatMap((folder) => names.map((name) => path.join(folder, name))).find(canRun);
   if (!found) throw new Error("there is no browser on PATH: apt-get install chromium");
   const camera = film ? ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`] : [];
-  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, args: [...args, ...camera], ...screen });
-  return chromium.launch({ executablePath: found, args: [...args, ...camera] });
+  const options = { executablePath: found, args: [...args, ...camera], timeout: scaled() };
+  return profile ? chromium.launchPersistentContext(profile, { ...options, ...screen }) : chromium.launch(options);
 }

@@ -1,4 +1,6 @@
 // Writes a laboratory's HL7 v2 messages, and sends them over MLLP.
+import { scaled } from '../../../tools/devnet/patience.mjs';
+
 export const pid = (number, name = 'Vik^Nora', born = '19610514') => `PID|1||${number}^^^H2^MR||${name}||${born}`;
 export const framed = (text) => `\v${text}\x1c\r`;
 export const verdicts = (text) => [...text.matchAll(/\rMSA\|(..)\|[^|]*\|([^:\r]*)/g)].map((found) => `${found[1]} ${found[2]}`);
@@ -21,7 +23,7 @@ export function exchangeOn(socket, bytes) {
   });
   socket
     .on('error', () => {})
-    .setTimeout(120_000, () => socket.destroy())
+    .setTimeout(scaled(), () => socket.destroy())
     .end(bytes);
   return new Promise((done) => socket.on('close', () => done(verdicts(text))));
 }

@@ -1,6 +1,6 @@
 // A doctor's agent that serves FHIR, and what asks it: without any library, and by the clients of others.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../../tools/demo/story.mjs';
+import { until } from '../../../tools/devnet/patience.mjs';
 
 export class Agent {
   // Starts `doctor serve --fhir`. `more`: other options.
@@ -114,23 +114,15 @@ async function asking(net, { kitClient }, agent, token, patient) {
   const { status, headers, body } = await agent.must(202, 'Consent', { method: 'POST', token, body: proposal });
   expect(status === 202 && body.status === 'proposed' && headers.get('content-location') === `${agent.base}/Consent/${body.id}`, JSON.stringify(body));
   expect((await client.create({ resourceType: 'Consent', body: proposal })).id === body.id, 'she is asked twice');
-  for (const end = Date.now() + 60_000; ; await sleep(500)) {
+  const asked = await until('the patient sees the request', async () => {
     await net.of('pat-a', 'patient', 'sync');
     const { requests } = await net.of('pat-a', 'patient', 'requests');
-    const asked = requests.find(({ question }) => question === body.id);
-    if (asked) {
-      expect(asked.words === 'the last blood count & why', asked.words);
-      await net.of('pat-a', 'patient', 'grant', '--question', body.id, '--records', '1.1');
-      break;
-    }
-    expect(Date.now() < end, 'she does not see it');
-  }
-  let answer;
-  for (const end = Date.now() + 60_000; ; await sleep(500)) {
-    answer = await agent.ask(`Consent/${body.id}`, { token });
-    if (answer.status === 200) break;
-    expect(answer.status === 202 && Date.now() < end, `${answer.status}: ${answer.text}`);
-  }
+    return requests.find(({ question }) => question === body.id);
+  });
+  expect(asked.words === 'the last blood count & why', asked.words);
+  await net.of('pat-a', 'patient', 'grant', '--question', body.id, '--records', '1.1');
+  const answer = await until('the Consent is answered', () => agent.ask(`Consent/${body.id}`, { token }), { holds: (one) => one.status !== 202 });
+  expect(answer.status === 200, `${answer.status}: ${answer.text}`);
   expect(answer.body.status === 'active' && answer.body.provision.data.length === 1, answer.text);
 }
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { eventually } from '../../../tools/devnet/patience.mjs';
 import { framed, message, oru, pid, result, verdicts } from '../feeds/hl7v2.mjs';
-import { until } from '../newcomers.mjs';
 
 const tests = ['2823-3^Potassium^LN', '2951-2^Sodium^LN', '14749-6^Glucose^LN', '22664-7^Urea^LN'];
 const portOf = (net) => net.port + 9;
@@ -31,7 +31,7 @@ export async function sendHistory(net, identity, records) {
   try {
     for (let n = 0; n < records; ++n) {
       const bytes = framed(nthMessage(number, n));
-      const verdict = await until('the hospital has time', async () => {
+      const verdict = await eventually('the hospital has time', async () => {
         socket.write(bytes);
         const [answer] = verdicts(String(await once(socket, 'data')));
         return !answer.startsWith('AR') && answer;
@@ -41,5 +41,5 @@ export async function sendHistory(net, identity, records) {
   } finally {
     socket.destroy();
   }
-  await until('the records are final', async () => (await desk('status')).unpublished === 0);
+  await eventually('the records are final', async () => (await desk('status')).unpublished === 0);
 }

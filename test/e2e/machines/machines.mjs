@@ -5,6 +5,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { scaled } from '../../../tools/devnet/patience.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -89,6 +90,7 @@ export class Machines {
   // A script on a machine, as root. { status, out, err, json }
   on(name, script, environment = {}) {
     const env = ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/root', 'LC_ALL=C.UTF-8', 'DEBIAN_FRONTEND=noninteractive',
+      `CADUCEUS_PATIENCE_MS=${scaled()}`,
       ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)];
     return run('ip', ['netns', 'exec', name, 'chroot', this.root(name), 'env', '-i', ...env, 'bash', '--norc', '-euo', 'pipefail', '-c', script], { timeout: 300_000 });
   }

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { until } from '../wallet/town.mjs';
+import { until } from '../../../tools/devnet/patience.mjs';
 
 export async function startMailServer(...files) {
   const script = fileURLToPath(new URL('mail_server.py', import.meta.url));

@@ -1,6 +1,6 @@
 // A chart says whose it is, a withdrawn record says so and feeds no chart, and a patient hides records from emergencies.
 import { expect } from '../../../tools/demo/story.mjs';
-import { until } from '../newcomers.mjs';
+import { eventually } from '../../../tools/devnet/patience.mjs';
 import { examples } from './town.mjs';
 
 export const withdrawnAllergy = 'Latex';
@@ -20,7 +20,7 @@ export async function seesCutoff({ page }) {
     for (const event of ['beforeprint', 'afterprint']) dispatchEvent(new Event(event));
     return document.documentElement.style.getPropertyValue('--sheet');
   };
-  await until('the printed heading has the cutoff', async () => sentence.test(await page.evaluate(pageHeading)), 30_000);
+  await eventually('the printed heading has the cutoff', async () => sentence.test(await page.evaluate(pageHeading)));
 }
 
 // Goes from an allergy's line to its source record, and back.

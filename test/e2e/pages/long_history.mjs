@@ -1,8 +1,8 @@
 // Gives a patient a long history from Synthea, spread over three hospitals, and lets a doctor ask for it.
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { eventually } from '../../../tools/devnet/patience.mjs';
 import { doctor } from '../../../tools/devnet/world.mjs';
-import { until } from '../newcomers.mjs';
 
 export const fixture = new URL(
   '../../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json',
@@ -48,7 +48,7 @@ export async function writeHistory(net, patient, bundle, most = Infinity) {
     const only = [...Array(count).keys()].filter((i) => i % 3 === turn);
     await net.of(author, 'doctor', 'write', '--patient', net.path(patient, 'card'), '--emr', folder, '--only', only.join());
   }
-  await until('all records are anchored', async () => {
+  await eventually('all records are anchored', async () => {
     const { records } = await net.of(patient, 'patient', 'records');
     return records.length === count && records.every((one) => one.state === 'anchored');
   });
@@ -57,9 +57,9 @@ export async function writeHistory(net, patient, bundle, most = Infinity) {
 
 // The patient says yes to the doctor's request, as it is proposed. The doctor's agent must be running.
 export async function sayYes(net, patient) {
-  const { question } = await until('the request arrives', async () => (await net.of(patient, 'patient', 'requests')).requests[0]);
+  const { question } = await eventually('the request arrives', async () => (await net.of(patient, 'patient', 'requests')).requests[0]);
   await net.of(patient, 'patient', 'grant', '--question', question);
-  await until('all grants arrive', async () =>
+  await eventually('all grants arrive', async () =>
     (await net.of(doctor, 'doctor', 'grants')).questions.some((one) => one.question === question && one.grant && !one.gap),
   );
 }

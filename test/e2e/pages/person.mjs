@@ -1,5 +1,6 @@
 // Somebody at a browser: presses what people press, and notices what is wrong with any page.
 import { readFileSync } from 'node:fs';
+import { scaled } from '../../../tools/devnet/patience.mjs';
 import { jargonOn } from './jargon.mjs';
 import { translationOf } from './translations.mjs';
 
@@ -13,13 +14,11 @@ export const formula = '=1+1';
 export const rightToLeft = 'مرحبا \u202Eevil';
 export const long = `${markup} ${formula} ${rightToLeft} `.padEnd(4000, 'W');
 
-const patience = 60_000; // ms, for what others have to do first
-
 export class Person {
   // `wrong` gets what no page may do. `width` is a phone's by default.
   static async open(browser, link, wrong, { width = 360, ...more } = {}) {
     const context = await browser.newContext({ locale: 'en-GB', viewport: { width, height: 740 }, reducedMotion: 'reduce', ...more });
-    context.setDefaultTimeout(patience);
+    context.setDefaultTimeout(scaled());
     const person = new Person(await context.newPage(), wrong, new URL(link).origin);
     person.words = more.locale === 'zh-CN' ? chinese : {};
     person.another = (elsewhere) => Person.open(browser, elsewhere, wrong, { width, ...more }); // with such a screen and language

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { until } from './town.mjs';
+import { scaled, until } from '../../../tools/devnet/patience.mjs';
 
 // A message is its length in bytes, a colon, and JSON.
 async function* messagesOf(socket) {
@@ -72,7 +72,9 @@ export async function inFirefox(profile, preferences, work) {
     const port = await until('Firefox listens', () => Number(readFileSync(portFile, { encoding: 'utf8', flag: 'a+' })));
     const firefox = new Firefox(connect(port, '127.0.0.1'));
     await firefox.messages.next(); // its greeting
-    const { capabilities } = await firefox.send('WebDriver:NewSession', { timeouts: { implicit: 60_000 } });
+    const { capabilities } = await firefox.send('WebDriver:NewSession', {
+      timeouts: { implicit: scaled(), pageLoad: scaled(), script: scaled() },
+    });
     console.log(`        Firefox ${capabilities.browserVersion}`);
     await work(firefox).catch(async (error) => {
       console.error(await firefox.text('//body'));

@@ -1,9 +1,8 @@
 // What happens to a browser: no network, a second tab, a newer version, no room, no memory, storage that goes, and a tab
 // that is killed.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../../tools/demo/story.mjs';
+import { until } from '../../../tools/devnet/patience.mjs';
 import { openRecord } from './story.mjs';
-import { until } from './town.mjs';
 
 export async function offline(net, { tab: she, card, figures }) {
   await net.ask(card, 'on the train');
@@ -130,7 +129,11 @@ async function goOn(net, she, known) {
   await (known.asked ??= net.write(card, 'A note.txt', known.purpose).then(() => net.ask(card, known.purpose)));
   if ((await she.lastCall('status')).report.grants === 0) {
     expect(!known.hasGranted, 'a grant that she saw is lost');
-    while (await she.link('Answer').count() === 0) await she.page.evaluate(() => dispatchEvent(new Event('online'))).then(() => sleep(700));
+    await until('the request shows', async () => {
+      if (await she.link('Answer').count() > 0) return true;
+      await she.page.evaluate(() => dispatchEvent(new Event('online')));
+      return false;
+    }, { pause: 700 });
     known.at = 'grant';
     await she.answer('A note');
     await she.sees('You can take it back at any time.');

@@ -1,7 +1,8 @@
 // A second device of the patient, which accompanies a story: offline for some steps, and in agreement after each.
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { openPhone, Tab, until } from './town.mjs';
+import { until } from '../../../tools/devnet/patience.mjs';
+import { openPhone, Tab } from './town.mjs';
 
 const compared = {
   records: ['htxm', 'title'],

@@ -2,13 +2,14 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
+import { until } from '../../../tools/devnet/patience.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
 import { chartSection, openSource, seesBanner } from '../pages/chart.mjs';
 import { addTouches, openWithPin } from '../pages/emergency.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, examples } from '../pages/town.mjs';
-import { Tab, until } from './town.mjs';
+import { Tab } from './town.mjs';
 
 // Returns a photo of a QR code on a screen, and what it says.
 export async function photograph(code) {

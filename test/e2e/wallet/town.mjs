@@ -3,21 +3,16 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, request as httpRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { scaled } from '../../../tools/devnet/patience.mjs';
 import { openBrowser } from '../../../web/test/browser.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, Town } from '../pages/town.mjs';
 
+// The compatibility tests import it from here.
+export { until } from '../../../tools/devnet/patience.mjs';
+
 const wordsIn = (file) => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
 const chinese = { ...wordsIn('../pages/chinese.json'), ...wordsIn('chinese.json') };
-
-export async function until(what, look) {
-  for (const end = Date.now() + 90_000; Date.now() < end; await sleep(300)) {
-    const found = await look();
-    if (found) return found;
-  }
-  throw new Error(`in vain: ${what}`);
-}
 
 // A devnet whose hospital h1 serves the wallet, behind a proxy that sees all that passes, and meddles when it is told to.
 export class TownWithWallets extends Town {
@@ -99,7 +94,7 @@ function watchWorker() {
 
 export async function openPhone(net, more = {}) {
   const phone = await openBrowser({ profile: net.path('phone'), locale: 'en-GB', viewport: { width: 360, height: 740 }, reducedMotion: 'reduce', ...more });
-  phone.setDefaultTimeout(60_000);
+  phone.setDefaultTimeout(scaled());
   await phone.addInitScript(watchWorker);
   return phone;
 }
