@@ -21,6 +21,7 @@
 #include "host/net/loopback.h"
 #include "host/net/tls_session.h"
 #include "host/net/tls_transport.h"
+#include "test/patience.h"
 
 namespace caduceus::test {
 
@@ -102,7 +103,7 @@ class TlsWorld {
     return transport;
   }
   bool run_until(const std::function<bool()>& condition) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+    const auto deadline = std::chrono::steady_clock::now() + scaled(std::chrono::seconds(20));
     while (!condition()) {
       if (std::chrono::steady_clock::now() > deadline) return false;
       loop.run_one_for(std::chrono::milliseconds(1));

@@ -6,6 +6,8 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include "test/patience.h"
+
 namespace caduceus::e2e {
 namespace {
 
@@ -54,7 +56,7 @@ class bad_network : public testing::Test {
   // However busy this machine is.
   [[nodiscard]] bool hears(std::size_t host, std::size_t from) const {
     send(from, host);
-    return receive(host, milliseconds(5000));
+    return receive(host, test::scaled(milliseconds(5000)));
   }
   [[nodiscard]] bool is_deaf_to(std::size_t host, std::size_t from) const {
     send(from, host);

@@ -12,7 +12,9 @@
 #include "host/store/public_file.h"
 #include "test/app_world.h"
 #include "test/e2e/bad_network.h"
+#include "test/e2e/reserved_ports.h"
 #include "test/paths.h"
+#include "test/patience.h"
 
 namespace caduceus {
 
@@ -84,7 +86,7 @@ class BothDevnet : public AppWorld {
   [[nodiscard]] std::string records_address(std::size_t i) const { return address_of(i, hospitals + names.size()); }
   [[nodiscard]] std::string address_of(std::size_t i, std::size_t above) const {
     return network_ ? e2e::BadNetwork::address(i) + ":" + std::to_string(7000 + above)
-                    : "127.0.0.1:" + std::to_string(first_port_ + above + i);
+                    : "127.0.0.1:" + std::to_string(ports_.first() + above + i);
   }
   [[nodiscard]] std::string node(std::size_t i) const {
     return std::string(" --node ") + (i < hospitals ? "" : "miner:") + names[i] + "=" + med_address(i);
@@ -140,7 +142,7 @@ class BothDevnet : public AppWorld {
     return true;
   }
   static bool soon(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       std::this_thread::sleep_for(std::chrono::milliseconds(300));
@@ -184,7 +186,7 @@ class BothDevnet : public AppWorld {
     ASSERT_TRUE(write_durably(path(name), encode(item), IfExists::fail));
   }
 
-  std::size_t first_port_ = 20'000 + static_cast<std::size_t>(::getpid()) % 600 * 20;
+  e2e::ReservedPorts ports_;
   std::unique_ptr<e2e::BadNetwork> network_;
   std::array<std::unique_ptr<Process>, names.size()> nodes_;
   std::array<std::unique_ptr<Process>, lights.size()> followers_;

@@ -12,7 +12,9 @@
 #include "host/store/public_file.h"
 #include "test/app_world.h"
 #include "test/e2e/bad_network.h"
+#include "test/e2e/reserved_ports.h"
 #include "test/paths.h"
+#include "test/patience.h"
 
 namespace caduceus {
 
@@ -60,7 +62,7 @@ class MedDevnet : public AppWorld {
   }
 
   [[nodiscard]] std::string address_of(std::size_t i) const {
-    return network_ ? e2e::BadNetwork::address(i) + ":7000" : "127.0.0.1:" + std::to_string(first_port_ + i);
+    return network_ ? e2e::BadNetwork::address(i) + ":7000" : "127.0.0.1:" + std::to_string(ports_.first() + i);
   }
   [[nodiscard]] std::string options_for(const std::vector<std::size_t>& nodes) const {
     std::string all;
@@ -113,7 +115,7 @@ class MedDevnet : public AppWorld {
     return status ? status->at("height").get<std::uint64_t>() : 0;
   }
   static bool soon(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       std::this_thread::sleep_for(std::chrono::milliseconds(300));
@@ -172,7 +174,7 @@ class MedDevnet : public AppWorld {
   }
   static std::string last_record(const med::SignedBundle& bundle) { return to_hex(record_hashes(bundle.bundle).back()); }
 
-  std::size_t first_port_ = 20'000 + static_cast<std::size_t>(::getpid()) % 1000 * 10;
+  e2e::ReservedPorts ports_;
   std::unique_ptr<e2e::BadNetwork> network_;
   std::array<std::unique_ptr<Process>, names.size()> nodes_;
   std::array<std::unique_ptr<Process>, lights.size()> followers_;

@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "host/sup/sup_service.h"
+#include "test/patience.h"
 
 namespace caduceus::e2e {
 namespace {
@@ -12,7 +13,7 @@ std::string name_of(std::size_t place) { return "hospital " + std::to_string(pla
 
 // Its status, once it has reached this height.
 Result<sup::Status> reach(Asker& asker, std::size_t place, Height height) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  const auto end = std::chrono::steady_clock::now() + test::scaled(std::chrono::minutes(1));
   while (true) {
     TRY(auto status, asker.insist<sup::Status>(place, sup::AskStatus{}));
     if (status.height >= height) return status;
@@ -74,7 +75,7 @@ Result<Ending> check_hospitals(const bench::Cluster& cluster, const Consortium& 
   ending.height = common.value();
   std::optional<SupHeader> shown;
   for (const std::size_t place : places) {
-    const auto reply = asker.ask(place, sup::AskBlock{ending.height}, std::chrono::seconds(5));
+    const auto reply = asker.ask(place, sup::AskBlock{ending.height}, test::scaled(std::chrono::seconds(5)));
     const auto* block = reply ? std::get_if<SupBlock>(&*reply) : nullptr;
     if (block == nullptr) {
       if (is_pruned) continue;

@@ -5,6 +5,7 @@
 
 #include "bench/sup/cluster.h"
 #include "core/sup/query.h"
+#include "test/patience.h"
 
 namespace caduceus::e2e {
 
@@ -20,8 +21,8 @@ class Asker {
   template <class Answer>
   Result<Answer> insist(std::size_t place, const sup::Question& question) {
     using namespace std::chrono_literals;
-    for (const auto end = std::chrono::steady_clock::now() + 60s; std::chrono::steady_clock::now() < end;) {
-      auto reply = ask(place, question, 5s);
+    for (const auto end = std::chrono::steady_clock::now() + test::scaled(60s); std::chrono::steady_clock::now() < end;) {
+      auto reply = ask(place, question, test::scaled(5s));
       if (reply && std::holds_alternative<Answer>(*reply)) return std::get<Answer>(*std::move(reply));
       pause();  // it has just started
     }

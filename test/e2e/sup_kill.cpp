@@ -3,6 +3,7 @@
 #include <atomic>
 
 #include "test/e2e/sup_check.h"
+#include "test/patience.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::e2e {
@@ -88,7 +89,7 @@ class Run {
 
   // Until somebody says that it is committed, whoever is killed meanwhile.
   std::optional<sup::Committed> commit(Asker& asker, const SupTransaction& transaction, std::size_t first) {
-    const auto end = Clock::now() + patience;
+    const auto end = Clock::now() + test::scaled(patience);
     for (std::size_t attempt = 0; Clock::now() < end; ++attempt) {
       if (attempt > 0) ++repeats_;
       const auto reply = asker.ask((first + attempt) % hospitals, sup::Submit{transaction}, seconds(5));

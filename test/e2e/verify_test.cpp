@@ -5,7 +5,9 @@
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_store.h"
 #include "test/app_world.h"
+#include "test/e2e/reserved_ports.h"
 #include "test/paths.h"
+#include "test/patience.h"
 
 namespace caduceus {
 namespace {
@@ -47,7 +49,7 @@ class Verify : public AppWorld {
   }
   static std::string name(std::size_t i) { return "h" + std::to_string(i + 1); }
   [[nodiscard]] std::string genesis() const { return path("genesis"); }
-  [[nodiscard]] std::string address_of(std::size_t i) const { return "127.0.0.1:" + std::to_string(first_port_ + i); }
+  [[nodiscard]] std::string address_of(std::size_t i) const { return "127.0.0.1:" + std::to_string(ports_.first() + i); }
   [[nodiscard]] std::string node(std::size_t i, std::size_t above) const { return name(i) + "=" + address_of(i + above); }
   void init(const std::string& chain, const std::string& who, std::size_t port, const std::string& nodes) {
     const Outcome made =
@@ -64,7 +66,7 @@ class Verify : public AppWorld {
     return status.status == 0 ? json::parse(status.output).at("height").get<std::uint64_t>() : 0;
   }
   static bool soon(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       std::this_thread::sleep_for(std::chrono::seconds(1));
@@ -114,7 +116,7 @@ class Verify : public AppWorld {
     change();
   }
 
-  std::size_t first_port_ = 21'000 + static_cast<std::size_t>(::getpid()) % 1000 * 10;
+  e2e::ReservedPorts ports_;
   std::vector<std::unique_ptr<Process>> nodes_;
 };
 

@@ -22,6 +22,7 @@
 #include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/node/consortium.h"
+#include "test/patience.h"
 #include "test/store/blob_store_world.h"
 #include "test/store/faulty_disk.h"
 
@@ -29,7 +30,8 @@ namespace caduceus {
 
 class RecordsWorld : public testing::Test {
  protected:
-  static constexpr std::chrono::seconds patience{60};  // whatever takes that long will not come
+  static inline const std::chrono::milliseconds patience =
+      test::scaled(std::chrono::seconds(60));  // whatever takes that long will not come
   static constexpr std::uint64_t hour = 3'600'000;
 
   explicit RecordsWorld(std::unique_ptr<store::BlobPlace> place_of_blobs = store::FolderOfBlobs::make())

@@ -9,6 +9,7 @@
 #include "host/store/memory_store.h"
 #include "host/sup/sup_server.h"
 #include "test/node/consortium.h"
+#include "test/patience.h"
 
 namespace caduceus {
 
@@ -46,7 +47,7 @@ class SupHospitals : public testing::Test {
   }
 
   bool run_until(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       while (network_.step()) {

@@ -3,7 +3,8 @@ import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
 
 // The blocks are below 32768: the system gives higher ports to outgoing connections, so a server that is killed might not get its own
-// back. They are also below the fixed ports of the demo and compatibility tests, and those of the C++ tests (from 20000).
+// back. They are also below the fixed ports of the demo, and those of the benchmarks (from 20000). test/e2e/reserved_ports.h has the same
+// blocks for C++ tests.
 const firstPort = 10_000;
 const blockSize = 50;
 const blockCount = 140;

@@ -11,6 +11,7 @@
 #include "host/store/memory_store.h"
 #include "test/med_world.h"
 #include "test/node/consortium.h"
+#include "test/patience.h"
 
 namespace caduceus {
 namespace {
@@ -71,7 +72,7 @@ class hospital_node : public testing::Test {
     miner_->server->start(*miner_->transport);
   }
   bool run_until(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       while (sup_network_.step() || med_network_.step()) {

@@ -11,6 +11,7 @@
 #include "host/store/memory_store.h"
 #include "test/med_light.h"
 #include "test/med_world.h"
+#include "test/patience.h"
 
 namespace caduceus {
 namespace {
@@ -56,7 +57,7 @@ class med_server : public testing::Test {
     nodes_[i] = std::move(node);
   }
   bool run_until(const std::function<bool()>& done) {
-    const auto end = std::chrono::steady_clock::now() + patience;
+    const auto end = std::chrono::steady_clock::now() + test::scaled(patience);
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
       while (network_.step()) {
