@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
 import { untilPublished, writeNote } from './notes.mjs';
 
@@ -110,11 +110,11 @@ await runAndReset(net, async () => {
   assert.match(readFileSync(net.path('old-log'), 'utf8'), /dr-okafor.*name-patient/s);
 
   const inWallet = async (htxm) => (await patient('sync')) && (await patient('records')).records.find((one) => one.htxm === htxm);
-  for (const miner of miners) await net.daemon(miner).stop();
+  for (const miner of net.miners) await net.daemon(miner).stop();
   await eventually('the wallet has followed', async () => (await inWallet(warfarin)).hospital === 'h2');
   assert.ok((await patient('sync')).not_in_index > 0, 'MED still names h1 as the place of the records');
   assert.equal(await stranded(), 4);
-  for (const miner of miners) await net.start(miner);
+  for (const miner of net.miners) await net.start(miner);
   assert.equal((await inWallet(forged)).status, 'unknown');
   assert.match(JSON.stringify(await patient('summary')), periodWarning);
   await untilIndexed();

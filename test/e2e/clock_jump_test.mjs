@@ -7,7 +7,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
 
 const net = new Devnet(forTest('clock-jump'));
@@ -46,10 +46,10 @@ async function acceptFalseTime(name) {
 }
 
 async function takeTimeBack(scan, place) {
-  await restart([...hospitals, ...miners]);
+  await restart([...hospitals, ...net.miners]);
   const { med_final: before } = await status('h1');
   await eventually('a block of MED from the future is final', async () => (await status('h1')).med_final > before + 1);
-  await restart([...hospitals, ...miners], {});
+  await restart([...hospitals, ...net.miners], {});
   assert.match((await status('h1')).warnings.join(), /accept-clock/);
   for (const name of ['h1', 'h2', 'h3']) await net.of(name, 'hospital', 'accept-clock');
   for (const name of hospitals) await eventually(`${name} is back`, async () => (await status(name)).sup_time < Date.now() + 2000);

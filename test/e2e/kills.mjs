@@ -1,7 +1,7 @@
 // Processes that are killed with -9 at random instants while people share records: the devnet's servers, and commands in the middle.
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hospitals, miners } from '../../tools/devnet/world.mjs';
+import { hospitals } from '../../tools/devnet/world.mjs';
 
 // Numbers from a seed (mulberry32): the instants and the victims; what the machine does meanwhile is its own.
 export class Dice {
@@ -82,9 +82,9 @@ export class Killer {
 
   async killServer() {
     // Nobody is forgotten, however few are killed.
-    const kinds = { authority: this.authorities, hospital: hospitals, miner: miners };
+    const kinds = { authority: this.authorities, hospital: hospitals, miner: this.net.miners };
     const untouched = Object.entries(kinds).flatMap(([kind, names]) => (this.kills[kind] ? [] : names));
-    const name = this.dice.of(untouched.length ? untouched : [...this.authorities, ...hospitals, ...hospitals, ...miners]);
+    const name = this.dice.of(untouched.length ? untouched : [...this.authorities, ...hospitals, ...hospitals, ...this.net.miners]);
     const kind = Object.keys(kinds).find((one) => kinds[one].includes(name));
     if (this.down.has(name) || (kind === 'hospital' && hospitals.some((one) => this.down.has(one)))) return undefined;
     const daemon = this.net.daemon(name);

@@ -6,7 +6,7 @@ import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('locks'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -90,11 +90,11 @@ async function newCardCancels({ scanned }) {
   await net.of('new-phone', 'patient', 'recover', '--code-file', code, '--at', net.network.hospitals.h2.records);
   const card = (...args) => net.of('new-phone', 'patient', 'emergency', 'card', ...args);
   assert.equal((await card()).code, readFileSync(net.path('first'), 'utf8'));
-  for (const name of miners) await net.daemon(name).stop();
+  for (const name of net.miners) await net.daemon(name).stop();
   assert.ok((await card('--new', '--patience', '0', '--out', net.path('second'))).locks_pending);
   await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
   await assert.rejects(emergency('dr-okafor', ...byCard('second')), /card_pending/);
-  for (const name of miners) await net.start(name);
+  for (const name of net.miners) await net.start(name);
   await isActive('new-phone');
   await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
   await opens('dr-okafor', byCard('second'));
@@ -132,12 +132,12 @@ async function changeOutlivesItsDevice() {
 
 // Every node restarts before a block is mined, so only the hospitals' disks have the change.
 async function hospitalsCompleteRenewal() {
-  for (const name of miners) await net.daemon(name).stop();
+  for (const name of net.miners) await net.daemon(name).stop();
   const renewed = await net.of('next-phone', 'patient', 'emergency', 'card', '--renew', '--patience', '0', '--out', net.path('fifth'));
   assert.deepEqual([renewed.locks_pending, renewed.locks_handed_over, renewed.card_waits], [true, true, false]);
   await opens('dr-chen', byCard('fourth'));
   for (const name of hospitals) await net.daemon(name).stop();
-  for (const name of [...hospitals, ...miners]) await net.start(name);
+  for (const name of [...hospitals, ...net.miners]) await net.start(name);
   await eventually('the new card works', () =>
     opens('dr-garcia', byCard('fifth')).then(
       () => true,

@@ -5,12 +5,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { inParallel, run } from '../../tools/devnet/process.mjs';
-import { Devnet, doctors, forTest, hospitals, miners, patients, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, doctors, forTest, hospitals, patients, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const count = Number(process.argv[3]);
 assert(Number.isInteger(count) && count >= 4 && count <= 40, 'HOSPITALS must be from 4 to 40');
 while (hospitals.length < count) hospitals.push(`h${hospitals.length + 1}`);
-miners.length = 1;
 patients.length = 0;
 for (const name of Object.keys(doctors).slice(1)) delete doctors[name];
 const patience = 600_000; // A real network's blocks are a minute apart.

@@ -3,7 +3,7 @@
 //   node new_phone_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { until } from '../../tools/devnet/patience.mjs';
-import { forTest, miners } from '../../tools/devnet/world.mjs';
+import { forTest } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
 import { RoundTrips } from './round_trips.mjs';
@@ -94,7 +94,7 @@ addLaboratory(net);
 await runWithPhones(net, async (newPhone, wrong) => {
   const [longCode, shortCode] = [await fallIll('pat-a', many), await fallIll('pat-b', few)];
   for (const key of ['trips', 'commits']) assert(work.get(many)[key] - work.get(few)[key] <= 25, `${key}: ${JSON.stringify([...work])}`);
-  for (const miner of miners) await net.daemon(miner).stop();
+  for (const miner of net.miners) await net.daemon(miner).stop();
   const tab = await Tab.open(net, await newPhone(), wrong);
   const other = await Tab.open(net, await newPhone(), wrong);
   const short = await recover(other, shortCode, few);

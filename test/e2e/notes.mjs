@@ -1,7 +1,7 @@
 // Steps that the stories about time, restores and ended rights share.
 import { rmSync, writeFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { hospitals, miners } from '../../tools/devnet/world.mjs';
+import { hospitals } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
 
 export const untilPublished = (net, hospital) =>
@@ -15,7 +15,7 @@ export async function writeNote(net, doctor, patient, text) {
 }
 
 /** Stops the network, and starts these servers so many days from today. libfaketime moves the clock of every later command, too. */
-export async function goToDay(net, days, servers = [...hospitals, ...miners]) {
+export async function goToDay(net, days, servers = [...hospitals, ...net.miners]) {
   await net.down();
   Object.assign(process.env, clockAhead(days * 86_400));
   await Promise.all(servers.map((name) => net.start(name)));

@@ -6,10 +6,10 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wri
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { DevnetWithNewcomers } from './newcomers.mjs';
 
-const net = new DevnetWithNewcomers(forTest('pruning'));
+const net = new DevnetWithNewcomers({ ...forTest('pruning'), minerCount: 2 });
 const gateway = `127.0.0.1:${net.port + 48}`;
 const card = net.path('pat-a', 'card'),
   scan = net.path('scan');
@@ -55,7 +55,7 @@ async function restoreAmongPruningPeers() {
     await net.start(name);
   }
   rmSync(net.path('m2', 'med'), { recursive: true });
-  for (const name of miners) {
+  for (const name of net.miners) {
     const options = ['--dir', net.path(name), '--cpu-share', await net.minersShare(), ...pruning, '--json', ...net.words];
     await net.daemon(name).start(net.program, ['miner', 'serve', ...options]);
   }
@@ -185,7 +185,7 @@ await runAndReset(net, async () => {
     const { err } = await net.attemptOf('pat-a', 'chain', 'verify', `--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`);
     assert.match(err, /If all hospitals prune/);
   }
-  for (const name of miners) await net.daemon(name).stop();
+  for (const name of net.miners) await net.daemon(name).stop();
   await sleep(3000);
   await net.down();
 

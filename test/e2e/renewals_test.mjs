@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { goToDay, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('renewals'));
@@ -24,11 +24,11 @@ await runAndReset(net, async () => {
   await assert.rejects(about('dr-lee', 'renew'), /reinstate/);
 
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
-  for (const name of miners) await net.daemon(name).stop();
+  for (const name of net.miners) await net.daemon(name).stop();
   const late = await writeNote(net, 'dr-chen', 'pat-a', 'late');
   const before = await status('h1');
 
-  const now = await goToDay(net, 11 * 365, ['h1', 'h3', 'h4', ...miners]);
+  const now = await goToDay(net, 11 * 365, ['h1', 'h3', 'h4', ...net.miners]);
   await eventually("MED's time has moved on", async () => (await status('h1')).med_final > before.med_final + 12);
   await net.start('h2');
   await net.waitForSup(now);

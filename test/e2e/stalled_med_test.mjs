@@ -1,4 +1,4 @@
-// With the miners stopped, the patient and the operator are told that a new card does not work. A hospital that mines with
+// With the miner stopped, the patient and the operator are told that a new card does not work. A hospital that mines with
 // 5 % of a core ends that.
 //   node stalled_med_test.mjs BUILD
 import assert from 'node:assert/strict';
@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('stalled-med'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -24,7 +24,7 @@ await runAndReset(net, async () => {
   await eventually('the first card works', isActive);
   assert.equal(await isWarned(), false);
 
-  for (const name of miners) await net.daemon(name).stop();
+  for (const name of net.miners) await net.daemon(name).stop();
   assert.match(await told('emergency', 'card', '--new', '--patience', '0', '--out', net.path('new')), /No card works until/);
   await sleep(55_000); // no warning is due before a minute has passed
   await eventually('the operator is warned', isWarned);

@@ -60,7 +60,7 @@ async function measure(eye, older) {
   const all = [];
   for (let i = 0; i < 3; ++i) all.push(await opens('dr-lee', 'pat-a', [await near(eye)]));
   const { sent, received } = all[0].comparison;
-  console.log(`an opening by 2 of 4, one iris with a fifth wrong, on ${availableParallelism()} cores for all parties and both miners, three times:`);
+  console.log(`an opening by 2 of 4, one iris with a fifth wrong, on ${availableParallelism()} cores for all parties and the miners, three times:`);
   console.log(`  the whole command, from its start to its end:              ${all.map(({ ms }) => ms).join(', ')} ms`);
   console.log(`  of that, from reading the custody to the vault key:        ${all.map(({ comparison }) => comparison.ms).join(', ')} ms`);
   console.log(`  the whole command with a slot of version 2:                ${older.ms} ms`);

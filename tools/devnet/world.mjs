@@ -26,10 +26,10 @@ export const patients = ['pat-a', 'pat-b'];
 export const profiles = JSON.parse(readFileSync(new URL('../../src/app/try/names.json', import.meta.url), 'utf8'));
 const optionsOf = (name) => Object.entries(profiles[name]).flatMap(([option, value]) => [`--${option}`, value]);
 
-// What a test makes its devnet of: a new folder, the build that its command line names, ports of its own, and keystores that cost nothing to open.
-// It starts as a copy of the build's cached network.
+// What a test makes its devnet of: a new folder, the build that its command line names, ports of its own, keystores that cost nothing to open,
+// and one miner. It starts as a copy of the build's cached network.
 export const forTest = (name) => (
-  { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true, isCopied: true });
+  { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true, isCopied: true, minerCount: 1 });
 
 export class CommandFailed extends Error {
   constructor(args, outcome) {
@@ -45,11 +45,11 @@ export class Devnet {
 
   // `keepsAuthority`: up() stops short of the hand-over, which is left to the caller.
   // `isLegacy`: the configuration of release 0.1.0. The authority stays, and hospitals ask for no PIN and publish no names.
-  // `isCopied`: up() fills a new folder from BUILD/test-networks, unless one of the two options above is set.
+  // `isCopied`: up() fills a new folder from BUILD/test-networks, unless one of the two options above is set or it has two miners.
   // `leastWork`: a block of MED takes at least 2 to this power hashes.
   constructor({ dir, build = 'build/release', port = 7300, hasWeakKeystores = false, keepsAuthority = false, isLegacy = false, isCopied = false,
-    leastWork = isLegacy ? 20 : 16 }) {
-    Object.assign(this, { dir, build, port, hasWeakKeystores, keepsAuthority, isLegacy, isCopied, leastWork });
+    leastWork = isLegacy ? 20 : 16, minerCount = miners.length }) {
+    Object.assign(this, { dir, build, port, hasWeakKeystores, keepsAuthority, isLegacy, isCopied, leastWork, miners: miners.slice(0, minerCount) });
     Object.assign(this, { program: join(build, 'caduceus'), lab: join(build, 'caduceus-demo') });
   }
 
@@ -64,13 +64,13 @@ export class Devnet {
   get withPin() { return this.usesPins ? ['--pin-file', this.path('pin')] : []; }
   get hospitalSettings() { return ['--publish-seconds', '1', ...(this.usesPins ? [] : ['--confirm-emergencies', 'no'])]; }
   get isNew() { return !existsSync(this.path('done')); }
-  get members() { return [...hospitals, ...miners, ...Object.keys(doctors), ...patients]; }
+  get members() { return [...hospitals, ...this.miners, ...Object.keys(doctors), ...patients]; }
   get network() {
     const at = (offset) => `127.0.0.1:${this.port + offset}`;
     return {
       pkg: at(0),
       hospitals: Object.fromEntries(hospitals.map((name, i) => [name, { sup: at(10 * i + 11), med: at(10 * i + 12), records: at(10 * i + 13) }])),
-      miners: Object.fromEntries(miners.map((name, i) => [name, at(i + 1)])),
+      miners: Object.fromEntries(this.miners.map((name, i) => [name, at(i + 1)])),
     };
   }
 
@@ -119,7 +119,7 @@ export class Devnet {
 
   // Everybody enrolled and known, all servers healthy. `tell(what)` hears of progress.
   async up(tell = () => {}) {
-    const isCopy = this.isCopied && this.isNew && !this.isLegacy && !this.keepsAuthority;
+    const isCopy = this.isCopied && this.isNew && !this.isLegacy && !this.keepsAuthority && this.miners.length === 1;
     if (isCopy) await this.copyFromCache();
     const began = Date.now();
     await this.enrolAll(tell);
@@ -127,7 +127,7 @@ export class Devnet {
     tell('hospitals');
     await this.startHospitals();
     tell('miners');
-    await inParallel(miners, 2, async (name) => {
+    await inParallel(this.miners, 2, async (name) => {
       await this.once(`init-${name}`, () => this.of(name, 'miner', 'init', ...this.where));
       await this.start(name);
     });
@@ -166,7 +166,7 @@ export class Devnet {
   async copyFromCache() {
     const { build, dir, port } = this;
     await copyCachedNetwork({ cache: join(build, 'test-networks'), programs: [this.program, this.lab], dir, port }, async (at) => {
-      const original = new Devnet({ dir: at, build, port, hasWeakKeystores: true });
+      const original = new Devnet({ dir: at, build, port, hasWeakKeystores: true, minerCount: 1 });
       try {
         await original.up();
         for (const name of hospitals) await original.waitForNames(name, 'hospital');
@@ -247,13 +247,14 @@ export class Devnet {
     return this.daemon(name).start(this.program, [...how, '--dir', this.path(name), '--json', ...this.words], more);
   }
   // In percent of a core: what two miners need for a block at the easiest target in about a second, on a processor without SHA
-  // instructions too if the target is the default. More would only raise the difficulty, and take the processor from everything else.
+  // instructions too if the target is the default. One miner still keeps up with the interval of two seconds.
+  // More would only raise the difficulty, and take the processor from everything else.
   async minersShare() {
     const { med } = await this.call('consortium', 'show', this.path('genesis'));
     const hashes = 2 ** 256 / Number(`0x${med.easiest_target}`);
     return String(Math.min(100, Math.max(4, Math.ceil(6 * hashes / 2 ** 20))));
   }
-  get servers() { return [...(this.hasHandedOver ? [] : ['authority']), ...hospitals, ...miners]; }
+  get servers() { return [...(this.hasHandedOver ? [] : ['authority']), ...hospitals, ...this.miners]; }
 
   // Fails when one of those that it stops had a bug, a sanitizer's report or a CHECK, whatever else went well.
   async down() {
