@@ -1,9 +1,10 @@
-// One consent request for all hospitals: by commands and in Chromium, passed on to a colleague, and for 1,000 records.
+// One consent request for all hospitals: by commands and in Chromium, passed on to a colleague, and for many records.
 //   node ask_test.mjs BUILD [FOLDER]    screenshots go to the folder
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
@@ -28,6 +29,10 @@ const medicine = (text, status, effectiveDateTime) => ({
   medicationCodeableConcept: { text },
 });
 const problem = (text) => ({ resourceType: 'Condition', subject, code: { text }, onsetDateTime: '2019-05-01' });
+// The results that each doctor adds, and the records that each hospital then grants. The first grant has more than 256.
+const results = sized({ 'dr-lee': 260, 'dr-chen': 19, 'dr-garcia': 10 }, { 'dr-lee': 600, 'dr-chen': 255, 'dr-garcia': 142 });
+const granted = [results['dr-lee'] + 2, results['dr-chen'] + 1, results['dr-garcia']];
+const total = granted.reduce((sum, count) => sum + count);
 const held = {};
 let written = 0;
 
@@ -149,7 +154,7 @@ async function introducesAPatient() {
   assert.deepEqual(linesOf((await colleague('chart', '--known', stranger)).summary), own);
 }
 
-async function answersForAThousand() {
+async function answersForManyRecords() {
   const result = (value) => ({
     resourceType: 'Observation',
     subject,
@@ -159,7 +164,7 @@ async function answersForAThousand() {
     effectiveDateTime: new Date(Date.UTC(2016, 0, 1 + value * 3.6)).toISOString(),
     valueQuantity: { value, unit: 'umol/L' },
   });
-  for (const [author, length] of Object.entries({ 'dr-lee': 600, 'dr-chen': 255, 'dr-garcia': 142 })) {
+  for (const [author, length] of Object.entries(results)) {
     await write(author, ...Array.from({ length }, (_, i) => result(written + i)));
   }
   await allArrived();
@@ -171,9 +176,9 @@ async function answersForAThousand() {
   ]);
   assert.deepEqual(
     given.grants.map((one) => one.records.length),
-    [602, 256, 142],
+    granted,
   );
-  assert.equal(fetched.records.length, 1000);
+  assert.equal(fetched.records.length, total);
 }
 
 // The doctor has fetched as often as was allowed, and still has the chart.
@@ -210,13 +215,13 @@ async function answersAReferralOnAPage(browser) {
   await person.fill('Search these records', 'warfarin');
   await person.page.keyboard.press('Enter'); // must not give consent
   await person.page.getByRole('checkbox', { name: 'stopped' }).uncheck();
-  await person.press(/Share 999 records/);
+  await person.press(new RegExp(`Share ${total - 1} records`));
   await person.sees('confirm that you want to leave them out');
   await look('outdated');
   await person.press('Share these too');
-  await person.press(/Share 1,000 records/);
-  await person.sees('You shared 1,000 records');
-  assert.equal(recordsIn((await colleague('grants')).grants.filter((one) => one.question === question)).length, 1000);
+  await person.press(new RegExp(`Share ${total.toLocaleString('en')} records`));
+  await person.sees(`You shared ${total.toLocaleString('en')} records`);
+  assert.equal(recordsIn((await colleague('grants')).grants.filter((one) => one.question === question)).length, total);
   assert(!(await doctor('grants')).grants.some((one) => one.question === question));
 
   await net.of('h2', 'hospital', 'revoke', '--doctor', 'dr-chen.h2');
@@ -242,7 +247,7 @@ await runAndReset(net, async () => {
     keepsUpdatesWithTheirRecords,
     warnsOfAnOmittedAllergy,
     introducesAPatient,
-    answersForAThousand,
+    answersForManyRecords,
   ]) {
     await step();
     console.log(`ok      ${step.name}`);

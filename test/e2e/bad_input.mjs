@@ -238,8 +238,9 @@ export async function healthy(net, when) {
  * Runs commands with each option wrong in turn.
  * @param {Devnet} net
  * @param {RegExp} which Matches the commands to try, such as "pkg token".
+ * @param {number} stride One of so many wrong lines is tried, and at least one of each command.
  */
-export async function tryCommands(net, which = /./) {
+export async function tryCommands(net, which = /./, stride = 1) {
   const files = { random: net.path('wrong', 'random'), folder: net.path('wrong') };
   const all = await commands(async (words) => (await attempt(net.path('wrong', 'deep', 'here'), net.program, words)).out);
   if (all.length < 60) note(`only ${all.length} commands found: does the help look otherwise now?`);
@@ -247,7 +248,12 @@ export async function tryCommands(net, which = /./) {
   // `rotate` needs no option to take a key out of the keystore: members_test.mjs gives it wrong days.
   const harmless = all.filter(({ words }) => !['change-passphrase', 'try', 'rotate'].includes(words.at(-1)));
   const chosen = harmless.filter(({ words }) => which.test(words.join(' ')));
-  const lines = chosen.flatMap((command) => [...wrongLines(command, (words, option) => usual(net, words, option), files)]);
+  const lines = chosen.flatMap((command, turn) => {
+    const ofCommand = [...wrongLines(command, (words, option) => usual(net, words, option), files)];
+    // Each command begins at another line, so the options that all commands share still get every wrong value.
+    const first = turn % Math.min(stride, ofCommand.length);
+    return ofCommand.filter((_, i) => i % stride === first);
+  });
   let refused = 0;
   await inParallel(lines, 3, async (args) => {
     const end = await attempt(net.path('wrong', 'deep', 'here'), net.program, args);

@@ -1,10 +1,11 @@
 // Bad input at every command and port of a devnet: a clear error, and nothing lost.
 // It is what somebody may type or send by mistake or to do harm: every command with every option wrong, every port with
-// bytes of no use.
+// bytes of no use. The small size tries a sample of the command lines and of the damages.
 //   node bad_input_test.mjs BUILD
 import { createHash, randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { attempt, badEnd, digest, healthy, note, prepare, tryCommands, tryPorts, wrong } from './bad_input.mjs';
 
@@ -26,7 +27,8 @@ async function tryFiles(status, member, ...command) {
   if (well.status !== status) note(`${command.join(' ')} ends with ${well.status}: ${well.err}`);
   for (const file of readdirSync(path(member)).filter((name) => statSync(path(member, name)).isFile())) {
     const whole = readFileSync(path(member, file));
-    for (const [how, bytes] of damages(whole)) {
+    const all = damages(whole);
+    for (const [how, bytes] of essential.includes(file) ? all : sized([all[tried % all.length]], all)) {
       const copy = path('wrong', `${member}-${tried++}`);
       cpSync(path(member), copy, { recursive: true });
       writeFileSync(join(copy, file), bytes);
@@ -55,7 +57,7 @@ async function tryMember() {
 try {
   await net.up();
   const checkFiles = prepare(net);
-  await tryCommands(net);
+  await tryCommands(net, /./, sized(13, 1));
   await tryFiles(0, 'pat-b', 'patient', 'records');
   await tryFiles(0, 'dr-lee', 'doctor', 'status');
   await tryMember();

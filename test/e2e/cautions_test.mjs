@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { until } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
 import { linkPatient } from './feeds/patients.mjs';
@@ -160,7 +161,7 @@ async function afterADay(newPhone, wrong) {
   await app('emergency', 'set-details', '--allergies', 'on');
   const { code } = await app('recovery');
   const phones = [];
-  for (const locale of ['en-GB', 'zh-CN']) {
+  for (const locale of sized(['en-GB'], ['en-GB', 'zh-CN'])) {
     const phone = await Tab.open(net, await newPhone({ locale }), wrong);
     await phone.recover(code);
     await until('the phone has synced', async () => (await phone.lastCall('status')).report.last_sync);

@@ -1,10 +1,11 @@
-// A doctor's day in Chromium, counted in clicks, with a patient of more than 100 visits at three hospitals.
+// A doctor's day in Chromium, counted in clicks, with a patient of many visits at three hospitals.
 //   node doctor_day_test.mjs BUILD [FOLDER]    screenshots go to the folder
 // CADUCEUS_SYNTHEA names the bundle of another patient, who needs an allergy, a medicine, a problem, and ten years of a test.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { doctor, forTest, patient, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { chartSection } from './pages/chart.mjs';
@@ -15,7 +16,8 @@ import { Town } from './pages/town.mjs';
 const net = new Town(forTest('day'));
 const wrong = [];
 const pictures = process.argv[3];
-const bundle = process.env.CADUCEUS_SYNTHEA ? JSON.parse(readFileSync(process.env.CADUCEUS_SYNTHEA, 'utf8')) : repeatedHistory(100);
+const visits = sized(46, 100);
+const bundle = process.env.CADUCEUS_SYNTHEA ? JSON.parse(readFileSync(process.env.CADUCEUS_SYNTHEA, 'utf8')) : repeatedHistory(visits);
 const resources = (type) => bundle.entry.map((one) => one.resource).filter((one) => one.resourceType === type);
 const allergen = resources('AllergyIntolerance')[0].code.text;
 const medicine = resources('MedicationRequest').findLast((one) => one.status === 'active').medicationCodeableConcept.text;
@@ -243,7 +245,7 @@ async function whenItCannotBeDelivered(person) {
 
 await runAndReset(net, async () => {
   await net.up();
-  assert.ok((await writeHistory(net, patient, bundle)) >= 100);
+  assert.ok((await writeHistory(net, patient, bundle)) >= visits);
   await net.startPages(doctor);
   const browser = await openBrowser();
   try {

@@ -1,12 +1,14 @@
 // With each hospital in turn off and hanging, its patient grants and revokes another hospital's records. The doctor works at the same
 // hospital, so both mailboxes are down. A revocation also reaches a doctor and a care team while the storing hospital is off.
-//   node each_host_down_test.mjs BUILD
+//   node each_host_down_test.mjs BUILD      At the small size only h1 takes its turn.
 import assert from 'node:assert/strict';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, doctors, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll, namesOf } from './consents.mjs';
 
 const net = new Devnet(forTest('each-host-down'));
+const hosts = sized(['h1'], hospitals);
 const doctorAt = (hospital) => Object.keys(doctors).find((name) => doctors[name] === hospital);
 const storingFor = (host) => hospitals.at(hospitals.indexOf(host) - 1); // which is no fallback
 const walletAt = (host) => `patient-of-${host}`;
@@ -84,13 +86,13 @@ async function revokeWithoutStoringHospital() {
 
 await runAndReset(net, async () => {
   await net.up();
-  for (const host of hospitals) await enrol(host);
+  for (const host of hosts) await enrol(host);
   const failed = [];
   const part = async (name, work) => {
     await work().catch((error) => failed.push(`${name}: ${error.stack}`));
     await net.waitForSup(Date.now());
   };
-  for (const host of hospitals) {
+  for (const host of hosts) {
     await part(`${host} off`, () => whileOff(host, () => grantAndRevoke(host, { isFirstContact: true })));
     await part(`${host} hanging`, () => whileHanging(host, () => grantAndRevoke(host, { isFirstContact: false })));
     if (failed.length === 0) await part(`${host} back`, () => afterReturn(host));

@@ -1,13 +1,12 @@
 // The authority has handed over and is gone, and the hospitals enrol everybody by the same commands: patients, doctors, a miner, a fifth
 // hospital, and a wallet in a browser. It prints how long `caduceus enrol` takes before and after.
 //   node enrolment_test.mjs BUILD
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
+import { asShippedAtFullSize, forTest, hospitals } from '../../tools/devnet/world.mjs';
 import { DevnetWithNewcomers } from './newcomers.mjs';
 import { openPhone, Tab } from './wallet/town.mjs';
 
@@ -28,7 +27,7 @@ class Founders extends DevnetWithNewcomers {
   get registering() { return ['register', '--genesis', this.path('genesis'), ...hospitals.flatMap((one) => ['--node', `${one}=${this.portsOf(one).sup}`])]; }
 }
 
-const net = new Founders({ dir: mkdtempSync(join(tmpdir(), 'enrolment-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Founders({ ...forTest('enrolment'), ...asShippedAtFullSize(), minerCount: 2 });
 const began = Date.now();
 const tell = (what) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${what}`);
 const refused = (outcome, why) => expect(outcome.status === 1 && why.test(outcome.err), `not refused for ${why}: ${outcome.err || outcome.out}`);
@@ -47,7 +46,7 @@ async function found() {
 async function measure(by, ...authority) {
   for (const role of ['doctor', 'patient']) {
     const times = [];
-    for (let i = 0; i < 3; ++i) {
+    for (let i = 0; i < sized(1, 3); ++i) {
       const name = `${role}-${by}-${i}`;
       const token = await net.invite('h1', name, role, ...(role === 'doctor' ? ['--name', name] : []));
       const start = performance.now();
@@ -57,7 +56,7 @@ async function measure(by, ...authority) {
       times.push([enrolled - start, performance.now() - start]);
     }
     for (const [column, what] of ['enrol', 'enrol and register'].entries()) {
-      (medians[`${role}, ${what}`] ??= []).push(times.map((one) => one[column]).sort((a, b) => a - b)[1]);
+      (medians[`${role}, ${what}`] ??= []).push(times.map((one) => one[column]).sort((a, b) => a - b)[times.length >> 1]);
     }
   }
 }

@@ -11,6 +11,7 @@ import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { scaled, until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Agent, clients, resourcesOf } from './fhir/agent.mjs';
 
@@ -55,15 +56,15 @@ async function rights(agent) {
   await agent.refused(401, 'revoked', 'Patient', { token: reads });
 }
 
-// 60 MB of empty objects would be a tree of 2 GB, wherever they stand.
+// Empty objects would be a tree of 30 times their size, wherever they stand: 500 MB for 15 MB.
 async function manyValues(agent) {
-  const token = await agent.token('a broken exporter', 'write'), many = `[${'{},'.repeat(20_000_000)}{}]`;
+  const token = await agent.token('a broken exporter', 'write'), many = `[${'{},'.repeat(sized(5_000_000, 20_000_000))}{}]`;
   const resource = (type) => `{"resourceType":"${type}","x":${many}}`;
   const bundle = `{"resourceType":"Bundle","type":"transaction","entry":[{"resource":${resource('Patient')}}]}`;
   for (const [path, body] of [['Observation', resource('Observation')], ['Binary', resource('Binary')], ['', bundle]]) {
     await agent.must(422, path, { method: 'POST', token, body });
     const peak = readFileSync(`/proc/${agent.daemon.pid}/status`, 'utf8').match(/VmHWM:\s*(\d+)/)[1] * 1024 / 1e6;
-    console.log(`60 MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
+    console.log(`${Math.round(many.length / 1e6)} MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
     expect(peak < 300 || !net.build.endsWith('release'), 'it takes too much memory'); // sanitizers keep what was freed
   }
 }
@@ -189,7 +190,7 @@ async function details(agent, { id, token, count }) {
 // later is lucky about every second time.
 async function stoppedAtOnce() {
   const command = ['doctor', 'serve', '--dir', net.path('dr-chen'), '--port', String(net.port + 47), '--fhir', `127.0.0.1:${net.port + 46}`];
-  for (let i = 0; i < 12; i++) {
+  for (let i = 0; i < sized(5, 12); i++) {
     const agent = spawn(net.program, [...command, '--json', ...net.words], { timeout: scaled(), killSignal: 'SIGKILL' });
     agent.stdout.once('data', () => agent.kill('SIGTERM'));
     const [status, signal] = await once(agent, 'exit');

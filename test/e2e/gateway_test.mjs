@@ -12,12 +12,13 @@ import { userInfo } from 'node:os';
 import { createSecureContext } from 'node:tls';
 import { until } from '../../tools/devnet/patience.mjs';
 import { inParallel } from '../../tools/devnet/process.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Phone } from './gateway/phone.mjs';
 import { loadWalletCode, Wallet } from './gateway/wallet.mjs';
 
 const addresses = { proxy: '127.0.0.2', room: '127.0.0.3', greedy: '127.0.0.4', home: '127.0.0.5', liar: '127.0.0.6' };
-const walletCount = Number(process.argv[3] ?? 12);
+const walletCount = Number(process.argv[3] ?? sized(4, 12));
 const net = new Devnet(forTest('gateway'));
 const [certificate, key] = [net.path('tls', 'h1.pem'), net.path('tls', 'h1.key')];
 const portal = { host: '127.0.0.1', port: net.port + 47 };

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { kitClient, medplumClient, smartClient } from '../../tools/fhir_clients.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
@@ -425,7 +426,7 @@ async function racesAndKills() {
     assert.equal(one, other);
     acknowledged.push(...Array(2).fill(`2026-03-02 Observation: Kill ${acknowledged.length / 2}`));
   };
-  for (let kills = 0; kills < 4; kills++) {
+  for (let kills = 0; kills < sized(2, 4); kills++) {
     await write();
     const killed = sleep(randomInt(200)).then(() => net.daemon('h2').stop({ signal: 'SIGKILL' }));
     await assert.rejects(async () => {
@@ -510,7 +511,7 @@ async function largeBundles() {
   assert.equal(invalid.length, 2);
   synthea.entry = synthea.entry.filter((_, i) => !invalid.includes(`Bundle.entry[${i}]`));
   const visit = (i) => posted(result([nora, wang][i % 2], 'Pulse', i, { encounter: { reference: `Encounter/${i}` } }));
-  for (const body of [synthea, bundle('transaction', ...Array.from({ length: 1500 }, (_, i) => visit(i)))]) {
+  for (const body of [synthea, bundle('transaction', ...Array.from({ length: sized(300, 1500) }, (_, i) => visit(i)))]) {
     for (const status of [201, 200]) {
       const [before, start] = [(await stored()).length, Date.now()];
       assert.deepEqual(new Set(statuses((await send(200, 'POST', '', body)).body)), new Set([status]));

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { scaled } from '../../tools/devnet/patience.mjs';
 import { bug, run } from '../../tools/devnet/process.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
 import { Agent } from './fhir/agent.mjs';
@@ -15,7 +16,7 @@ import { cdaOf, dicomOf, ndjson, patientOf, systems, writeFiles } from './import
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('import'));
-const kills = Number(process.argv[3] ?? 9);
+const kills = Number(process.argv[3] ?? sized(3, 9)); // The import, the node and both take turns.
 const nora = { id: 'a', number: '7007', name: 'Nora Vik', born: '1961-05-14', wallet: 'pat-a' };
 const jose = { id: 'b', number: '1001', name: 'Jose Mueller', born: '1950-02-02', wallet: 'pat-b' };
 const stranger = { id: 'stranger', number: '5550123', name: 'Ida Brennholt', born: '1948-01-01' };

@@ -1,6 +1,6 @@
 // Kills a hospital under load, deletes its data directory, and restores it from its base backup and journal, again and again. Each
 // acknowledged record, correction, exclusion, use of a grant and log entry must be there exactly once, and no chart may name a loss.
-//   node journal_test.mjs BUILD      CADUCEUS_LOSSES: how often (50). Under tools/ceph/cluster.sh, the journal goes to that cluster.
+//   node journal_test.mjs BUILD      CADUCEUS_LOSSES: how often. Under tools/ceph/cluster.sh, the journal goes to that cluster.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,11 +8,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { untilPublished } from './notes.mjs';
 
 const net = new Devnet(forTest('journal'));
-const losses = Number(process.env.CADUCEUS_LOSSES ?? 50);
+const losses = Number(process.env.CADUCEUS_LOSSES ?? sized(4, 50)); // One of four losses follows a backup, and one interrupts one.
 const perRound = 3; // reads, and exclusions
 const uses = perRound * losses + 1;
 const hospital = (...args) => net.of('h2', 'hospital', ...args);

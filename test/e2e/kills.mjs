@@ -57,9 +57,10 @@ export class Killer {
   get count() { return Object.values(this.kills).reduce((sum, one) => sum + one, 0); }
 
   // Until so many were killed. At most one hospital is down at a time: with two, SUP rightly stands still.
-  async run(tell) {
+  // While `isEnough` says no, it kills up to three times as many.
+  async run(tell, isEnough = () => true) {
     const starting = [];
-    for (let told = 0; this.count < this.total && !this.isOver;) {
+    for (let told = 0; this.count < this.total * (isEnough() ? 1 : 3) && !this.isOver;) {
       // Between two kills some commands come to their end, however slow the machine is.
       const enough = this.commands.ended + this.dice.below(6);
       while (this.commands.ended < enough) await sleep(20);

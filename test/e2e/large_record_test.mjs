@@ -2,17 +2,16 @@
 //   node large_record_test.mjs BUILD [MIB]
 import { execFile } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
-import { closeSync, createReadStream, mkdtempSync, openSync, readFileSync, rmSync, statSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { closeSync, createReadStream, openSync, readFileSync, rmSync, statSync, writeSync } from 'node:fs';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
-import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
+import { asShippedAtFullSize, Devnet, forTest, hospitals } from '../../tools/devnet/world.mjs';
 
-const mebibytes = Number(process.argv[3] ?? 256);
+const mebibytes = Number(process.argv[3] ?? sized(176, 256));  // more than the bound
 const memoryBound = 160 << 20;  // of a process, whatever the record's length
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'large-record-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet({ ...forTest('large-record'), ...asShippedAtFullSize() });
 
 const peakOf = (pid) => Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/VmHWM:\s+(\d+)/)?.[1] ?? 0) << 10;
 // The devnet's commands, with the most memory that one of them had: the kernel remembers it, we look now and then.

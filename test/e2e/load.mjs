@@ -43,8 +43,10 @@ export class Load {
   turns = new Map();
 
   // Who ends the program in the middle leaves no process of the devnet.
-  constructor(net) {
+  // `pause`: the ms that everybody rests before a command, until the load ends. Without it the load takes all the processor time that it gets.
+  constructor(net, { pause = 0 } = {}) {
     this.net = net;
+    this.pause = pause;
     const stop = () => net.down().finally(() => process.exit(130));
     process.on('SIGINT', stop).on('SIGTERM', stop);
   }
@@ -53,6 +55,7 @@ export class Load {
     console.error(`WRONG: ${what}`);
   }
   get reads() { return this.grants.reduce((sum, { reads }) => sum + reads, 0); }
+  get hasDoneEverything() { return this.written.length > 0 && this.reads > 0 && this.opened.length > 0; }
   get done() { return `${this.written.length} records written, ${this.grants.length} grants, ${this.reads} reads, ${this.opened.length} emergencies`; }
 
   begin() {
@@ -75,6 +78,7 @@ export class Load {
     return mine;
   }
   async attempt(member, ...args) {
+    if (this.pause && !this.isEnding) await sleep(this.pause);
     const end = await this.inTurn(member, () => this.net.attemptOf(member, ...args));
     const what = `${member}: ${args.slice(0, 2).join(' ')}`;
     if (end.signal && !end.isKilled) this.note(`${what} was ended by ${end.signal}, and nobody killed it`);

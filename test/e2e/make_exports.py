@@ -1,4 +1,4 @@
-"""Writes an Apple Health export of 1 GB, and two archives that expand too far: make_exports.py FOLDER"""
+"""Writes an Apple Health export, and two archives that expand too far: make_exports.py FOLDER MIB RESULTS"""
 import json
 import struct
 import sys
@@ -6,15 +6,16 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 
 folder = Path(sys.argv[1])
+mebibytes, results = map(int, sys.argv[2:])
 patient = {"reference": "Patient/nora"}
 steps = b'<Record type="HKQuantityTypeIdentifierStepCount" value="4021"/>\n' * 16384
 
 with ZipFile(folder / "large.zip", "w") as archive:
     with archive.open("apple_health_export/export.xml", "w", force_zip64=True) as fitness:
-        for _ in range(1024):
+        for _ in range(mebibytes):
             fitness.write(steps)
     resources = [{"resourceType": "AllergyIntolerance", "patient": patient, "code": {"text": "Wasp venom"}}]
-    for i in range(1000):
+    for i in range(results):
         resources.append({"resourceType": "Observation", "status": "final", "subject": patient, "code": {"text": f"Test {i % 10}"},
                           "effectiveDateTime": f"{2000 + i // 100}-01-{10 + i // 10 % 10}", "valueQuantity": {"value": i, "unit": "g/L"}})
     for i, one in enumerate(resources):

@@ -2,21 +2,20 @@
 // secrets move with the members. Then a founder closes, a wallet wakes up that has slept through all of it, and a patient takes her
 // records from a thief.
 //   node members_test.mjs BUILD [SEED]
-import { cpSync, existsSync, mkdtempSync, renameSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { cpSync, existsSync, renameSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
+import { asShippedAtFullSize, forTest, hospitals } from '../../tools/devnet/world.mjs';
 import { Dice } from './kills.mjs';
 import { Load } from './load.mjs';
 import { DevnetWithNewcomers } from './newcomers.mjs';
 
-const net = new DevnetWithNewcomers({ dir: mkdtempSync(join(tmpdir(), 'members-')), build: resolve(process.argv[2]), port: portsOfMyOwn(), keepsAuthority: true });
+const net = new DevnetWithNewcomers({ ...forTest('members'), ...asShippedAtFullSize(), keepsAuthority: true });
 const dice = new Dice(Number(process.argv[3] ?? 1));
-const load = new Load(net);
+const load = new Load(net, { pause: sized(1000, 0) });
 const began = Date.now();
 const tell = (what) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${what}`);
 const refused = (outcome, why) => expect(outcome.status === 1 && why.test(outcome.err), `not refused for ${why}: ${outcome.err || outcome.out}`);
@@ -27,7 +26,7 @@ let kills = 0;
 // Kills a node at some instant of a change, and starts it again.
 async function withKill(victim, change) {
   const killing = (async () => {
-    await sleep(dice.below(3000));
+    await sleep(dice.below(sized(1500, 3000)));  // A change is quicker without the cost of Argon2id.
     await net.daemon(victim).stop({ signal: 'SIGKILL' });
     ++kills;
     await sleep(dice.below(1500));
@@ -221,6 +220,7 @@ try {
   await rotate();
   await shrink();
   await holdShares('h7', 5, 2);
+  await eventually('the load has written, shared and opened', () => load.hasDoneEverything);
   await load.end();
   const paused = await pauses();
   await useOldKeys();

@@ -10,6 +10,7 @@ import { connect as connectTls } from 'node:tls';
 import { doctor, share } from '../../tools/demo/consent.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { exchangeOn, framed, message, messageCount, order, oru, pid, result, verdicts } from './feeds/hl7v2.mjs';
 import { askSyncedWallet, linkPatient } from './feeds/patients.mjs';
@@ -265,7 +266,7 @@ async function kills() {
     }
   }
   async function kill() {
-    for (let left = Number(process.argv[3] ?? 10); left > 0 && !isOver; left--) {
+    for (let left = Number(process.argv[3] ?? sized(3, 10)); left > 0 && !isOver; left--) {
       for (const before = acknowledged.length; acknowledged.length < before + 4 && !isOver; ) await sleep(5);
       await sleep(randomInt(100));
       await restart([], 'SIGKILL');

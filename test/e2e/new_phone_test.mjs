@@ -1,8 +1,9 @@
-// A new phone shows the oldest allergy after one page, of 200 records and of 2,000, and then loads the rest. Prints the times.
+// A new phone shows the oldest allergy after one page, of a short history and of a long one, and then loads the rest. Prints the times.
 // A card that is replaced just before the tab closes works, although all nodes restart before the next block.
 //   node new_phone_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { until } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
@@ -12,7 +13,7 @@ import { runWithPhones } from './wallet/phones.mjs';
 import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('new_phone'));
-const [few, many] = [200, 2000];
+const [few, many] = sized([130, 800], [200, 2000]); // The first page has 100 records, and a later one 512.
 const work = new Map(); // of a sync, by the number of records
 const unlock = (card) => net.attemptOf('dr-chen', 'doctor', 'emergency', 'open', '--page', '--card', card, '--reason', '1', ...net.withPin);
 
@@ -62,7 +63,8 @@ async function recover(tab, code, records) {
   const began = performance.now();
   await tab.enterCode(code);
   await tab.keepOtherDevices();
-  const progress = records === many && tab.page.getByText(/Loading your records: .* of 2,?000/).waitFor();
+  const progress =
+    records === many && tab.page.getByText(new RegExp(`Loading your records: .* of (${many}|${many.toLocaleString('en')})`)).waitFor();
   await tab.to('Health');
   await Promise.all([progress, tab.link(/^Allergies.*Penicillin/).waitFor()]);
   const ms = Math.round(performance.now() - began);
@@ -101,11 +103,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await other.page.close();
   const long = await recover(tab, longCode, many);
   assert.equal(long.firstPage, short.firstPage);
-  assert(
-    long.idleRows <= short.idleRows + 100,
-    `an idle round reads ${short.idleRows} rows, and ${long.idleRows} with ten times the records`,
-  );
-  console.log(`ten times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
+  assert(long.idleRows <= short.idleRows + 100, `an idle round reads ${short.idleRows} rows, and ${long.idleRows} with ${many} records`);
+  console.log(`${(many / few).toFixed(0)} times the records take ${(long.ms / short.ms).toFixed(2)} times as long`);
 
   const [oldCard, newCard] = [net.path('pat-a.card'), await replaceCardAndClose(tab)];
   const meanwhile = await unlock(oldCard);

@@ -46,6 +46,7 @@ export class DevnetWithNewcomers extends Devnet {
   }
   async applyEnrolled(name) {
     this.newcomers.push(name);
+    await this.weaken(name, 'member.keystore');
     const file = this.path(`${name}.json`);
     writeFileSync(file, JSON.stringify({ ...this.network, hospitals: { ...this.network.hospitals, [name]: this.portsOf(name) } }));
     await this.of(name, 'hospital', 'init', '--genesis', this.path('genesis'), '--network', file, ...this.hospitalSettings);

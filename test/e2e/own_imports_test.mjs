@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { scaled, until } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
@@ -23,6 +24,8 @@ const nora = (...args) => net.of('nora', 'patient', ...args);
 const adding = (file) => ['document', 'add', file, '--hospital', 'h1', '--title', 'Seaview Clinic'];
 const lines = (chart, key) => chart[key].map((one) => one.text).join('\n');
 const contrast = /Iodinated contrast.*provided by the patient/;
+// The large export is larger than the 200 MB of memory that its import may take.
+const [mebibytes, results] = sized([256, 200], [1024, 1000]);
 const wrong = []; // what no page may do
 let browser, phone, tab;
 
@@ -60,7 +63,7 @@ async function exportsByCommand() {
   assert.match(lines(await nora('summary', '--offline'), 'allergies'), contrast);
 }
 
-async function aGigabyteByCommand() {
+async function aLargeExportByCommand() {
   const peak =
     'import resource, subprocess, sys; subprocess.run(sys.argv[1:]); print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)';
   for (const [name, outcome] of Object.entries({
@@ -86,7 +89,7 @@ async function aGigabyteByCommand() {
   }
   const chart = await nora('summary', '--offline');
   assert.match(lines(chart, 'allergies'), /Wasp venom/);
-  assert.match(JSON.stringify(chart), /Test 9: 999/);
+  assert.match(JSON.stringify(chart), new RegExp(`Test 9: ${results - 1}`));
 }
 
 async function choose(file, title) {
@@ -133,7 +136,7 @@ async function exportsOnThePhone() {
   assert.match(text, /Could not add “Latex”.*name|未能添加“Latex”.*姓名/s);
 }
 
-async function aGigabyteOnThePhone() {
+async function aLargeExportOnThePhone() {
   const { processInfo } = await (await phone.browser().newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
   const own = ({ id }) => Number(/RssAnon:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))[1]) * 1024;
   const megabytes = () => processInfo.filter((one) => /browser|renderer/.test(one.type)).reduce((sum, one) => sum + own(one), 0) / 1e6;
@@ -239,14 +242,14 @@ async function inAnEmergency() {
 await runAndReset(net, async () => {
   await net.settle();
   if (screenshots) mkdirSync(screenshots, { recursive: true });
-  await python(beside('make_exports.py'), net.path());
+  await python(beside('make_exports.py'), net.path(), String(mebibytes), String(results));
   [browser, phone] = [await openBrowser(), await openPhone(net, { locale: process.env.LOCALE ?? 'en-GB' })];
   try {
     for (const step of [
-      exportsByCommand,
-      aGigabyteByCommand,
+      // The commands' steps do not depend on the phone's language.
+      ...(process.env.LOCALE ? [] : [exportsByCommand, aLargeExportByCommand]),
       exportsOnThePhone,
-      aGigabyteOnThePhone,
+      aLargeExportOnThePhone,
       aPhotoOpensUprightAndOffline,
       inAnEmergency,
     ]) {

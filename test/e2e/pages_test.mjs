@@ -1,6 +1,8 @@
 // What a patient, a doctor and a hospital's clerk do in a browser, with real processes behind the pages.
 //   node pages_test.mjs BUILD [en-GB|zh-CN] [360|1280]
-// The whole story is told in this language and at this width; with the others each page is opened.
+// The whole story is told in this language and at this width; each page is also opened in the other language at the other width, and at
+// the full size in the two remaining combinations.
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { exclusions, withdrawnRecord } from './pages/chart.mjs';
@@ -79,7 +81,9 @@ async function main() {
   await step('exclusions from emergency access', exclusions);
   await step('an emergency', emergency);
   for (const { page } of Object.values(people)) await page.context().close();
-  for (const other of screens.filter(({ locale, width }) => locale !== screen.locale || width !== screen.width)) {
+  const others = screens.filter(({ locale, width }) => locale !== screen.locale || width !== screen.width);
+  const opposite = others.filter(({ locale, width }) => locale !== screen.locale && width !== screen.width);
+  for (const other of sized(opposite, others)) {
     await step(`each page in ${other.locale}, at ${other.width} pixels`, () => otherwise(browser, net, wrong, other));
   }
   if (wrong.length > 0) throw new Error(`what no page may do:\n${[...new Set(wrong)].join('\n')}`);

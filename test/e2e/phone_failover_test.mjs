@@ -1,8 +1,9 @@
 // With each hospital in turn off or hanging, gateway included, its patient opens the installed app in Chromium, and shares and
 // stops sharing another hospital's record.
-//   node phone_failover_test.mjs BUILD
+//   node phone_failover_test.mjs BUILD      At the small size only h1 takes its turn.
 import assert from 'node:assert/strict';
 import { until } from '../../tools/devnet/patience.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { doctors, forTest, hospitals, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { Town } from './pages/town.mjs';
 import { openPhone, Tab } from './wallet/town.mjs';
@@ -81,7 +82,7 @@ async function survivesOutagesOf(home, phone, wrong) {
 await runAndReset(net, async () => {
   await net.up();
   const wrong = [];
-  for (const home of hospitals) {
+  for (const home of sized(['h1'], hospitals)) {
     const phone = await openPhone(net, { profile: net.path(`phone-${home}`) });
     await survivesOutagesOf(home, phone, wrong).finally(() => phone.close());
   }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { share, fetch, verified } from '../../tools/demo/consent.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet(forTest('restore'));
@@ -64,11 +65,12 @@ async function chains(least) {
   expect(written.sup_height >= least && JSON.stringify(verified.json) === JSON.stringify(written), JSON.stringify([written, verified.json]));
   const bytes = readFileSync(file);
   const changed = net.path('chains-changed');
-  for (let i = 0; i < 16; ++i) {
+  const parts = sized(4, 16);
+  for (let i = 0; i < parts; ++i) {
     const spoilt = Buffer.from(bytes);
-    spoilt[Math.floor((bytes.length * (i + 0.5)) / 16)] ^= 1 << (i % 8);
-    writeFileSync(changed, i % 4 === 3 ? bytes.subarray(0, Math.floor((bytes.length * i) / 16)) : spoilt);
-    expect((await verify(changed)).status === 1, `part ${i} of 16 of a snapshot may be another`);
+    spoilt[Math.floor((bytes.length * (i + 0.5)) / parts)] ^= 1 << (i % 8);
+    writeFileSync(changed, i % 4 === 3 ? bytes.subarray(0, Math.floor((bytes.length * i) / parts)) : spoilt);
+    expect((await verify(changed)).status === 1, `part ${i} of ${parts} of a snapshot may be another`);
   }
   const bring = (path) => net.attempt('chain', 'import', '--from', path, '--dir', dir);
   expect((await bring(file)).err.includes('already exists'), 'a chain was replaced');

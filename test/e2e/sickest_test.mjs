@@ -1,12 +1,13 @@
-// An allergy and then thousands of results arrive while the wallet is closed. In an emergency the allergy is on the first screen,
+// An allergy and then very many results arrive while the wallet is closed. In an emergency the allergy is on the first screen,
 // every record is read, and the next patient's card opens. The agent stays within 500 MB, and the patient sees one emergency.
 //   node sickest_test.mjs BUILD [RECORDS]
 import assert from 'node:assert/strict';
+import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { DoctorApp } from './history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from './history/laboratory.mjs';
 
-const records = Number(process.argv[3] ?? process.env.RECORDS ?? 20_000);
+const records = Number(process.argv[3] ?? process.env.RECORDS ?? sized(1000, 20_000)); // The third page begins at 641.
 const net = new Devnet(forTest('sickest'));
 net.commandTimeout = 900_000; // One sync loads the whole history.
 

@@ -1,16 +1,16 @@
 // A patient's index is opened by two of four hospitals together, once they hold the vault's key and she has enrolled again.
-// Prints what an opening takes; no time is asserted.
+// Prints what an opening takes; no time is asserted. Only the full size has the real cost of Argon2id.
 //   node vault_test.mjs BUILD
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect } from '../../tools/demo/story.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { asShippedAtFullSize, Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 
 const build = resolve(process.argv[2]);
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn(), keepsAuthority: true });
+const net = new Devnet({ ...forTest('vault'), ...asShippedAtFullSize(), keepsAuthority: true });
 const shown = JSON.stringify;
 
 async function scan(name, ...how) {

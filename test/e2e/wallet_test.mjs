@@ -2,6 +2,7 @@
 //   node wallet_test.mjs BUILD [KILLS]   KILLS: only kills tabs, so many times
 //   node wallet_test.mjs BUILD --story   only the story: first start, consent, records and an emergency
 //   node wallet_test.mjs BUILD --two-devices   with a second device, which is offline during every other step
+import { sized } from '../../tools/devnet/size.mjs';
 import { forTest } from '../../tools/devnet/world.mjs';
 import { curious, lying, meddling } from './wallet/lies.mjs';
 import { killedAtBackup, kills, noMemory, noRoom, offline, secondTab, update, wiped } from './wallet/mishaps.mjs';
@@ -13,10 +14,12 @@ const net = new TownWithWallets(forTest('wallet'));
 const her = { wrong: [], figures: {} }; // gets her phone, her tab, her card and her code
 const hasTwoDevices = process.argv[3] === '--two-devices';
 const choice = hasTwoDevices ? undefined : process.argv[3];
-const killed = () => kills(net, her, Number(choice ?? 5));
+const killed = () => kills(net, her, Number(choice ?? sized(2, 5)));
+// 70 MiB are more than a page on a computer shows, and than the module has memory. The run without options has them at every size.
+her.scanMebibytes = process.argv[3] ? sized(5, 70) : 70;
 const story = [begin, consent, records, emergency];
 const mishaps = [curious, offline, secondTab, killedAtBackup, meddling, noRoom, noMemory, update, wiped, lying];
-const steps = choice === '--story' ? story : choice ? [begin, killed] : [...story, ...mishaps, ...(hasTwoDevices ? [] : [killed])];
+const steps = choice === '--story' ? story : choice ? [begin, killed] : [...story, ...(hasTwoDevices ? sized(mishaps.slice(0, 4), mishaps) : [...mishaps, killed])];
 
 let second;
 async function play(step) {

@@ -14,6 +14,7 @@ import { copyCachedNetwork } from './cache.mjs';
 import { until } from './patience.mjs';
 import { portsOfMyOwn } from './ports.mjs';
 import { Daemon, inParallel, run } from './process.mjs';
+import { sized } from './size.mjs';
 
 export { portsOfMyOwn };
 
@@ -30,6 +31,9 @@ const optionsOf = (name) => Object.entries(profiles[name]).flatMap(([option, val
 // and one miner. It starts as a copy of the build's cached network.
 export const forTest = (name) => (
   { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true, isCopied: true, minerCount: 1 });
+
+// At its full size, a test that adds these options enrols a network of its own, with two miners and the real cost of Argon2id.
+export const asShippedAtFullSize = () => sized({}, { hasWeakKeystores: false, isCopied: false, minerCount: miners.length });
 
 export class CommandFailed extends Error {
   constructor(args, outcome) {

@@ -112,14 +112,14 @@ export async function openRecord(she, title) {
 export async function records(net, her) {
   const { tab: she, card } = her;
   const visit = examples.records.find((one) => one.patient === 'rosa' && JSON.stringify(one.bundle).includes('Penicillin'));
-  const scan = randomBytes(70 << 20); // more than a page on a computer shows, and than the module has memory
+  const scan = randomBytes(her.scanMebibytes << 20);
   await net.of('dr-lee', 'doctor', 'write', '--patient', card, net.file('visit.json', JSON.stringify(visit.bundle)), net.file('A long scan.bin', scan),
     net.file('A picture.png', her.photo), net.file('A short scan.bin', randomBytes(3 << 20)));
   await openRecord(she, 'A picture');
   await she.page.waitForFunction(() => document.querySelector('.content img')?.naturalWidth > 0);
   await openRecord(she, 'A long scan');
   expect(readFileSync((await she.saves(() => she.press('Download'))).path).equals(scan), 'another scan came');
-  her.figures['70 MiB, ms'] = (await she.lastCall('content')).ms;
+  her.figures[`${her.scanMebibytes} MiB, ms`] = (await she.lastCall('content')).ms;
   await she.page.goto(`${net.origin}/wallet/#/records/summary`);
   await she.press('Show the summary');
   await seesBanner(she);
