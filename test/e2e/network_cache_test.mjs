@@ -73,6 +73,13 @@ try {
   await copyCachedNetwork(where('d'), make);
   assert.equal(timesMade, 3);
 
+  // In the middle of a long run the network is kept, and before the next run it is made again.
+  writeFileSync(join(cache, readdirSync(cache)[0], 'made-at'), String(Date.now() - 4 * 3_600_000));
+  await copyCachedNetwork(where('e'), make);
+  assert.equal(timesMade, 3);
+  await copyCachedNetwork({ ...where('f'), maxAgeMs: 3_600_000 }, make);
+  assert.equal(timesMade, 4);
+
   assert.ok(Math.abs(portsOfMyOwn() - portsOfMyOwn()) >= 50, 'a block of ports is given out twice');
   console.log('ok');
 } finally {

@@ -12,9 +12,10 @@ import { Daemon } from './process.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-// An older network is made again. An hour is far from anything that expires or counts by the day (licences, certificates, daily limits,
-// reminders). A pause does not raise MED's difficulty: it only lowers it, down to the easiest target.
-const maxAgeMs = 3_600_000;
+// An older network is made again. Eight hours outlast a run of all tests, and are far from anything that expires or counts by the day
+// (licences, certificates, daily limits, reminders).
+// A pause does not raise MED's difficulty: it only lowers it, down to the easiest target.
+const longestAgeMs = 8 * 3_600_000;
 
 /** @param {string[]} programs */
 function keyOf(programs) {
@@ -44,8 +45,11 @@ async function whileLocked(directory, work) {
   }
 }
 
-/** @param {string} network */
-function isFresh(network) {
+/**
+ * @param {string} network
+ * @param {number} maxAgeMs
+ */
+function isFresh(network, maxAgeMs) {
   const stamp = join(network, 'made-at');
   if (!existsSync(stamp)) return false;
   const age = Date.now() - Number(readFileSync(stamp, 'utf8'));
@@ -89,14 +93,14 @@ export function copyNetwork(from, to, port) {
 
 /**
  * Fills `dir` with a copy of the cached network, which is made first if there is no fresh one. Concurrent callers wait for each other.
- * @param {{ cache: string, programs: string[], dir: string, port: number }} where
+ * @param {{ cache: string, programs: string[], dir: string, port: number, maxAgeMs?: number }} where
  * @param {(dir: string) => Promise<void>} make Leaves a stopped network in the given directory.
  */
-export async function copyCachedNetwork({ cache, programs, dir, port }, make) {
+export async function copyCachedNetwork({ cache, programs, dir, port, maxAgeMs = longestAgeMs }, make) {
   mkdirSync(cache, { recursive: true });
   await whileLocked(cache, async () => {
     const network = join(cache, keyOf(programs));
-    if (!isFresh(network)) {
+    if (!isFresh(network, maxAgeMs)) {
       await clear(cache);
       await make(join(cache, 'making'));
       // File times would not do: Node reads them past libfaketime.

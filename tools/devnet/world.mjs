@@ -167,9 +167,9 @@ export class Devnet {
     await until(`${name} has all names`, () => this.of(name, party, 'directory'), { holds: (known) => named(known) >= Object.keys(profiles).length });
   }
 
-  async copyFromCache() {
+  async copyFromCache(maxAgeMs) {
     const { build, dir, port } = this;
-    await copyCachedNetwork({ cache: join(build, 'test-networks'), programs: [this.program, this.lab], dir, port }, async (at) => {
+    await copyCachedNetwork({ cache: join(build, 'test-networks'), programs: [this.program, this.lab], dir, port, maxAgeMs }, async (at) => {
       const original = new Devnet({ dir: at, build, port, hasWeakKeystores: true, minerCount: 1 });
       try {
         await original.up();
