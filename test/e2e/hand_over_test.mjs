@@ -52,7 +52,7 @@ async function goesOnAfterAKill() {
   await net.daemon('h4').stop();
   const child = spawn(net.program, [...command, '--anyway', '--dir', net.path('authority'), ...net.words], { stdio: 'ignore' });
   const ended = new Promise((done) => { child.on('exit', done); });
-  await eventually('the round begins', async () => (await shares()).phase !== 'over');
+  await eventually('the round begins', async () => (await shares()).phase !== 'over', { pause: 100 });
   child.kill('SIGKILL');
   await ended;
   const done = await eventually('the same command goes on', async () => {

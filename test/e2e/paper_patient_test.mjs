@@ -135,7 +135,7 @@ async function lostCard(old) {
   const order = ['--order', (await operator('enrol-on-paper', '--patient', old.patient, '--reason', 'card lost')).order.order];
   const killed = spawn(net.program, ['hospital', 'paper-card', ...order, '--dir', net.path('h2'), ...net.words], { stdio: 'ignore' });
   const ended = once(killed, 'exit');
-  await until('the attempt has keys', () => existsSync(net.path('h2', 'paper', 'wallet', 'member.keystore'))).finally(() =>
+  await until('the attempt has keys', () => existsSync(net.path('h2', 'paper', 'wallet', 'member.keystore')), { pause: 20 }).finally(() =>
     killed.kill('SIGKILL'),
   );
   await ended;

@@ -23,12 +23,19 @@ export function scaled(ms = defaultPatience) {
 }
 
 /**
+ * Most looks start a command or several, and take the processor from the servers that they wait for. Resting three times as long as
+ * a look took leaves the servers most of it.
+ * @param {number} lookMs
+ */
+const pauseAfter = (lookMs) => Math.min(Math.max(3 * lookMs, 300), 2000);
+
+/**
  * @template T
  * @typedef {object} Waiting
  * @property {(seen: T) => unknown} [holds] Whether a look's result ends the wait. By default any truthy result does. With this, a failure
  *   shows the whole result, and not just `false`.
  * @property {number} [patience] The time limit in milliseconds. It is scaled here, so the caller does not scale it.
- * @property {number} [pause] The milliseconds between two looks.
+ * @property {number} [pause] The milliseconds between two looks. By default it grows with the time that a look takes.
  * @property {boolean} [despiteErrors] Whether an error of a look means "not yet". By default it ends the wait.
  */
 
@@ -43,11 +50,12 @@ export function scaled(ms = defaultPatience) {
  */
 export async function until(what, look, waiting = {}) {
   if (typeof waiting !== 'object') throw new TypeError(`until takes { patience, pause }, not ${inspect(waiting)}`);
-  const { holds = Boolean, patience = defaultPatience, pause = 300, despiteErrors = false } = waiting;
+  const { holds = Boolean, patience = defaultPatience, pause, despiteErrors = false } = waiting;
   const limit = scaled(patience);
   const end = performance.now() + limit;
   for (;;) {
-    const isLast = performance.now() >= end;
+    const began = performance.now();
+    const isLast = began >= end;
     let seen;
     try {
       const found = await look();
@@ -58,7 +66,7 @@ export async function until(what, look, waiting = {}) {
       seen = error instanceof Error ? error.message : inspect(error);
     }
     if (isLast) throw new Error(`waited ${limit / 1000} s in vain: ${what}; last seen: ${seen}`);
-    await sleep(pause);
+    await sleep(pause ?? pauseAfter(performance.now() - began));
   }
 }
 

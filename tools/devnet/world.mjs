@@ -88,7 +88,7 @@ export class Devnet {
   // Of a member: in its folder, with the passphrase.
   async of(member, ...args) {
     const answer = await this.call(...args, '--dir', this.path(member), ...this.words);
-    if (this.hasWeakKeystores && /^(patient|doctor) (start|recover)$/.test(args.slice(0, 2).join(' '))) {
+    if (this.hasWeakKeystores && /^(patient|doctor) (start|recover|restore|replace-keys)$/.test(args.slice(0, 2).join(' '))) {
       for (const keystore of ['member.keystore', 'account.keystore']) {
         if (existsSync(this.path(member, keystore))) await this.weaken(member, keystore);
       }
