@@ -65,7 +65,7 @@ async function manyValues(agent) {
     await agent.must(422, path, { method: 'POST', token, body });
     const peak = readFileSync(`/proc/${agent.daemon.pid}/status`, 'utf8').match(/VmHWM:\s*(\d+)/)[1] * 1024 / 1e6;
     console.log(`${Math.round(many.length / 1e6)} MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
-    expect(peak < 300 || !net.build.endsWith('release'), 'it takes too much memory'); // sanitizers keep what was freed
+    expect(peak < 300 || !/(release|quick)$/.test(net.build), 'it takes too much memory'); // sanitizers keep what was freed
   }
 }
 
