@@ -56,15 +56,17 @@ async function rights(agent) {
   await agent.refused(401, 'revoked', 'Patient', { token: reads });
 }
 
-// Empty objects would be a tree of 30 times their size, wherever they stand: 500 MB for 15 MB.
+// Empty objects would be a tree of 30 times their size, wherever they stand: 2 GB for 60 MB. At the small size only the bundle is
+// large enough to show that, and the others are just above the limit of 50,000 values.
 async function manyValues(agent) {
-  const token = await agent.token('a broken exporter', 'write'), many = `[${'{},'.repeat(sized(5_000_000, 20_000_000))}{}]`;
-  const resource = (type) => `{"resourceType":"${type}","x":${many}}`;
-  const bundle = `{"resourceType":"Bundle","type":"transaction","entry":[{"resource":${resource('Patient')}}]}`;
-  for (const [path, body] of [['Observation', resource('Observation')], ['Binary', resource('Binary')], ['', bundle]]) {
+  const token = await agent.token('a broken exporter', 'write');
+  const resource = (type, count) => `{"resourceType":"${type}","x":[${'{},'.repeat(count)}{}]}`;
+  const [alone, inBundle] = sized([60_000, 3_500_000], [20_000_000, 20_000_000]);
+  const bundle = `{"resourceType":"Bundle","type":"transaction","entry":[{"resource":${resource('Patient', inBundle)}}]}`;
+  for (const [path, body] of [['Observation', resource('Observation', alone)], ['Binary', resource('Binary', alone)], ['', bundle]]) {
     await agent.must(422, path, { method: 'POST', token, body });
     const peak = readFileSync(`/proc/${agent.daemon.pid}/status`, 'utf8').match(/VmHWM:\s*(\d+)/)[1] * 1024 / 1e6;
-    console.log(`${Math.round(many.length / 1e6)} MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
+    console.log(`${(body.length / 1e6).toFixed(1)} MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
     expect(peak < 300 || !/(release|quick)$/.test(net.build), 'it takes too much memory'); // sanitizers keep what was freed
   }
 }

@@ -83,8 +83,9 @@ export async function begin(net, her) {
   expect(installabilityErrors.length === 0, JSON.stringify(installabilityErrors));
 
   const { wallet_sha256: hash } = await net.call('--version');
-  const served = await (await fetch(net.origin + net.seen.find(({ url }) => url.endsWith('.wasm')).url)).arrayBuffer();
-  expect(createHash('sha256').update(Buffer.from(served)).digest('hex') === hash, 'the program names another module than it serves');
+  const module = net.seen.find(({ url }) => url.endsWith('.wasm')).url;
+  const { body: served } = await net.pass({ method: 'GET', url: module, headers: { host: new URL(net.origin).host, 'accept-encoding': 'identity' }, body: '' });
+  expect(createHash('sha256').update(served).digest('hex') === hash, 'the program names another module than it serves');
 }
 
 export async function consent(net, { tab: she, card, figures }) {
