@@ -155,7 +155,8 @@ Result<void> ExamplePeople::settle() {
 }
 
 Result<void> ExamplePeople::bind_record_number(const std::string& patient) {
-  TRY_VOID(network_.run("h1", {"hospital", "identifiers", "--system", "https://h1.example/mrn|H1"}));
+  // The feeds need a declared system. "(others)" lets an EHR that is tried against a doctor's agent keep its own identifiers.
+  TRY_VOID(network_.run("h1", {"hospital", "identifiers", "--system", "https://h1.example/mrn|H1|(others)"}));
   TRY_VOID(network_.run("h1", {"hospital", "bind-number", "--patient", patient, "--number", record_number}));
   return {};
 }

@@ -45,6 +45,12 @@ std::vector<Identity> registered_holders(const roles::WriteSet& view, const role
   return holders;
 }
 
+bool has_only_undeclared_numbers(const Person& person, std::span<const std::string> systems) {
+  const auto counts = [&](const clinical::Identifier& one) { return identifies(one, systems); };
+  const auto is_declared = [&](const clinical::Identifier& one) { return clinical::declared_system(one.system, systems).has_value(); };
+  return std::ranges::any_of(person.identifiers, counts) && std::ranges::none_of(person.identifiers, is_declared);
+}
+
 // Adds what is not known yet.
 void complete(Person& known, const Person& more) {
   constexpr std::size_t most_names = 16;
@@ -140,7 +146,7 @@ Match ExpectedPatient::match(const roles::WriteSet& view, const Person& seen) co
   if (compared <= Match::other_spelling || refuses(compared)) return compared;
   // A number of an undeclared system may be shared. It yields to a name and a birth date that rule its other holder out.
   const bool is_certain =
-      systems.empty() && compared == Match::same_name && seen.birth_date.size() == 10 && seen.birth_date == person.birth_date;
+      has_only_undeclared_numbers(seen, systems) && compared == Match::same_name && seen.birth_date.size() == 10 && seen.birth_date == person.birth_date;
   const auto may_be_meant = [&](const Identity& who) {
     if (who == identity) return false;
     return !is_certain || std::ranges::count(roles::identities_named_by(seen), who) > 0 ||

@@ -78,7 +78,7 @@ Numbers compare_numbers(const Person& known, const Person& seen, std::span<const
   for (const Identifier& one : seen.identifiers) {
     if (!identifies(one, named_systems)) continue;
     // A number of an unknown kind may be that of a visit, and change with each.
-    const bool is_record_number = !named_systems.empty() || one.type == "MR" || one.value.starts_with("caduceus:") ||
+    const bool is_record_number = declared_system(one.system, named_systems) || one.type == "MR" || one.value.starts_with("caduceus:") ||
                                   lower_case(one.system).find("mrn") != std::string::npos;
     const std::string system = system_of(one);
     for (const Identifier& other : known.identifiers) {
@@ -227,8 +227,9 @@ std::optional<std::string> declared_system(std::string_view spelling, std::span<
 bool identifies(const Identifier& identifier, std::span<const std::string> named_systems) {
   if (identifier.value.empty()) return false;
   if (identifier.system == "urn:ietf:rfc:3986") return identifier.value.starts_with("caduceus:");
-  if (!named_systems.empty()) return declared_system(identifier.system, named_systems).has_value();
-  if (identifier.system.empty()) return false;
+  if (declared_system(identifier.system, named_systems)) return true;
+  const bool may_be_undeclared = named_systems.empty() || declared_system("(others)", named_systems);
+  if (!may_be_undeclared || identifier.system.empty()) return false;
   std::string digits = lower_case(identifier.value);
   std::erase_if(digits, [](char c) { return c == '-' || c == ' ' || c == '.'; });
   const bool is_placeholder = digits.find_first_not_of('0') == std::string::npos || is_among(digits, {"unknown", "none", "n/a"}) ||

@@ -63,8 +63,8 @@ struct Person {
 // empty system.
 [[nodiscard]] std::optional<std::string> declared_system(std::string_view spelling, std::span<const std::string> named_systems);
 
-// Says whether an identifier tells patients apart. If the hospital has named its systems, only these do. Otherwise any
-// does but those that people share or systems make up: social security and insurance numbers, and placeholders.
+// Says whether an identifier tells patients apart. Those of the hospital's named systems do. If it has named none, or one has the
+// spelling "(others)", so does any other but social security numbers, insurance numbers and placeholders.
 [[nodiscard]] bool identifies(const Identifier& identifier, std::span<const std::string> named_systems);
 
 // The result of comparing, from the best to the worst.

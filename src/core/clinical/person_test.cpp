@@ -107,6 +107,26 @@ TEST(identity, is_not_decided_by_numbers_that_people_share) {
   EXPECT_FALSE(identifies({"", "1001", "MR"}, {}));
 }
 
+TEST(identity, counts_undeclared_systems_only_where_the_hospital_allows_others) {
+  const Texts strict{"urn:h1|H1"}, lenient{"urn:h1|H1|(others)"};
+  const Identifier of_ehr{"urn:oid:2.999.4.2", "55120", ""};
+  EXPECT_FALSE(identifies(of_ehr, strict));
+  EXPECT_TRUE(identifies(of_ehr, lenient));
+  EXPECT_TRUE(identifies({"H1", "000000", ""}, lenient));
+  EXPECT_FALSE(identifies({"urn:oid:2.999.4.2", "000000", ""}, lenient));
+  EXPECT_FALSE(identifies({"urn:example:insurance", "F17", ""}, lenient));
+  EXPECT_FALSE(identifies({"", "55120", "MR"}, lenient));
+
+  const Person known{{"Nora Vik"}, "1961-05-14", "", {{"urn:h1", "7007", ""}, of_ehr}, {}};
+  const Person with_middle_name{{"Nora Marie Vik"}, "1961-05-14", "", {of_ehr}, {}};
+  EXPECT_EQ(compare(known, with_middle_name, strict), Match::other_name);
+  EXPECT_EQ(compare(known, with_middle_name, lenient), Match::other_spelling);
+  EXPECT_EQ(compare(known, {{}, "1999-09-09", "", {of_ehr}, {}}, lenient), Match::other_birth_date);
+  EXPECT_EQ(compare(known, {{}, "", "", {{"H1", "7008", ""}, of_ehr}, {}}, lenient), Match::other_number);
+  // An undeclared number of an unknown kind may be a visit's, so another value contradicts nothing.
+  EXPECT_EQ(compare(known, {{"Nora Vik"}, "", "", {{of_ehr.system, "55121", ""}}, {}}, lenient), Match::same_name);
+}
+
 TEST(identity, is_read_from_each_form_of_reference) {
   const std::vector<Identifier> number{{"urn:mrn", "7", ""}};
   EXPECT_EQ(person_behind("Patient?identifier=urn%3Amrn%7C7", "").identifiers, number);
