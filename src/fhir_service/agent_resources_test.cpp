@@ -218,6 +218,85 @@ TEST_F(FhirAgent, a_number_stays_with_whom_it_was_first) {
   EXPECT_EQ(roles::patient_of(view(), {{"urn:oid:1.2"}, {"17"}}), her());
 }
 
+// An EHR has sent its own number for Nora Vik, whose card the doctor has seen.
+struct LinkedAgent : FhirAgent {
+  LinkedAgent() {
+    granted();
+    write([&](WriteSet& writes) {
+      roles::complete_patient_index(writes, world.rng);
+      writes.put(roles::doctor_patients, son, *writes.get(roles::doctor_patients, her()));
+      roles::learn_facts(writes, her(), TransactionHash{1}, facts("Nora Vik", "1961-05-14"));
+    });
+  }
+  [[nodiscard]] roles::PatientFacts facts(const std::string& name, const std::string& born) const {
+    roles::PatientFacts stated{{name}, {born}, {}, {}, false};
+    stated.numbers.items.push_back({{number.system}, {number.value}});
+    return stated;
+  }
+  void declare(const std::string& system) {
+    roles::IdentifierSystems systems;
+    systems.items.push_back({system});
+    write([&](WriteSet& writes) { writes.put(roles::named_systems, Byte{0}, systems); });
+  }
+  void link_son() {
+    write([&](WriteSet& writes) { roles::learn_facts(writes, son, TransactionHash{2}, facts("Jon Vik", "1990-01-01")); });
+  }
+  Identification choose(const std::vector<clinical::Person>& people) {
+    return identify_patient(view(), people, [](const Identity& /*patient*/) { return true; });
+  }
+
+  const Identity son{Role::patient, {to_hex(Bytes(10, 7))}, 1};
+  const clinical::Identifier number{"urn:oid:2.999.4.2", "55120", ""};
+  const clinical::Person by_number{{}, "", "", {number}, ""};
+  const clinical::Person with_middle_name{{"Nora Marie Vik"}, "1961-05-14", "", {number}, "p7"};
+};
+
+TEST_F(LinkedAgent, a_linked_number_finds_its_patient_unless_the_hospital_excludes_its_system) {
+  EXPECT_EQ(choose({by_number}).patients, std::set{her()});
+  EXPECT_EQ(choose({with_middle_name}).patients, std::set{her()});
+  declare("https://h1.example/mrn|H1");
+  EXPECT_TRUE(choose({by_number}).patients.empty());
+  EXPECT_EQ(choose({by_number}).undeclared, number);
+  for (const char* const system : {"https://h1.example/mrn|H1|(others)", "urn:oid:2.999.4.2"}) {
+    declare(system);
+    EXPECT_EQ(choose({by_number}).patients, std::set{her()}) << system;
+    EXPECT_EQ(choose({with_middle_name}).patients, std::set{her()}) << system;
+    EXPECT_EQ(known_patient(view(), her()).match(view(), {{}, "1999-09-09", "", {number}, ""}), clinical::Match::other_birth_date);
+  }
+}
+
+TEST_F(LinkedAgent, a_number_that_was_sent_for_two_patients_finds_nobody_by_itself) {
+  link_son();
+  EXPECT_TRUE(choose({by_number}).patients.empty());
+  EXPECT_EQ(choose({by_number}).shared, number);
+  EXPECT_EQ(scope_of(seen(), "Patient", {*SearchFilter::read("Patient", "identifier", "urn:oid:2.999.4.2|55120")}), (std::set{her(), son}));
+  EXPECT_EQ(choose({with_middle_name}).patients, std::set{her()});
+  EXPECT_EQ(choose({{{}, "", "", {number}, patient_id(son)}}).patients, std::set{son});
+  EXPECT_EQ(choose({{{}, "", "", {}, patient_id(her())}, by_number}).patients, std::set{her()});
+  write([&](WriteSet& writes) { roles::forget_facts(writes, son, TransactionHash{2}); });
+  EXPECT_EQ(choose({by_number}).patients, std::set{her()}) << "the record that stated it for the son was withdrawn";
+}
+
+TEST_F(LinkedAgent, a_shared_number_is_the_patients_to_whom_the_hospital_has_bound_it) {
+  link_son();
+  declare(number.system);
+  roles::MedicalRecordNumbers bound;
+  bound.items.push_back({{number.system}, {number.value}});
+  write([&](WriteSet& writes) { writes.put(roles::registered_numbers, son, bound); });
+  EXPECT_EQ(choose({by_number}).patients, std::set{son});
+}
+
+TEST_F(LinkedAgent, a_shared_number_that_an_earlier_release_stored_is_indexed) {
+  write([&](WriteSet& writes) {
+    writes.put(roles::written_facts, {son, TransactionHash{2}}, facts("Jon Vik", "1990-01-01"));
+    writes.erase(roles::patient_index_salt, Byte{1});
+  });
+  ASSERT_FALSE(roles::has_patient_index(view()));
+  write([&](WriteSet& writes) { roles::complete_patient_index(writes, world.rng); });
+  EXPECT_TRUE(roles::has_patient_index(view()));
+  EXPECT_EQ(sharers_of(view(), number), std::vector{son});
+}
+
 struct BusyAgent : FhirAgent {
   struct Counted final : roles::Tables {
     explicit Counted(const Tables& of) : inner(of) {}

@@ -3,6 +3,7 @@
 
 #include "client/doctor/doctor_writing.h"
 #include "core/base/bounded_json.h"
+#include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/conditional_writes.h"
@@ -204,19 +205,24 @@ std::map<std::string, PostedResource> made_of(const DoctorSession& session, cons
 }  // namespace
 
 FhirResult<Identity> whose_records(const FhirChart& chart, const std::vector<BundleEntry>& entries) {
-  const roles::WriteSet& view = chart.view().tables;
-  std::set<Identity> fitting, contradicted;
-  for (const clinical::Person& person : people_in(entries)) {
-    for (const Identity& named : patients_named_by(view, person)) {
-      if (chart.view().token.is_for(named))
-        (refuses(known_patient(view, named).match(view, person)) ? contradicted : fitting).insert(named);
-    }
+  const AgentView& view = chart.view();
+  const Identification choice =
+      identify_patient(view.tables, people_in(entries), [&](const Identity& one) { return view.token.is_for(one); });
+  if (choice.patients.size() == 1) return *choice.patients.begin();
+  if (!choice.patients.empty()) return tl::unexpected(nobody(chart, Phrase::fhir_of_several));
+  FhirRefusal refusal = nobody(chart, Phrase::fhir_whose_records);
+  if (choice.shared) {
+    const Failure why(
+        "the patient could not be identified, because {0} was sent for several patients. Refer to a Patient on this server, or include " "that Patient's identifier with the system {1}",
+        {shown_text(choice.shared->system + "|" + choice.shared->value, 200), std::string(uri_system)});
+    refusal.text = in_words(view.language, why);
+  } else if (choice.undeclared) {
+    const Failure why(
+        "the patient could not be identified, and identifiers of {0} do not count at this hospital. Refer to a Patient on this server, " "include that Patient's identifier with the system {1}, or ask the operator to declare {0} with caduceus hospital identifiers",
+        {shown_text(choice.undeclared->system, 200), std::string(uri_system)});
+    refusal.text = in_words(view.language, why);
   }
-  // A number that a relative shares names a second patient, whom the rest contradicts. With only such a one, writing says why not.
-  const std::set<Identity>& found = fitting.empty() ? contradicted : fitting;
-  if (found.empty()) return tl::unexpected(nobody(chart, Phrase::fhir_whose_records));
-  if (found.size() > 1) return tl::unexpected(nobody(chart, Phrase::fhir_of_several));
-  return *found.begin();
+  return tl::unexpected(refusal);
 }
 
 FhirResult<Identity> whose_file(const FhirChart& chart, const std::string& reference) {

@@ -22,6 +22,7 @@ PatientScope scope_of_identifier(const AgentView& view, const SearchValue& wante
   // Any number of patients may share an identifier of another kind.
   if (!wanted.system || !identifies(person.identifiers.front(), declared_systems(view))) return std::nullopt;
   named = patients_named_by(view.tables, person);
+  std::ranges::copy(sharers_of(view.tables, person.identifiers.front()), std::back_inserter(named));
   if (!named.empty()) return std::set(named.begin(), named.end());
   // The tables do not have the numbers in other authors' records.
   std::set<Identity> all;

@@ -1,7 +1,5 @@
 #include "client/doctor/known_patient.h"
 
-#include <set>
-
 #include "client/doctor/renamed_patients.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/patient_index.h"
@@ -134,6 +132,47 @@ std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Perso
   return {all.begin(), all.end()};
 }
 
+std::vector<Identity> sharers_of(const roles::WriteSet& view, const clinical::Identifier& number) {
+  const std::vector<std::string> systems = named_systems_in(view);
+  const roles::PatientNumber stated{{number.system}, {number.value}};
+  const auto holder = identifies(number, systems) ? roles::patient_of(view, stated) : std::nullopt;
+  const auto system = clinical::declared_system(number.system, systems);
+  if (!holder || (system && !registered_holders(view, {{*system}, {number.value}}).empty())) return {};
+  const auto states_it = [&](const roles::PatientFacts& facts) { return std::ranges::count(facts.numbers.items, stated) > 0; };
+  std::set<Identity> all;
+  for (const Identity& one : roles::possible_holders(view, number.value)) {
+    const Identity present = name_history_of(view, one).present;
+    if (present != *holder && std::ranges::any_of(roles::facts_of(view, present), states_it)) all.insert(present);
+  }
+  return {all.begin(), all.end()};
+}
+
+Identification identify_patient(const roles::WriteSet& view, std::span<const Person> people,
+                                const std::function<bool(const Identity&)>& is_allowed) {
+  const std::vector<std::string> systems = named_systems_in(view);
+  Identification choice;
+  std::set<Identity> contradicted;
+  for (const Person& person : people) {
+    const auto may_be_meant = [&](const Identity& who) { return !refuses(compare(known_patient(view, who).person, person, systems)); };
+    Person unambiguous = person;
+    unambiguous.identifiers.clear();
+    for (const clinical::Identifier& one : person.identifiers) {
+      if (identifies(one, {}) && !identifies(one, systems)) choice.undeclared = one;
+      if (std::ranges::any_of(sharers_of(view, one), may_be_meant)) {
+        choice.shared = one;
+      } else {
+        unambiguous.identifiers.push_back(one);
+      }
+    }
+    for (const Identity& named : patients_named_by(view, unambiguous)) {
+      if (is_allowed(named)) (refuses(known_patient(view, named).match(view, person)) ? contradicted : choice.patients).insert(named);
+    }
+  }
+  // A number that a relative shares names a second patient, whom the rest contradicts. With only such a one, writing says why not.
+  if (choice.patients.empty()) choice.patients = std::move(contradicted);
+  return choice;
+}
+
 void ask_register_about(DoctorSession& session, std::span<const Person> people) {
   ask_register(session, std::nullopt);
   std::set<Identity> named;
@@ -145,8 +184,8 @@ Match ExpectedPatient::match(const roles::WriteSet& view, const Person& seen) co
   const Match compared = compare(person, seen, systems);
   if (compared <= Match::other_spelling || refuses(compared)) return compared;
   // A number of an undeclared system may be shared. It yields to a name and a birth date that rule its other holder out.
-  const bool is_certain =
-      has_only_undeclared_numbers(seen, systems) && compared == Match::same_name && seen.birth_date.size() == 10 && seen.birth_date == person.birth_date;
+  const bool is_certain = has_only_undeclared_numbers(seen, systems) && compared == Match::same_name && seen.birth_date.size() == 10 &&
+                          seen.birth_date == person.birth_date;
   const auto may_be_meant = [&](const Identity& who) {
     if (who == identity) return false;
     return !is_certain || std::ranges::count(roles::identities_named_by(seen), who) > 0 ||

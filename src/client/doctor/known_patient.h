@@ -3,6 +3,8 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <set>
 
 #include "client/doctor/doctor_session.h"
 #include "core/clinical/person.h"
@@ -24,6 +26,19 @@ void ask_register_about(DoctorSession& session, std::span<const clinical::Person
 
 // Finds the patients of the agent whom a person's id or numbers name.
 [[nodiscard]] std::vector<Identity> patients_named_by(const roles::WriteSet& view, const clinical::Person& person);
+// Finds the patients whose current records by this doctor state a number that the agent has on file for somebody else. Nobody
+// shares a number that the hospital has bound.
+[[nodiscard]] std::vector<Identity> sharers_of(const roles::WriteSet& view, const clinical::Identifier& number);
+
+// Identification says which patient some records belong to, when no person has chosen the patient.
+struct Identification {
+  std::set<Identity> patients;  // Records can be filed only if there is exactly one.
+  std::optional<clinical::Identifier> shared;      // A number that was ignored, because it fits several patients.
+  std::optional<clinical::Identifier> undeclared;  // A number that was ignored, because the hospital has not declared its system.
+};
+// Finds the allowed patients whom these people name. A patient whom the records contradict is returned only if nobody fits.
+[[nodiscard]] Identification identify_patient(const roles::WriteSet& view, std::span<const clinical::Person> people,
+                                              const std::function<bool(const Identity&)>& is_allowed);
 
 struct ExpectedPatient {
   Identity identity;

@@ -13,8 +13,7 @@ struct SystemsInput {
   void declare(const Command& command) {
     const Option named = command.add_option(
         "--system", systems,
-        "A system's URI, then its other spellings: URI|OID|AUTHORITY|(none). With (others) among them, doctors' agents also match "
-        "by undeclared systems. The given systems replace the current list");
+        "A system's URI, then its other spellings: URI|OID|AUTHORITY|(none). With (others) among them, doctors' agents also match " "by undeclared systems. The given systems replace the current list");
     command.add_flag("--none", is_cleared, "Clear the list").excludes(named);
   }
 };

@@ -11,6 +11,9 @@
 namespace caduceus::roles {
 namespace {
 
+// The salt's table has a row under this key once the index is complete. An index of 0.3.0 or earlier lacks shared numbers and this row.
+constexpr Byte complete_index_mark{1};
+
 const Identity& patient_in_row(const GrantOutline& grant) { return grant.policy.patient; }
 const Identity& patient_in_row(const auto& row) { return row.patient; }
 
@@ -54,15 +57,17 @@ std::set<std::pair<std::string, Identity>> all_number_values(const WriteSet& vie
   };
   view.for_each_under(patient_numbers, {}, take);
   view.for_each_under(registered_numbers, {}, take);
+  view.for_each_under(written_facts, {}, [&](const auto& key, const PatientFacts& facts) { return take(key.first, facts.numbers); });
   return all;
 }
 
 }  // namespace
 
-bool has_patient_index(const WriteSet& view) { return view.get(patient_index_salt, Byte{0}).has_value(); }
+bool has_patient_index(const WriteSet& view) { return view.get(patient_index_salt, complete_index_mark).has_value(); }
 
 void complete_patient_index(WriteSet& step, Rng& rng) {
-  if (!has_patient_index(step)) step.put(patient_index_salt, Byte{0}, rng.bytes<32>());
+  if (!step.get(patient_index_salt, Byte{0})) step.put(patient_index_salt, Byte{0}, rng.bytes<32>());
+  if (!has_patient_index(step)) step.put(patient_index_salt, complete_index_mark, Bytes32{});
   index_whole_table(step, grant_outlines);
   index_whole_table(step, doctor_questions);
   index_whole_table(step, doctor_accesses);

@@ -7,7 +7,7 @@
 
 namespace caduceus::roles {
 
-// Keys are not encrypted, so patient numbers appear in them only as hashes with this salt. There is one, under 0.
+// Keys are not encrypted, so patient numbers appear in them only as hashes with this salt, which is under 0.
 inline constexpr Table<Byte, Bytes32> patient_index_salt{doctor_table::patient_index_salt};
 // By the patient and the id of a table, followed by a key in that table.
 template <class K>

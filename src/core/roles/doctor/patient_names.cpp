@@ -18,9 +18,9 @@ void learn_numbers(WriteSet& step, const Identity& patient, const std::vector<Pa
   const std::size_t before = hers.items.size();
   for (const PatientNumber& number : numbers) {
     const bool is_new = std::ranges::find(hers.items, number) == hers.items.end() && !patient_of(step, number);
-    if (!is_new || hers.items.size() >= most_numbers) continue;
-    hers.items.push_back(number);
+    // Another patient's number is indexed too, so that the agent can tell that it fits both.
     index_number(step, number.value.value, patient);
+    if (is_new && hers.items.size() < most_numbers) hers.items.push_back(number);
   }
   if (hers.items.size() > before) step.put(patient_numbers, patient, hers);
 }
