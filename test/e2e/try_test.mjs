@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { checkOwnIdentifiers } from '../compat/requests/example_network.mjs';
 
 const patience = 300_000; // ms, for any one step on a busy machine
 const dir = mkdtempSync(join(tmpdir(), 'try-'));
@@ -154,6 +155,8 @@ try {
   await checkStory(patient);
   assert.match((await doctor('status')).identity, /^doctor:dr-okafor\b/);
   console.log('ok      the patient sees the consented read and the emergency access');
+  await checkOwnIdentifiers({ dir, build: resolve(process.argv[2]) }, portsOfMyOwn());
+  console.log("ok      an EHR names a patient by its own identifier at a doctor's agent");
   await endsAtCtrlC();
   console.log('ok      Ctrl-C ends it and leaves no process');
 } catch (error) {
