@@ -116,10 +116,6 @@ struct SnapshotPart {
 using Message = std::variant<Proposal, Vote, Timeout, FetchRequest, FetchResponse, SnapshotOffer, SnapshotRequest, SnapshotPart,
                              QuorumCertificate, Order, AskEpochs, EpochEnds>;
 
-// Returns what a peer of protocol 1 (host/net/transport.h) can read of a message, or nothing if it knows none of the
-// kind.
-[[nodiscard]] std::optional<Message> for_protocol_1(Message message);
-
 // Verified is a message that passed every check which needs no state. Only a Verifier makes one.
 template <class T>
 class Verified {

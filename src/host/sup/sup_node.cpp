@@ -72,10 +72,6 @@ std::vector<PeerId> SupNode::followers() const {
   return peers;
 }
 
-bool SupNode::has_older_peer() const {
-  return std::ranges::any_of(followers(), [this](PeerId peer) { return connected_[peer.value()] && protocol(peer) < 2; });
-}
-
 std::vector<sup::Place> SupNode::connected() const {
   std::vector<sup::Place> places;
   for (PeerId peer(1); is_replica(peer); ++peer) {
@@ -345,18 +341,9 @@ void SupNode::flush() {
 }
 
 void SupNode::say(const sup::Message& message, std::span<const PeerId> peers) {
-  Frame newest, older;  // each is made once, when the first peer needs it
-  for (const PeerId peer : peers) {
-    const bool is_newest = transport_->protocol(peer) >= 2;
-    Frame& frame = is_newest ? newest : older;
-    if (!frame && is_newest) frame = frame_of(Channel::consensus, message);
-    if (!frame) {
-      const auto readable = sup::for_protocol_1(message);
-      if (!readable) continue;
-      frame = frame_of(Channel::consensus, *readable);
-    }
-    transport_->send(peer, frame);
-  }
+  if (peers.empty()) return;
+  const Frame frame = frame_of(Channel::consensus, message);
+  for (const PeerId peer : peers) transport_->send(peer, frame);
 }
 
 void SupNode::send(const std::vector<sup::Send>& messages) {

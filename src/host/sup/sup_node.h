@@ -107,8 +107,6 @@ class SupNode final : public TransportEvents {
   void send(PeerId peer, Frame frame) { transport_->send(peer, std::move(frame)); }
   // Returns the peers that hear what goes to all: members, and other hospitals while they are connected.
   [[nodiscard]] std::vector<PeerId> followers() const;
-  // Says whether a hospital of protocol 1 is connected.
-  [[nodiscard]] bool has_older_peer() const;
   [[nodiscard]] unsigned protocol(PeerId peer) const { return transport_->protocol(peer); }
   // Bans a peer that sent what no honest peer sends.
   void ban(PeerId peer, const std::string& why);
@@ -194,7 +192,6 @@ class SupNode final : public TransportEvents {
   void look_for_resumption();
   void flush();
   void send(const std::vector<sup::Send>& messages);
-  // Sends a message to these peers, each in the form that its program reads.
   void say(const sup::Message& message, std::span<const PeerId> peers);
   void say(const sup::Message& message, PeerId peer) { say(message, {&peer, 1}); }
 

@@ -154,10 +154,6 @@ void SupService::receive(const Asker& asker, SupTransaction transaction) {
   }
   const auto* const word = std::get_if<CustodyTransaction>(&transaction);
   if (word != nullptr && !may_bring(asker, word->terms)) return answer(asker, Refusal::of(Reject::seat_signer));
-  if (asker.waits() && (word != nullptr || std::holds_alternative<SeatTransaction>(transaction)) && would_lose_a_peer()) {
-    answer(asker, refusal("older-release", "a hospital still runs release 0.1.0, which cannot follow this change: upgrade it first"));
-    return;
-  }
   if (asker.waits() && word == nullptr) relay_early(transaction);
   wait({std::move(transaction), asker});
   if (!is_verifying_) verify();
@@ -171,11 +167,6 @@ bool SupService::may_bring(const Asker& asker, const CustodyTerms& terms) {
   if (used_until > node_->now() + at_once * pause) return false;
   used_until = std::max(used_until, node_->now()) + pause;
   return true;
-}
-
-// Once the chain has what that release cannot follow, a liar must not hold up the others by posing as one.
-bool SupService::would_lose_a_peer() const {
-  return node_->has_older_peer() && node_->committees().epoch() == 0 && !ledger_.state().state().get(sup::StateKey::custody_round());
 }
 
 void SupService::relay_early(const SupTransaction& transaction) {

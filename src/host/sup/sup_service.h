@@ -75,8 +75,6 @@ class SupService final : public Service {
   // Says whether a word about the master secrets is looked at, which takes a worker's time. A client may bring the
   // authority's alone, and a peer one a second. A hospital proposes its own word itself, if its peers have dropped it.
   [[nodiscard]] bool may_bring(const Asker& asker, const CustodyTerms& terms);
-  // Says whether a hospital of release 0.1.0 still follows the chain.
-  [[nodiscard]] bool would_lose_a_peer() const;
   // Relays a transaction before it is verified, if nothing else is to be done: then all hospitals verify it side by side.
   void relay_early(const SupTransaction& transaction);
   // Says whether a false transaction shows that who sent it is not honest.
