@@ -96,7 +96,7 @@ wallet_unit(linked client
   client/operation/ chart_report command message_codes output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client standing_text privacy_text
-  client/network/ address_book chain_reader joining med_places med_places_singly network_file node_client post receipt_file successions sup_client
+  client/network/ address_book chain_reader joining med_places network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ access_logs desk_code own_entry leaving wallet_names patient_privacy pending_erasures
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests

@@ -25,7 +25,7 @@ caduceus_library(network_client
           network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
           network/address_book.h network/med_stall.h network/post.h network/silent_hosts.h network/successions.h
   SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
-          network/med_places.cpp network/med_places_singly.cpp
+          network/med_places.cpp
           network/address_book.cpp network/network_file.cpp network/post.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp network/successions.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
@@ -45,7 +45,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h patient/leaving.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/author_logs.h patient/opaque_logs.h patient/earlier_keys.h patient/older_replacement.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
+          patient/author_logs.h patient/opaque_logs.h patient/earlier_keys.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
           patient/pending_erasures.h patient/devices.h patient/wallet_names.h
           patient/chosen_summary.h patient/export_all.h patient/patient_links.h
           patient/error_reports.h

@@ -18,11 +18,8 @@ std::vector<std::string> notice_paragraphs(std::string_view text) {
 Result<Reported<PrivacyNoticeOutput>> fetch_privacy_notice(RecordsClient& hospitals, const Identity& hospital, Language language) {
   constexpr Wording unpublished = "This hospital has not published a privacy notice here."_t;
   Reported<PrivacyNoticeOutput> report;
-  TRY(const bool is_supported, hospitals.has_protocol_4(hospital));
-  if (is_supported) {
-    TRY(const auto notice, ask_front_desk<roles::PrivacyNotice>(hospitals, hospital, roles::AskPrivacyNotice{}));
-    report.output.paragraphs = notice_paragraphs(notice.in(language));
-  }
+  TRY(const auto notice, ask_front_desk<roles::PrivacyNotice>(hospitals, hospital, roles::AskPrivacyNotice{}));
+  report.output.paragraphs = notice_paragraphs(notice.in(language));
   for (const std::string& paragraph : report.output.paragraphs) report.say(paragraph);
   if (report.output.paragraphs.empty()) report.say(std::string(unpublished.in(language)));
   return report;

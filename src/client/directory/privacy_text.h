@@ -13,7 +13,7 @@ struct PrivacyNoticeOutput {
   std::vector<std::string> paragraphs;  // none if the hospital has published no notice
   CADUCEUS_KEYS(PrivacyNoticeOutput, paragraphs);
 };
-// A hospital of an earlier release has no notice. Errors: the hospital does not answer.
+// Errors: the hospital does not answer.
 [[nodiscard]] Result<Reported<PrivacyNoticeOutput>> fetch_privacy_notice(RecordsClient& hospitals, const Identity& hospital,
                                                                          Language language);
 

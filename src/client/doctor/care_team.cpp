@@ -13,10 +13,8 @@ RecordsClient::Call team_call(const DoctorSession& session, const roles::Consent
   return {session.self().hospital(), roles::AskConsent{{encode(question)}}};
 }
 
-// A hospital of an earlier release has no care team.
 template <class Answer>
 Result<Answer> team_answer(const RecordsClient::Call& call) {
-  if (call.is_unsupported) return Answer{};
   if (!call.response) return tl::unexpected(call.response.error());
   return RecordsClient::decoded<Answer>(call.hospital, *call.response);
 }

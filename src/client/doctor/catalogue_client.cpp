@@ -25,7 +25,6 @@ class CatalogueLister {
     for (int round = 0; round < most_rounds && (!waiting_.empty() || !beside_.empty()); ++round) TRY_VOID(make_round());
     for (const auto& [hospital, some] : older_) {
       roles::WriteSet step = session_.step();
-      if (earlier_releases_.contains(hospital)) roles::agent::note_condition(step, hospital, {.lacks_journal = true});
       const Time began = session_.now();
       if (const auto asked = ask_older_hospital(session_, step, some, options_); !asked) {
         fail(step, some, asked.error());
@@ -61,11 +60,6 @@ class CatalogueLister {
     if (options_.watch != nullptr) session_.hospitals().silent().note_failure(hospital, began, session_.now());
   }
 
-  void leave_to_older(const Identity& hospital, std::vector<Right>& rights) {
-    earlier_releases_.insert(hospital);
-    for (Right& right : std::exchange(rights, {})) older_[hospital].push_back(std::move(right));
-  }
-
   // Returns queries for the first rights. An emergency that cannot be shown is left to the earlier requests.
   std::vector<roles::CatalogueQuery> queries_for(std::vector<Right>& rights) {
     std::vector<roles::CatalogueQuery> queries;
@@ -93,8 +87,6 @@ class CatalogueLister {
   // Moves as many of the rights as fit one request into a new batch.
   Result<void> add_batch(const Identity& hospital, std::vector<Right>& rights, std::vector<Batch>& batches) {
     if (options_.unreachable.contains(hospital)) return failure("{0}: {1}", {to_string(hospital), Failure("no answer in time")});
-    RecordsClient& client = session_.hospitals();
-    if (client.is_reached(hospital) && !client.has_protocol_4(hospital).value_or(true)) leave_to_older(hospital, rights);
     std::vector<roles::CatalogueQuery> queries = queries_for(rights);
     const bool wants_stamps = stamps_from_.erase(hospital) > 0;
     if (queries.empty() && !wants_stamps) return {};
@@ -172,7 +164,6 @@ class CatalogueLister {
     auto answer = answer_in(batch, call);
     if (!answer) {
       for (Right& right : std::exchange(waiting_[call.hospital], {})) batch.rights.push_back(std::move(right));
-      if (call.is_unsupported) return leave_to_older(call.hospital, batch.rights);
       const auto* const refusal = call.answer<Refusal>();
       if (refusal == nullptr) note_silence(call.hospital, batch.requester.request().time);
       return fail(step, batch.rights, answer.error(), refusal != nullptr ? std::optional(*refusal) : std::nullopt);
@@ -207,7 +198,6 @@ class CatalogueLister {
   std::span<Call> beside_;
   std::set<Identity> stamps_from_ = options_.stamps_from;
   std::map<Identity, std::vector<Right>> waiting_, older_;
-  std::set<Identity> earlier_releases_;
   std::vector<std::pair<roles::agent::RightKey, Refusal>> refused_;
   ListingOutcome outcome_;
   std::chrono::steady_clock::time_point patience_ = std::chrono::steady_clock::now() + std::chrono::seconds(10);

@@ -110,8 +110,6 @@ Result<ReceivedRecords> send(DoctorSession& session, UsedGrant& grant, roles::Gr
   }
   roles::agent::note_read(change, grant.right, received.files(), received.missed_places(), session.now());
   TRY_VOID(session.write(change));
-  // A hospital without catalogues states only what its log shows to have been read.
-  if (received.answer && !received.is_cut && grant.listing(session).is_older) TRY_VOID(confirm_fetched(session, grant));
   return std::move(received);
 }
 
@@ -125,35 +123,6 @@ Result<ReceivedRecords> fetch_these(DoctorSession& session, UsedGrant& grant, co
   if (!fetch) return session.refused(session.say(Phrase::the_grant, {to_hex(policy.id)}), fetch.error());
   TRY_VOID(session.write(change));
   return send(session, grant, *fetch, out);
-}
-
-// Finds out which records a hospital of release 0.1.0 does not have any more. It counts no use when it refuses: so all
-// but one are asked for first, and one by one only if several are gone.
-Result<Reading> fetch_without_erased(DoctorSession& session, UsedGrant& grant, const RecordPlaces& wanted,
-                                     const std::filesystem::path& out) {
-  const Identity& hospital = grant.content.grant.policy.hospital;
-  const std::size_t most = std::min(most_alone, wanted.items.size());
-  Reading reading;
-  for (std::size_t i = 0; i < most; ++i) {
-    RecordPlaces others = wanted;
-    others.items.erase(others.items.begin() + static_cast<std::ptrdiff_t>(i));
-    TRY(ReceivedRecords received, fetch_these(session, grant, others, out));
-    if (received.is_refused_as_gone()) continue;
-    reading.add(std::move(received));
-    reading.missing.push_back(refused_record(session, grant, wanted.items[i], Reject::record_erased));
-    return reading;
-  }
-  for (std::size_t i = 0; i < wanted.items.size(); ++i) {
-    const RecordPlace& place = wanted.items[i];
-    if (i < most) {
-      TRY(ReceivedRecords received, fetch_these(session, grant, {{place}}, out));
-      reading.add(std::move(received));
-    } else {
-      const std::string why = session.say(Phrase::ask_for_it_alone, {hospital.name.value});
-      reading.missing.push_back({hospital, place, wanted_at(session, grant, place).title, why, std::string(MissingRecord::not_asked)});
-    }
-  }
-  return reading;
 }
 
 // Whether a file has the bytes that were fetched.
@@ -236,7 +205,7 @@ void halve_if_used_up(const DoctorSession& session, const UsedGrant& grant, std:
 
 // A damaged record comes as an erased one does, and only the catalogue tells them apart.
 Result<void> name_damaged(DoctorSession& session, UsedGrant& grant, std::vector<MissingRecord>& missing) {
-  if (grant.listing(session).is_older || std::ranges::count(missing, name(Reject::record_erased), &MissingRecord::reason) == 0) return {};
+  if (std::ranges::count(missing, name(Reject::record_erased), &MissingRecord::reason) == 0) return {};
   TRY_VOID(list_grant(session, grant));
   for (MissingRecord& one : missing) {
     if (roles::agent::row_at(session.step(), grant.right, one.place, {}).cover(grant.right.id).is_damaged)
@@ -260,8 +229,6 @@ Result<Reading> fetch_in_requests(DoctorSession& session, UsedGrant& grant, cons
       continue;
     }
     TRY(ReceivedRecords received, fetch_listed(session, grant, some, out, reading));
-    if (received.is_refused_as_gone() && some.items.size() > 1 && refuses_all_for_one(session, grant.right.hospital))
-      return fetch_without_erased(session, grant, some, out);
     if (!received.missing.empty() && received.missing.back().reason == MissingRecord::no_answer) silence = received.missing.back();
     halve_if_used_up(session, grant, requests, received, halvings);
     reading.add(std::move(received));
@@ -465,7 +432,7 @@ Result<Reading> fetch_granted(DoctorSession& session, const roles::GrantId& id, 
   TRY(UsedGrant grant, grant_of(session, id));
   connect_for_fetch(session, grant.content.grant.policy);
   const roles::agent::Listing known = grant.listing(session);
-  grant.is_listed = listing == GrantListing::fresh || (known.is_older && !grant.catalogue);
+  grant.is_listed = listing == GrantListing::fresh;
   ListingOutcome outcome;
   if (!grant.is_listed && grant.catalogue && (places.empty() || !known.is_shown)) {
     TRY(outcome, list_grant(session, grant));

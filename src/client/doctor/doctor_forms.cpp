@@ -120,8 +120,6 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
   if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
   if (input.is_held) {
-    if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true))
-      return failure("Your hospital's software cannot hold records back. Nothing was written.");
     resource =
         fhir::with_meta_element(resource, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
   }

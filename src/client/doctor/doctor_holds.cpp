@@ -45,8 +45,6 @@ struct HoldRows {
 template <class Question>
 Result<typename Question::Answer> ask_about_holds(DoctorSession& session, const Question& question) {
   const Identity hospital = session.self().hospital();
-  TRY(const bool can_hold, session.hospitals().has_protocol_4(hospital));
-  if (!can_hold) return typename Question::Answer{};
   TRY(const auto response, session.hospitals().exchange(hospital, roles::AskConsent{{encode(roles::ConsentQuestion(question))}}));
   return RecordsClient::decoded<typename Question::Answer>(hospital, response);
 }
@@ -143,11 +141,6 @@ void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources)
   if (lacks_age)
     warn(Failure("If this is a child whose birth date the front desk has not recorded, a parent may get this record at once."));
   if (!is_delayed && !is_confidential) return;
-  if (!session.hospitals().has_protocol_4(session.self().hospital()).value_or(true)) {
-    warn(Failure("Your hospital's software cannot hold records back. The patient or their representative gets this at once."));
-    if (chart.judged.refusal.empty()) chart.judged.refusal = chart.judged.warnings.back();
-    return;
-  }
   if (is_delayed) warn(Failure("The patient gets this when a clinician releases it, or at your hospital's deadline."));
   if (is_confidential) warn(Failure("This is kept from a child's representative, and from doctors who have only their consent."));
   if (is_confidential) add_hold_warning(chart, session.say(Phrase::hold_inference));

@@ -243,6 +243,7 @@ std::vector<HolderTalks::Heard> HolderTalks::ask(std::span<const Question> quest
   const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(15);
   const auto talk = [&](std::size_t i) -> Result<roles::RecordResponse> {
     const HospitalWatch::Lease lease = watch_.lease(questions[i].holder);
+    TRY_VOID(lease.client.reach(questions[i].holder));
     TRY(NodeClient* const client, lease.client.client_of(questions[i].holder));
     for (const roles::AskVaultHolder& request : questions[i].requests) {
       TRY(roles::RecordResponse response, exchange(*client, request, until));

@@ -39,8 +39,8 @@ Result<void> sign_late_group(DoctorSession& session, roles::LateGroup late) {
 Result<void> take_renewals(DoctorSession& session) {
   constexpr int most_pages = 16;  // the next round goes on
   const Licence& licence = session.self().licence.licence;
-  TRY(const bool is_known, session.hospitals().has_protocol_3(licence.hospital));
-  if (!is_known || session.step().get(roles::known_dismissal, Byte{0})) return {};
+  TRY_VOID(session.hospitals().reach(licence.hospital));
+  if (session.step().get(roles::known_dismissal, Byte{0})) return {};
   for (int page = 0; page < most_pages; ++page) {
     TRY(const auto renewals, session.hospitals().ask<roles::Renewals>(licence.hospital, roles::AskRenewals{licence.device}));
     if (const auto& offered = renewals.licence) TRY_VOID(take_renewed_licence(session, *offered));

@@ -6,7 +6,7 @@
 
 namespace caduceus {
 
-// Does nothing with a hospital of an earlier release, or for a doctor who is dismissed.
+// Does nothing for a doctor who is dismissed.
 [[nodiscard]] Result<void> take_renewals(DoctorSession& session);
 
 }  // namespace caduceus

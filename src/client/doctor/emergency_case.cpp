@@ -89,9 +89,8 @@ class CaseReader {
     });
   }
 
-  // Asks for all groups. Returns those that a hospital of release 0.1.0 refused for one of their records, to be asked
-  // for one by one.
-  Result<std::vector<Group>> read(const std::vector<Group>& groups) {
+  // Asks for all groups.
+  Result<void> read(const std::vector<Group>& groups) {
     std::vector<RecordsRequest> requests;
     std::vector<TransactionHash> htxus;
     std::vector<const Group*> asked;
@@ -117,38 +116,15 @@ class CaseReader {
       asked.push_back(&group);
     }
     TRY(std::vector<ReceivedRecords> received, keepers.ask(requests, out_));
-    std::vector<Group> refused_for_one;
     roles::WriteSet over = session_.step();
     for (std::size_t i = 0; i < received.size(); ++i) {
       ReceivedRecords& one = received[i];
       if ((one.answer && !one.is_cut) || (one.refusal && !roles::is_passing(*one.refusal))) roles::finish_reading(over, htxus[i]);
       reading_.htxus.push_back(htxus[i]);
       note(over, *asked[i], htxus[i], one);
-      if (one.is_refused_as_gone() && asked[i]->places.size() > 1 && refuses_all_for_one(session_, asked[i]->hospital)) {
-        refused_for_one.push_back(*asked[i]);
-      } else {
-        reading_.add(std::move(one));
-      }
+      reading_.add(std::move(one));
     }
-    TRY_VOID(session_.write(over));
-    return refused_for_one;
-  }
-
-  // Splits groups into single records, up to a number for each hospital.
-  std::vector<Group> alone(const std::vector<Group>& groups) {
-    std::vector<Group> single;
-    std::map<Identity, std::size_t> count;
-    for (const Group& group : groups) {
-      for (const RecordPlace& place : group.places) {
-        if (++count[group.hospital] <= most_alone) {
-          single.push_back({group.hospital, {place}});
-        } else {
-          add_missing({group.hospital, {place}}, session_.say(Phrase::ask_for_it_alone, {group.hospital.name.value}),
-                      MissingRecord::not_asked);
-        }
-      }
-    }
-    return single;
+    return session_.write(over);
   }
 
   // An emergency gets a withdrawn or damaged record as one that is not there, and only the catalogue says why.
@@ -364,9 +340,7 @@ Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& op
   CaseReader reader(session, opened, out, pin);
   for (std::vector<Group>& page : reader.paged(wanted)) {
     reader.drop_hopeless(page);
-    TRY(const std::vector<Group> refused_for_one, reader.read(page));
-    // Of single records none is refused for another.
-    if (!refused_for_one.empty()) TRY_VOID(reader.read(reader.alone(refused_for_one)));
+    TRY_VOID(reader.read(page));
   }
   return std::move(reader).finish();
 }
@@ -379,11 +353,11 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
   const bool is_first = std::ranges::none_of(rights, &roles::agent::Right::is_used);
   std::erase_if(rights, [](const roles::agent::Right& one) { return !one.is_used || !one.listing.is_loading(); });
   TRY_VOID(list_rights(session, std::move(rights), one_page));
-  // A hospital of an earlier release counts every read toward its doctor's daily quota, so the doctor has to ask for the rest.
+  // The doctor's own hospital endorses every read. While it cannot be reached, only urgent records are tried without being asked for.
   const Identity& home = session.self().hospital();
-  const auto are_reads_free = [&] { return session.hospitals().has_protocol_4(home).value_or(false); };
+  const auto can_endorse = [&] { return session.hospitals().reach(home).has_value(); };
   const bool awaits_index = !is_first && session.unread_indexes.contains(opened.htxu());
-  if (awaits_index && (!has_all_catalogues(roles::agent::rights_of_case(session.step(), opened)) || !are_reads_free()))
+  if (awaits_index && (!has_all_catalogues(roles::agent::rights_of_case(session.step(), opened)) || !can_endorse()))
     TRY_VOID(read_rest_of_index(session, opened.htxu()));
   const std::map<Identity, CaseShare> shares = next_shares(session, opened);
   PlacesByHospital wanted;
@@ -398,7 +372,7 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
     const auto arrived = std::ranges::count(reading.records, hospital, &FetchedRecord::hospital);
     progress.add(share.loaded, share.wanted, share.page.size(), static_cast<std::uint64_t>(arrived));
   }
-  if (progress.has_more && !are_reads_free())
+  if (progress.has_more && !can_endorse())
     progress.has_more = roles::agent::chart_basis(session.step(), home, opened.patient, session.now()).waiting.is_urgent;
   if (session.unread_indexes.contains(opened.htxu())) progress.has_more = true;
   if (reading.records.empty()) TRY_VOID(read_rest_of_index(session, opened.htxu(), one_page.extent));

@@ -305,14 +305,6 @@ std::vector<RecordPlace> ReceivedRecords::missed_places() const {
   return all;
 }
 
-bool refuses_all_for_one(DoctorSession& session, const Identity& hospital) {
-  const auto address = session.chains().network().records_of(hospital);
-  if (!address) return false;
-  NodeClient client(session.chains().member().credentials(), {{hospital, *address}}, roles::most_record_response);
-  const auto protocol = client.protocol();
-  return protocol && *protocol == 1;
-}
-
 Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital, const roles::RecordRequest& request) {
   constexpr std::chrono::milliseconds soon{5}, longest{500};
   constexpr std::chrono::seconds patience{10};

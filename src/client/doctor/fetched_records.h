@@ -45,7 +45,7 @@ struct MissingRecord {
   std::string why;  // a sentence for people
   std::string reason;  // for programs: the name of a Reject, or one of these
   static constexpr std::string_view no_answer = "no_answer", not_backed = "not_backed", not_written = "not_written",
-                                    not_asked = "not_asked", withdrawn = "record_withdrawn";
+                                    withdrawn = "record_withdrawn";
 };
 
 // A request for records, sealed to the hospital.
@@ -80,13 +80,7 @@ struct ReceivedRecords {
 // Describes a record that is missing because its author has withdrawn it. Its title may be another patient's, and stays out.
 [[nodiscard]] MissingRecord withdrawn_record(const DoctorSession& session, const Identity& hospital, const RecordPlace& place);
 
-// Whether a hospital runs release 0.1.0, and refuses all records if one of them was erased. Later ones leave that one
-// out.
-[[nodiscard]] bool refuses_all_for_one(DoctorSession& session, const Identity& hospital);
-// Such a hospital is asked for so many records one by one.
-constexpr std::size_t most_alone = 16;
-
-// Sends a request for records, a list or a keyslot, again and again for ten seconds while the hospital has not heard yet that
+// Sends a request for records or a keyslot, again and again for ten seconds while the hospital has not heard yet that
 // SUP committed it: it may be some blocks behind the one that had it committed.
 [[nodiscard]] Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital,
                                                                 const roles::RecordRequest& request);

@@ -7,13 +7,6 @@ namespace {
 
 constexpr std::chrono::seconds probe_patience{5};
 
-std::optional<roles::ProtocolNumber> probe(RecordsClient& client, const Identity& hospital) {
-  const auto answer = client.probe(hospital, probe_patience);
-  if (!answer) return std::nullopt;
-  // An earlier release refuses, and is taken to be up to date.
-  return answer->value_or(roles::ProtocolNumber{0, Height(UINT64_MAX), {}});
-}
-
 bool connect_abandonably(RecordsClient& client, const Identity& hospital, const std::stop_token& stop) {
   const auto node = client.client_of(hospital);
   if (!node) return false;
@@ -45,9 +38,15 @@ void HospitalWatch::watch(const std::stop_token& stop, const Identity& hospital)
   constexpr std::chrono::milliseconds pause{25};
   const auto began = Clock::now();
   const bool is_connected = connect_abandonably(lease(hospital).client, hospital, stop);
-  const bool is_down = !is_connected && Clock::now() - began < probe_patience;
+  bool is_down = !is_connected && Clock::now() - began < probe_patience;
   while (true) {
-    const auto answer = is_connected ? probe(lease(hospital).client, hospital) : std::nullopt;
+    std::optional<roles::ProtocolNumber> answer;
+    if (is_connected) {
+      const Lease line = lease(hospital);
+      if (const auto probed = line.client.probe(hospital, probe_patience)) answer = *probed;
+      // A request to an outdated hospital fails at once, too, and its failure says why.
+      is_down = line.client.is_outdated(hospital);
+    }
     std::unique_lock lock(mutex_);
     Standing& standing = standings_.at(hospital);
     standing = {answer ? answer : standing.answer, !answer, is_down, standing.is_late};

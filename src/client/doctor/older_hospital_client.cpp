@@ -1,7 +1,5 @@
 #include "client/doctor/older_hospital_client.h"
 
-#include "client/doctor/fetched_records.h"
-#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/older_hospitals.h"
 
 namespace caduceus {
@@ -16,17 +14,14 @@ class OlderHospital {
       : session_(session), client_(client), step_(step), hospital_(std::move(hospital)) {}
 
   Result<void> ask(std::span<const Right> rights, const ListingOptions& options) {
-    TRY(const bool is_known, client_.has_protocol_3(hospital_));
+    TRY_VOID(client_.reach(hospital_));
     std::map<Identity, std::vector<Right>> by_patient;
     for (const Right& right : rights) {
-      if (right.kind == RightKind::emergency && options.watch != nullptr) TRY_VOID(ask_list(right, is_known));
       if (!options.is_background || is_due(right)) by_patient[right.key.patient].push_back(right);
       subjects_.emplace(right.key.patient, right.kind == RightKind::grant ? right.subject : Bytes32{});
     }
-    if (is_known) {
-      for (const auto& [patient, some] : by_patient) TRY_VOID(ask_statuses(some));
-      TRY_VOID(ask_endings(rights));
-    }
+    for (const auto& [patient, some] : by_patient) TRY_VOID(ask_statuses(some));
+    TRY_VOID(ask_endings(rights));
     for (const Right& right : rights) roles::agent::note_older_answer(step_, right.key, std::nullopt);
     return {};
   }
@@ -36,31 +31,6 @@ class OlderHospital {
     constexpr std::uint64_t a_day = 86'400'000;  // ms
     if (right.kind == RightKind::authorship) return right.listing.as_of == Time(0);
     return right.kind == RightKind::grant && distance(right.listing.as_of, session_.now()) > a_day;
-  }
-
-  Result<void> ask_list(const Right& right, bool is_known) {
-    auto opened = step_.get(roles::doctor_cases, right.subject);
-    const roles::CaseHospital* const linked = opened ? opened->find(hospital_) : nullptr;
-    if (linked == nullptr) return {};
-    if (!is_known) {
-      std::ranges::find(opened->hospitals.value->items, hospital_, &roles::CaseHospital::hospital)->state = roles::ListState::older_release;
-      step_.put(roles::doctor_cases, right.subject, *opened);
-      return {};
-    }
-    if (distance(right.from, session_.now()) > emergency_life) return session_.fail(Phrase::list_expired);
-    TRY(const MemberAccount account, session_.account_of(hospital_));
-    const auto requester = roles::ask_keyslot(session_.self(), *opened, hospital_, session_.now(), session_.random());
-    if (!requester) return session_.refused(Phrase::the_request, requester.error());
-    const roles::AskEmergencyList request{roles::seal_request(requester->request(), account.sealing_key, session_.random()),
-                                          roles::list_proof(linked->token, requester->request())};
-    TRY(const roles::RecordResponse response, ask_until_committed(client_, hospital_, request));
-    const auto* const answer = std::get_if<Answer>(&response);
-    if (answer == nullptr) return RecordsClient::unexpected(hospital_, response);
-    const auto plain = requester->open_keyslot(session_.self().keys, *answer);
-    auto list = plain ? decode<roles::EmergencyList>(plain->expose()) : reject(plain.error());
-    if (!list) return failure("{0}: {1}", {to_string(hospital_), Failure::of(list.error())});
-    roles::agent::take_emergency_list(step_, right.key, *std::move(list), session_.now());
-    return {};
   }
 
   // REQUIRES: the rights are for one patient.

@@ -1,4 +1,5 @@
-// Asks a hospital without catalogues by the three requests that they replace (core/roles/doctor/older_hospitals.h).
+// Asks about rights that cannot be shown for a catalogue, such as an emergency whose index has no entry for the hospital. It uses the
+// requests of protocol 3 (core/roles/doctor/older_hospitals.h).
 #pragma once
 
 #include "client/doctor/catalogue_client.h"

@@ -13,9 +13,6 @@ std::map<std::uint64_t, roles::AnnouncedRequest> all_announced(const roles::Writ
 }
 
 std::optional<roles::NotificationState> ask_notified(RecordsClient& hospitals, const Identity& host, const Identity& patient) {
-  const auto is_upgraded = hospitals.has_protocol_3(host);
-  if (!is_upgraded) return std::nullopt;
-  if (!*is_upgraded) return roles::NotificationState::off;
   const auto answer = hospitals.ask<roles::Notified>(host, roles::AskNotified{patient});
   return answer ? std::optional(answer->state) : std::nullopt;
 }

@@ -42,8 +42,7 @@ bool is_as_signed(const ReadableRecord& record, const roles::FetchedFile& file) 
 // REQUIRES: 1 to 256 records, by number.
 Result<ReceivedRecords> fetch_authored(DoctorSession& session, const roles::agent::RightKey& right,
                                        std::span<const ReadableRecord* const> records) {
-  if (const auto reached = session.hospitals().has_protocol_4(right.hospital); !reached)
-    return failure("no node answered:\n  {0}", {reached.error()});
+  TRY_VOID(session.hospitals().reach(right.hospital));
   const roles::DoctorSelf& self = session.self();
   RecordsRequest request{right.patient, right.hospital, {}, {}, {}, {}, true};
   RecordPlaces places;

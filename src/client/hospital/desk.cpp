@@ -78,21 +78,6 @@ std::vector<std::string> own_first(const Identity& self, std::vector<std::string
   return nodes;
 }
 
-Result<std::vector<roles::RecordList::Record>> all_records(Desk& desk) {
-  std::vector<roles::RecordList::Record> all;
-  for (bool is_all = false; !is_all;) {
-    roles::AskRecordList ask;
-    if (!all.empty()) ask.after = std::pair(all.back().patient, all.back().place);
-    TRY(roles::RecordResponse response, desk.records().exchange(desk.self(), ask));
-    auto* const list = std::get_if<roles::RecordList>(&response);
-    if (list == nullptr) return RecordsClient::unexpected(desk.self(), response);
-    if (list->records.items.empty() && !list->is_all) return desk.fail(Phrase::desk_odd_list);
-    std::ranges::move(list->records.items, std::back_inserter(all));
-    is_all = list->is_all;
-  }
-  return all;
-}
-
 Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after, std::optional<roles::LogChain> chain) {
   std::vector<roles::LogEntry> entries;
   for (bool is_all = false; !is_all;) {

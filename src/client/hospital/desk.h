@@ -76,8 +76,6 @@ template <std::size_t Min, std::size_t Max>
   return session.fail(Phrase::desk_words_size, {option, std::to_string(Min), std::to_string(Max), std::to_string(text.size())});
 }
 
-// Reads the list of all records, by patient and place.
-[[nodiscard]] Result<std::vector<roles::RecordList::Record>> all_records(Desk& desk);
 // Reads the entries of the access log after the one of this number.
 [[nodiscard]] Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after, std::optional<roles::LogChain> chain = {});
 

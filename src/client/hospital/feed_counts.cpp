@@ -48,14 +48,9 @@ struct FeedRows {
   CADUCEUS_KEYS(FeedRows, feeds, journal);
 };
 
-// A node that has not been restarted since an upgrade may know only the counts.
 Result<std::vector<roles::Feed>> feeds_at(const OwnNode& node) {
-  auto listed = ask_feeds(node, roles::ListFeeds{});
-  if (listed) return std::move(listed->items);
-  TRY(const auto sources, decoded_answer<roles::IntakeSources>(ask_intake(node, roles::ListIntakeSources{})));
-  std::vector<roles::Feed> all;
-  std::ranges::transform(sources.items, std::back_inserter(all), [](const auto& counts) { return roles::Feed{counts}; });
-  return all;
+  TRY(auto listed, ask_feeds(node, roles::ListFeeds{}));
+  return std::move(listed.items);
 }
 
 Failure feed_silence(const roles::Feed& feed) {

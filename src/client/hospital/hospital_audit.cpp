@@ -124,13 +124,8 @@ std::vector<Bytes32> hashes_in(const Entries& list) {
 }
 
 Result<std::vector<Bytes32>> logged_hashes(Desk& desk, std::uint64_t after) {
-  TRY(const bool can_hash, desk.records().has_protocol_3(desk.self()));
-  if (can_hash) {
-    TRY(auto page, ConsoleClient(desk).ask<roles::ConsolePage<Bytes32>>(roles::HashLog{after}));
-    return std::move(page.rows.items);
-  }
-  TRY(const auto list, desk.ask<roles::LogList>(roles::AskLog{after, {}}));
-  return hashes_in(list);
+  TRY(auto page, ConsoleClient(desk).ask<roles::ConsolePage<Bytes32>>(roles::HashLog{after}));
+  return std::move(page.rows.items);
 }
 
 Result<AuditResult> audit_log(Desk& desk, TableFolder& kept, bool from_start) {
@@ -151,8 +146,6 @@ Result<AuditResult> audit_log(Desk& desk, TableFolder& kept, bool from_start) {
 }
 
 Result<void> audit_staff_log(Desk& desk, TableFolder& kept, bool from_start, Reported<LogCheck>& report) {
-  TRY(const bool has_log, desk.records().has_protocol_4(desk.self()));
-  if (!has_log) return {};
   TRY(report.troubles, catch_up_staff_log(desk));
   AuditedLog log;
   log.staff_entries = [&](std::uint64_t after) { return ConsoleClient(desk).ask<roles::StaffLogList>(roles::ReadStaffLog{after}); };

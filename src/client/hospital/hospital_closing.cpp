@@ -88,8 +88,6 @@ class Handover {
   }
 
   Result<void> send_patient(const Identity& patient) {
-    TRY(const bool is_known, desk_.records().has_protocol_4(desk_.self()));
-    if (!is_known) return {};
     TRY(const auto found,
         ask_transfer<roles::AskHandedPatient::Answer>(desk_, desk_.self(), desk_.self(), roles::AskHandedPatient{patient}));
     TRY_VOID(transfer_.tell(found.first));
@@ -134,8 +132,7 @@ Result<CommitteeChain> leave(Desk& desk, const CommitteeChain& committees, const
 
 // Medical record numbers mean nothing at the successor.
 Result<void> forget_all_numbers(Desk& desk) {
-  TRY(const bool has_numbers, desk.records().has_protocol_3(desk.self()));
-  for (bool is_done = !has_numbers; !is_done;) {
+  for (bool is_done = false; !is_done;) {
     TRY(is_done, NumbersClient(desk.records(), desk.self()).ask(roles::ForgetAllNumbers{}));
   }
   return {};

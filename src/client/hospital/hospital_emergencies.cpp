@@ -95,8 +95,6 @@ using CaseNumbers = std::map<Bytes32, roles::CaseNumber>;
 
 Result<CaseNumbers> case_numbers_in(Desk& desk, const std::vector<roles::EmergencyEpisode>& episodes) {
   CaseNumbers numbers;
-  TRY(const bool has_numbers, desk.records().has_protocol_4(desk.self()));
-  if (!has_numbers) return numbers;
   std::vector<roles::AskCaseNumbers> asks;
   for (const roles::EmergencyEpisode& episode : episodes) {
     if (asks.empty() || asks.back().htxus.items.size() + episode.acts.items.size() > roles::AskCaseNumbers::most) asks.emplace_back();

@@ -144,13 +144,13 @@ Result<void> keep_code(const HospitalFolder& folder, const InNetwork& known, con
   const Identity& self = hospital.known.identity;
   const bool is_plain = order.patient == order.newcomer && !order.appointment;
   RecordsClient node(known.network, hospital.credentials());
-  const Result<bool> reached = node.has_protocol_3(self);
+  const Result<void> reached = node.reach(self);
   if (!reached) {
     const auto kept = step_without_node(folder, hospital, reached.error(),
                                         [&](roles::WriteSet& step) { return roles::keep_desk_code(step, self, order, wall_clock()); });
     return is_plain ? Result<void>() : kept;
   }
-  if (*reached || !is_plain) TRY_VOID(call_front_desk(node, self, std::move(order)));
+  TRY_VOID(call_front_desk(node, self, std::move(order)));
   return {};
 }
 
@@ -203,7 +203,7 @@ Result<void> list_invitation(const HospitalFolder& folder, const InNetwork& know
                              const roles::NamePatient& newcomer, const Speaker& speaker, Reported<MadeInvitation>& report) {
   const Identity& self = hospital.known.identity;
   RecordsClient node(known.network, hospital.credentials());
-  const Result<bool> reached = node.has_protocol_3(self);
+  const Result<void> reached = node.reach(self);
   const auto from_disk = [&](const roles::ConsoleQuestion& question) -> Result<roles::ConsoleAnswer> {
     roles::ConsoleAnswer given;
     TRY_VOID(step_without_node(folder, hospital, reached.error(), [&](roles::WriteSet& step) {
@@ -319,8 +319,6 @@ Result<Identity> known_patient(Desk& desk, const std::string& text) {
 }
 
 Result<void> check_same_entry(Desk& desk, const Identity& before, const Identity& patient) {
-  TRY(const bool has_register, desk.records().has_protocol_3(desk.self()));
-  if (!has_register) return {};
   const Speaker speaker(desk.language());
   TRY(const auto from, register_entry(desk.records(), desk.self(), to_string(before), speaker));
   TRY(const auto to, register_entry(desk.records(), desk.self(), to_string(patient), speaker));
@@ -517,19 +515,6 @@ Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const Me
   TRY(GivenToken given, get_token(known, hospital, input, Speaker(Language::english)));
   return enrol_for_signing({{given.address}, given.token.server, std::move(given.token.secret), signer, self},
                            {genesis.network(), genesis.authority});
-}
-
-Result<NamesOfPatients> all_patient_names(Desk& desk) {
-  NamesOfPatients all;
-  roles::AskPatientNames ask;
-  for (bool is_all = false; !is_all;) {
-    TRY(const roles::PatientNames some, desk.ask<roles::PatientNames>(ask));
-    is_all = some.is_all;
-    if (some.patients.items.empty() && !is_all) return desk.fail(Phrase::desk_odd_list);
-    for (const roles::NamePatient& one : some.patients.items) all.insert_or_assign(one.patient, one.name);
-    if (!is_all) ask.after = some.patients.items.back().patient;
-  }
-  return all;
 }
 
 void add_invitations(std::vector<Operation<Desk>>& table) {

@@ -60,8 +60,4 @@ struct MadeInvitation {
 [[nodiscard]] Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const MemberSecrets& hospital,
                                                         const Identity& signer);
 
-// Says as whom a hospital's desk knows its patients, so that its lists speak of people.
-// Asks the hospital's own node for all of them.
-[[nodiscard]] Result<NamesOfPatients> all_patient_names(Desk& desk);
-
 }  // namespace caduceus

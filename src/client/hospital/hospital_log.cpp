@@ -173,9 +173,8 @@ void omit_confidential_reads(const Desk& desk, std::vector<AuditEntry>& entries)
 }
 
 Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
-  TRY(const bool has_index, desk.records().has_protocol_3(desk.self()));
   const bool needs_index = !input.filter.is_empty() || !input.kind.empty() || input.is_csv || !input.paging.cursor.empty();
-  const bool uses_index = needs_index || (has_index && input.after == 0 && !input.to_patients);
+  const bool uses_index = needs_index || (input.after == 0 && !input.to_patients);
   TRY(auto page, uses_index ? entries_of_index(desk, input) : entries_of_chain(desk, input));
   std::vector<AuditEntry>& entries = page.rows.items;
   if (const auto most = input.paging.most) {

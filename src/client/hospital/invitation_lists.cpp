@@ -46,7 +46,6 @@ Result<Reported<HospitalNamesakes>> show_namesakes(Desk& desk, const NamesakesIn
 // Listing the orders also ends the invitations of removed accounts.
 Result<std::map<Identity, roles::Order>> orders_by_newcomer(Desk& desk) {
   std::map<Identity, roles::Order> found;
-  if (!desk.records().has_protocol_4(desk.self()).value_or(false)) return found;
   for (const roles::OrderList list : {roles::OrderList::pending, roles::OrderList::codes}) {
     TRY(const auto orders, all_orders(desk, {list}));
     for (const auto& [order, title] : orders) {

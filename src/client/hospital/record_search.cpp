@@ -41,25 +41,11 @@ roles::IdPrefix id_prefix(const std::string& text) {
 }
 
 Result<roles::ConsolePage<roles::FoundRecord>> find_records(Desk& desk, const roles::SearchRecords& search, const PagingInput& paging) {
-  TRY(const bool can_search, desk.records().has_protocol_3(desk.self()));
-  if (can_search || !paging.cursor.empty()) return search_in_node(desk, search, paging);
-  TRY(auto found, all_records(desk));
-  std::erase_if(found, [&](const ListedRecord& one) { return !search.finds(one); });
-  if (paging.most) keep_newest(found, *paging.most);
-  roles::ConsolePage<roles::FoundRecord> all;
-  for (ListedRecord& one : found) all.rows.items.push_back({std::move(one)});
-  return all;
+  return search_in_node(desk, search, paging);
 }
 
 Result<roles::ConsolePage<roles::FoundPatient>> find_patients(Desk& desk, const roles::SearchPatients& search, const PagingInput& paging) {
-  TRY(const bool can_search, desk.records().has_protocol_3(desk.self()));
-  if (can_search || !paging.cursor.empty() || !search.name.value.empty()) return search_in_node(desk, search, paging);
-  TRY(const auto records, all_records(desk));
-  TRY(const NamesOfPatients names, all_patient_names(desk));
-  auto found = patients_in(records, names);
-  std::erase_if(found, [&](const roles::FoundPatient& one) { return !roles::has_id_prefix(one.patient, search.patient.value); });
-  if (paging.most && found.size() > *paging.most) found.resize(*paging.most);
-  return roles::ConsolePage<roles::FoundPatient>{{std::move(found)}, {}};
+  return search_in_node(desk, search, paging);
 }
 
 struct RecordsInput {
@@ -403,27 +389,6 @@ std::optional<RecordPlace> place_in(std::string_view text, const Identity& hospi
   const RecordPlace place{*batch, *index};
   if (!place.check()) return std::nullopt;
   return place;
-}
-
-void keep_newest(std::vector<ListedRecord>& records, std::uint64_t most) {
-  std::ranges::stable_sort(records, std::greater(), &ListedRecord::written);
-  if (records.size() > most) records.resize(most);
-}
-
-std::vector<roles::FoundPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names) {
-  std::map<Identity, roles::FoundPatient> known;
-  for (const auto& [patient, name] : names) known[patient] = {.patient = patient, .name = name};
-  for (const ListedRecord& one : records) {
-    roles::FoundPatient& patient = known[one.patient];
-    patient.patient = one.patient;
-    if (!one.is_erased) ++patient.records;
-    patient.last = std::max(patient.last, std::optional(one.written));
-  }
-  std::vector<roles::FoundPatient> all;
-  all.reserve(known.size());
-  for (const auto& [identity, patient] : known) all.push_back(patient);
-  std::ranges::stable_sort(all, std::greater(), &roles::FoundPatient::last);
-  return all;
 }
 
 Result<std::vector<roles::FoundPatient>> patients_named(Desk& desk, const std::string& text, std::uint64_t most) {

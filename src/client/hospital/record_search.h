@@ -29,18 +29,12 @@ using ListedRecord = roles::RecordList::Record;
 // Reads "1.24", or "h1:1.24" at the hospital h1. Nothing: it is no place there.
 [[nodiscard]] std::optional<RecordPlace> place_in(std::string_view text, const Identity& hospital);
 
-// Keeps the records that were written last, the newest first, and at most so many.
-void keep_newest(std::vector<ListedRecord>& records, std::uint64_t most);
-
 // As whom the desk knows patients. A patient need not have a name here.
 using NamesOfPatients = std::map<Identity, roles::PatientName>;
 
-// Returns all patients who have records or a name here. It is for nodes of earlier releases, which cannot search.
-[[nodiscard]] std::vector<roles::FoundPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names);
-
 // Returns at most so many of the patients whom the text names, as is_named() has it.
 [[nodiscard]] Result<std::vector<roles::FoundPatient>> patients_named(Desk& desk, const std::string& text, std::uint64_t most);
-// Leaves out those who are unknown. Failure: also if the node runs an earlier release.
+// Leaves out those who are unknown.
 [[nodiscard]] Result<std::vector<roles::FoundPatient>> described_patients(Desk& desk, const std::set<Identity>& patients);
 
 }  // namespace caduceus

@@ -42,31 +42,5 @@ TEST(record_search, leaves_out_what_was_not_asked_for) {
   EXPECT_FALSE((roles::SearchRecords{{}, {}, {}, Time(86'400'001)}.finds(record)));
 }
 
-TEST(record_search, shows_the_newest_records_first) {
-  std::vector<ListedRecord> all;
-  for (const std::uint64_t day : {2U, 4U, 1U, 3U})
-    all.push_back({patient_ann, {1, static_cast<std::uint32_t>(day)}, {}, doctor_lee, Time(day), {}, 5, false});
-  keep_newest(all, 3);
-  ASSERT_EQ(all.size(), 3U);
-  EXPECT_EQ(place_name(all[0].place), "1.4");
-  EXPECT_EQ(place_name(all[2].place), "1.2");
-  keep_newest(all, 9);
-  EXPECT_EQ(all.size(), 3U);
-}
-
-TEST(record_search, counts_what_a_patient_has) {
-  const Identity bob{Role::patient, {"b0b"}, 1}, eve{Role::patient, {"e5e"}, 1};
-  const std::vector<ListedRecord> all{{patient_ann, {1, 1}, {}, doctor_lee, Time(7), {}, 5, false},
-                                      {patient_ann, {1, 2}, {}, doctor_lee, Time(9), {}, 5, true},
-                                      {bob, {1, 3}, {}, doctor_lee, Time(8), {}, 5, false},
-                                      {bob, {2, 1}, {}, doctor_lee, Time(12), {}, 5, false}};
-  const NamesOfPatients names{{eve, {{"Eve Moreau"}, {}}}, {patient_ann, {{"Ann Lee"}, {}}}};
-  std::vector<std::tuple<Identity, std::uint64_t, std::optional<Time>>> found;
-  for (const auto& one : patients_in(all, names)) found.emplace_back(one.patient, one.records, one.last);
-  EXPECT_EQ(found, (decltype(found){{bob, 2, Time(12)}, {patient_ann, 1, Time(9)}, {eve, 0, {}}}))
-      << "an erased record is none, and a patient may have none yet";
-  EXPECT_TRUE(patients_in({}, {}).empty());
-}
-
 }  // namespace
 }  // namespace caduceus

@@ -31,11 +31,7 @@ Result<bool> RecordTransfer::send(const roles::HandedRecord& record, const Parts
 }
 
 Result<bool> RecordTransfer::tell(const roles::TransferQuestion& statement) {
-  TRY(const bool understands, desk_.records().has_protocol_4(successor_));
-  const auto* const patient = understands ? nullptr : std::get_if<roles::HandedPatient>(&statement);
-  if (patient != nullptr && std::ranges::any_of(patient->holds.items, [](const auto& one) { return one.second.mark.is_held(); }))
-    return failure("the successor's release would deliver held and confidential records at once: ask it to upgrade first");
-  return understands ? ask_transfer<bool>(desk_, successor_, from_, statement) : Result<bool>(false);
+  return ask_transfer<bool>(desk_, successor_, from_, statement);
 }
 
 Result<void> RecordTransfer::notify(const Identity& patient, const Notice& notice) {

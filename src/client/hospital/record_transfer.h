@@ -23,7 +23,7 @@ class RecordTransfer {
   [[nodiscard]] Result<void> check_wanted();
   // Returns false if the record went without its body.
   [[nodiscard]] Result<bool> send(const roles::HandedRecord& record, const Parts& parts);
-  // Returns the successor's answer. One of an earlier release takes only records, and is told nothing.
+  // Returns the successor's answer.
   [[nodiscard]] Result<bool> tell(const roles::TransferQuestion& statement);
   // Follows a patient's last record. The same notice is not given twice.
   [[nodiscard]] Result<void> notify(const Identity& patient, const Notice& notice);

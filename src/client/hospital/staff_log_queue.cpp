@@ -49,15 +49,8 @@ Result<void> queue_staff_event(const std::filesystem::path& hospital, const role
 }
 
 Result<void> send_staff_event(RecordsClient& node, const Identity& hospital, const roles::StaffEvent& event) {
-  TRY_VOID(check_staff_log(node, hospital));
   TRY_VOID(ConsoleClient(node, hospital).ask<roles::Done>(event));
   return {};
-}
-
-Result<void> check_staff_log(RecordsClient& node, const Identity& hospital) {
-  TRY(const bool has_log, node.has_protocol_4(hospital));
-  if (has_log) return {};
-  return failure("{0} runs an earlier release, which does not know this request: it has to be upgraded first", {to_string(hospital)});
 }
 
 Result<void> forward_staff_events(const std::filesystem::path& hospital, const SealingKey& key, RecordsClient& node) {

@@ -12,9 +12,6 @@ namespace caduceus {
 [[nodiscard]] roles::StaffEvent staff_event(const roles::StaffActor& actor, roles::StaffKind kind, const std::string& action,
                                             roles::StaffOutcome outcome, const std::string& details = {});
 
-// Failure: the node is down, or runs a release without a staff log.
-[[nodiscard]] Result<void> check_staff_log(RecordsClient& node, const Identity& hospital);
-
 // Both return once the event is on disk.
 [[nodiscard]] Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event);
 [[nodiscard]] Result<void> send_staff_event(RecordsClient& node, const Identity& hospital, const roles::StaffEvent& event);

@@ -182,15 +182,13 @@ void LoggedCall::refuse(Desk& desk) const {
 
 Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id) {
   std::vector<std::string> patients;
-  TRY(const bool has_log, desk.records().has_protocol_4(desk.self()));
-  if (!has_log) return patients;
   TRY(const auto page, ConsoleClient(desk).ask<roles::ConsolePage<Identity>>(roles::AskWhose{{id}}));
   std::ranges::transform(page.rows.items, std::back_inserter(patients), [](const Identity& one) { return to_string(one); });
   return patients;
 }
 
 Result<std::vector<std::string>> catch_up_staff_log(Desk& desk) {
-  TRY_VOID(check_staff_log(desk.records(), desk.self()));
+  TRY_VOID(desk.records().reach(desk.self()));
   const auto forwarded = forward_staff_events(desk.folder().path(), desk.member().sealing.value(), desk.records());
   return forwarded ? std::vector<std::string>() : std::vector{desk.say(forwarded.error())};
 }

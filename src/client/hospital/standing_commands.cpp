@@ -64,8 +64,7 @@ Result<Reported<RecordedStanding>> order_removal(Desk& desk, const RemovalInput&
 
 Result<std::map<Identity, roles::PatientStanding>> notable_standings(Desk& desk, std::span<const Identity> patients) {
   std::map<Identity, roles::PatientStanding> all;
-  TRY(const bool has_standings, desk.records().has_protocol_4(desk.self()));
-  while (has_standings && !patients.empty()) {
+  while (!patients.empty()) {
     const auto some = patients.first(std::min(patients.size(), roles::AskStandings::most));
     roles::AskStandings ask;
     ask.patients.items.assign(some.begin(), some.end());

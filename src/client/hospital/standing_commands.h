@@ -6,7 +6,7 @@
 
 namespace caduceus {
 
-// Returns the standings of those patients who are leaving, have left or have died. A node of an earlier release has none.
+// Returns the standings of those patients who are leaving, have left or have died.
 [[nodiscard]] Result<std::map<Identity, roles::PatientStanding>> notable_standings(Desk& desk, std::span<const Identity> patients);
 
 void add_standing_commands(std::vector<Operation<Desk>>& table);

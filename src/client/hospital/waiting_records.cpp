@@ -29,11 +29,7 @@ struct WaitingRecords {
 };
 
 Result<Reported<WaitingRecords>> waiting_records(Desk& desk, const WaitingInput& input) {
-  TRY(const bool can_hold, desk.records().has_protocol_4(desk.self()));
-  roles::ConsolePage<roles::ListWaiting::Row> found;
-  if (can_hold) {
-    TRY(found, search_in_node(desk, roles::ListWaiting{}, input.paging));
-  }
+  TRY(const auto found, search_in_node(desk, roles::ListWaiting{}, input.paging));
   Reported<WaitingRecords> report;
   std::vector<std::vector<std::string>> lines;
   for (const roles::ListWaiting::Row& one : found.rows.items) {

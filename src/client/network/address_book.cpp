@@ -15,7 +15,6 @@ std::map<Identity, roles::EndpointList> ask_endpoints(RecordsClient& client, std
   client.exchange_each(calls);
   std::map<Identity, roles::EndpointList> answers;
   for (const RecordsClient::Call& call : calls) {
-    if (call.is_unsupported) answers[call.hospital] = {};
     if (!call.response) continue;
     if (auto list = RecordsClient::decoded<roles::EndpointList>(call.hospital, *call.response)) answers[call.hospital] = *std::move(list);
   }

@@ -162,15 +162,16 @@ Result<unsigned> MedReader::connect(Node& node) {
   return tl::unexpected(connected.error());
 }
 
-Result<unsigned> MedReader::protocol_of(Node& node) {
+Result<void> MedReader::reach(Node& node) {
+  constexpr unsigned protocol_of_pages = 4;
   TRY(const unsigned shown, connect(node));
-  if (shown != 2) return shown;
-  // A browser's session shows protocol 2, whatever the node runs.
-  if (!node.has_pages) {
+  if (shown == Client::unnamed_protocol && !node.has_pages) {
     TRY(const med::Response probed, ask(node, med::Question(med::AskPlaces::probe)));
     node.has_pages = std::holds_alternative<med::Places>(probed);
   }
-  return node.has_pages ? 4U : shown;
+  const Result<void> checked = check_release(node.where.identity, node.has_pages ? protocol_of_pages : shown);
+  if (!checked) node.client.reset();  // The next attempt notices an upgrade.
+  return checked;
 }
 
 void MedReader::connect_ahead(const Identity& hospital) {
@@ -257,8 +258,7 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
 
 Result<std::vector<std::optional<Bytes>>> MedReader::states_at_once(const Asker& node, std::span<const Bytes> keys) {
   std::vector<std::optional<Bytes>> values;
-  TRY(const unsigned protocol, protocol_of(node.node));
-  if (protocol < 3) return values;
+  TRY_VOID(reach(node.node));
   std::vector<med::ClientRequest> requests;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     if (i % med::AskAnchoredStates::most == 0) requests.push_back({0, med::AskAnchoredStates{}});

@@ -67,7 +67,7 @@ class MedReader {
   MedReader(const std::filesystem::path& folder, const ChainReader& chains) : folder_(folder), chains_(chains) {}
 
   // Finds the blocks that have these records, in their order. A page of med::AskPlaces::most records takes one round trip
-  // and one signature check; earlier releases and levels take more. Finality is proved. Errors: nobody answers.
+  // and one signature check; earlier levels take more. Finality is proved. Errors: nobody answers.
   //
   // A doctor names the `keeper` that gave the records, which is asked first: if it proves them final, no other hospital
   // learns what was read. A block that is not final is then one hospital's word, and otherwise that of f + 1.
@@ -122,12 +122,12 @@ class MedReader {
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
   [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
   [[nodiscard]] NodeClient& client_of(Node& node) const;
-  // Returns the protocol that the handshake shows. protocol_of() also probes where that may be too low.
+  // Returns the protocol that the handshake shows.
   [[nodiscard]] Result<unsigned> connect(Node& node);
-  [[nodiscard]] Result<unsigned> protocol_of(Node& node);
-  // These two return a node's unchecked answer about the first records. REQUIRES: there is at least one.
+  // Connects, and does check_release(). It probes if the handshake names no protocol.
+  [[nodiscard]] Result<void> reach(Node& node);
+  // Returns a node's unchecked answer about the first records. REQUIRES: there is at least one.
   [[nodiscard]] Result<med::Places> ask_places(Node& node, std::span<const TransactionHash> records);
-  [[nodiscard]] Result<med::Places> ask_places_singly(Node& node, std::span<const TransactionHash> records);
   // Does AnchoredClient::places(). Without paths, the headers of different stretches are loaded together.
   [[nodiscard]] Result<std::vector<std::optional<med::Place>>> check_places(const Asker& node, std::span<const TransactionHash> records,
                                                                             med::Places shown);

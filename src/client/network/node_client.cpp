@@ -20,11 +20,29 @@ std::chrono::seconds patience_for(const roles::RecordRequest& request) {
   return std::chrono::seconds(is_long ? 60 : 15);
 }
 
-Result<roles::RecordResponse> earlier_release(const Identity& hospital) {
-  return failure("{0} runs an earlier release, which does not know this request: it has to be upgraded first", {to_string(hospital)});
+// Releases before 0.2.0 refuse the probe.
+unsigned protocol_stated_in(const roles::RecordResponse& probed) {
+  const auto* const stated = std::get_if<roles::ProtocolNumber>(&probed);
+  return stated != nullptr ? stated->number : Client::unnamed_protocol;
+}
+
+void fail_calls_to(const Identity& hospital, std::span<RecordsClient::Call> calls, const Failure& why) {
+  for (RecordsClient::Call& call : calls) {
+    if (call.hospital == hospital && !std::exchange(call.is_done, true)) call.response = tl::unexpected(why);
+  }
 }
 
 }  // namespace
+
+Result<void> check_release(const Identity& hospital, unsigned protocol) {
+  constexpr unsigned protocol_of_0_3_0 = 4;
+  if (protocol < protocol_of_0_3_0) return tl::unexpected(outdated_hospital(hospital));
+  return {};
+}
+
+Failure outdated_hospital(const Identity& hospital) {
+  return failure("{0} runs an earlier release, and must be upgraded to 0.3.0 or later", {to_string(hospital)}).value();
+}
 
 NodeClient::NodeClient(TlsCredentials self, std::vector<PeerAddress> nodes, std::size_t answer_limit)
     : self_(std::move(self)), nodes_(std::move(nodes)), answer_limit_(answer_limit) {
@@ -109,7 +127,8 @@ Result<void> RecordsClient::check_not_spared(const Identity& hospital) const {
 }
 
 tl::unexpected<Failure> RecordsClient::unanswered(const Identity& hospital, Time began, const Failure& why) {
-  upgraded_.erase(hospital);
+  reached_.erase(hospital);
+  outdated_.erase(hospital);
   silent_.note_failure(hospital, began, wall_clock());
   return failure("{0}: {1}", {to_string(hospital), why});
 }
@@ -125,54 +144,46 @@ Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
   return &client->second;
 }
 
-Result<unsigned> RecordsClient::protocol_of(const Identity& hospital) {
-  if (const auto known = upgraded_.find(hospital); known != upgraded_.end()) return known->second;
+Result<void> RecordsClient::admit(const Identity& hospital, unsigned protocol) {
+  const Result<void> checked = check_release(hospital, protocol);
+  (checked ? reached_ : outdated_).insert(hospital);
+  (checked ? outdated_ : reached_).erase(hospital);
+  if (!checked) hospitals_.at(hospital).client_.reset();
+  return checked;
+}
+
+Result<void> RecordsClient::reach(const Identity& hospital) {
+  constexpr std::uint64_t at_once = 1000;  // ms
+  if (is_reached(hospital)) return {};
   TRY(NodeClient* const client, client_of(hospital));
-  // A hospital that is down costs one attempt to connect, and not three.
   const Time began = wall_clock();
-  const auto protocol = client->protocol();
-  if (!protocol) return unanswered(hospital, began, protocol.error());
-  if (*protocol >= 3) return upgraded_[hospital] = *protocol;
-  TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
-  if (const auto* const stated = std::get_if<roles::ProtocolNumber>(&response)) return upgraded_[hospital] = stated->number;
-  return *protocol;
+  auto shown = client->protocol();
+  // A busy node can drop a handshake. A silent one is waited for only once.
+  if (!shown && distance(began, wall_clock()) < at_once) shown = client->protocol();
+  if (!shown) return unanswered(hospital, began, Failure("no node answered:\n  {0}", {shown.error()}));
+  if (*shown != Client::unnamed_protocol) return admit(hospital, *shown);
+  TRY(const roles::RecordResponse probed, send(hospital, roles::protocol_probe()));
+  return admit(hospital, protocol_stated_in(probed));
 }
 
-Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
-  TRY(const unsigned protocol, protocol_of(hospital));
-  return protocol >= 3;
-}
-
-Result<bool> RecordsClient::has_protocol_4(const Identity& hospital) {
-  TRY(const unsigned protocol, protocol_of(hospital));
-  return protocol >= 4;
-}
-
-bool RecordsClient::understands(const Identity& hospital, const roles::RecordRequest& request) const {
-  if (!roles::needs_protocol_3(request)) return true;
-  const auto known = upgraded_.find(hospital);
-  return known != upgraded_.end() && (known->second >= 4 || !roles::needs_protocol_4(request));
-}
-
-Result<std::optional<roles::ProtocolNumber>> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
+Result<roles::ProtocolNumber> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
   TRY(NodeClient* const client, client_of(hospital));
   TRY(const auto answer, client->ask<roles::NumberedResponse>(roles::NumberedRequest{0, roles::protocol_probe()}, patience));
-  const auto* const standing = std::get_if<roles::ProtocolNumber>(&answer.response);
-  if (standing == nullptr) return std::nullopt;
-  upgraded_[hospital] = standing->number;
-  return *standing;
+  TRY_VOID(admit(hospital, protocol_stated_in(answer.response)));
+  return std::get<roles::ProtocolNumber>(answer.response);
 }
 
 Result<std::vector<roles::RecordResponse>> RecordsClient::exchange_all(const Identity& hospital,
                                                                        std::vector<roles::RecordRequest> requests) {
   TRY(NodeClient* const client, client_of(hospital));
   std::vector<roles::RecordResponse> responses;
-  if (requests.size() < 2 || client->protocol().value_or(1) == 1) {
+  if (requests.size() < 2) {
     for (roles::RecordRequest& request : requests) {
       TRY(responses.emplace_back(), exchange(hospital, std::move(request)));
     }
     return responses;
   }
+  TRY_VOID(reach(hospital));
   const std::chrono::seconds patience = patience_for(requests.front());
   std::vector<roles::NumberedRequest> numbered;
   for (roles::RecordRequest& request : requests) numbered.push_back({0, std::move(request)});
@@ -183,7 +194,7 @@ Result<std::vector<roles::RecordResponse>> RecordsClient::exchange_all(const Ide
 }
 
 void RecordsClient::bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng) {
-  if (bound_.contains(hospital) || !has_protocol_3(hospital).value_or(false)) return;
+  if (bound_.contains(hospital) || !reach(hospital)) return;
   if (ask<roles::Done>(hospital, key_binding(hospital, ppub, member, rng).value())) bound_.insert(hospital);
 }
 
@@ -199,10 +210,8 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
   std::vector<Identity> hospitals;
   std::vector<ClientOptions> servers;
   const auto fail = [&](const Identity& hospital, const Failure& why) {
-    upgraded_.erase(hospital);
-    for (Call& call : calls) {
-      if (call.hospital == hospital && !std::exchange(call.is_done, true)) call.response = tl::unexpected(why);
-    }
+    reached_.erase(hospital);
+    fail_calls_to(hospital, calls, why);
   };
   const auto fail_to_connect = [&](const Identity& hospital, const Failure& why) {
     // A hospital that misses a brief wait may only be slow.
@@ -223,7 +232,6 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
       fail_to_connect(hospitals[i], client.error());
       continue;
     }
-    if (client->protocol() >= 3) upgraded_[hospitals[i]] = client->protocol();
     hospitals_.at(hospitals[i]).client_ = *std::move(client);
   }
   // The remaining handshakes were begun by connect_ahead().
@@ -231,6 +239,26 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
     if (call.is_done || hospitals_.at(call.hospital).client_) continue;
     if (const auto connected = hospitals_.at(call.hospital).connect_to_first(); !connected)
       fail_to_connect(call.hospital, connected.error());
+  }
+}
+
+void RecordsClient::reach_for(std::span<Call> calls, std::chrono::seconds wait) {
+  const auto decide = [&](const Identity& hospital, unsigned protocol) {
+    if (const auto admitted = admit(hospital, protocol); !admitted) fail_calls_to(hospital, calls, admitted.error());
+  };
+  connect_for(calls, wait);
+  std::vector<Call> probes;
+  for (const Call& call : calls) {
+    if (call.is_done || is_reached(call.hospital) || std::ranges::count(probes, call.hospital, &Call::hospital) > 0) continue;
+    if (const unsigned shown = hospitals_.at(call.hospital).client_.value().protocol(); shown != Client::unnamed_protocol) {
+      decide(call.hospital, shown);
+    } else {
+      probes.push_back({call.hospital, roles::protocol_probe()});
+    }
+  }
+  try_each(probes, wait);
+  for (const Call& one : probes) {
+    if (one.is_done && one.response) decide(one.hospital, protocol_stated_in(*one.response));
   }
 }
 
@@ -243,7 +271,7 @@ void RecordsClient::try_each(std::span<Call> calls, std::chrono::seconds wait) {
     const Call& call = calls[i];
     if (call.is_done) continue;
     Client& client = hospitals_.at(call.hospital).client_.value();
-    if (client.protocol() == 1 || !understands(call.hospital, call.request)) continue;
+    if (!is_reached(call.hospital) && !roles::is_protocol_probe(call.request)) continue;
     clients[i] = &client;
     sent.push_back({&client, *frame_of(Channel::request, roles::NumberedRequest{i, call.request})});
   }
@@ -268,66 +296,38 @@ void RecordsClient::finish(Call& call, Patience patience) {
     call.response = unanswered(call.hospital, wall_clock(), Failure("no answer in time"));
     return;
   }
-  if (!understands(call.hospital, call.request)) {
-    if (const auto protocol = protocol_of(call.hospital); !protocol) {
-      call.response = tl::unexpected(protocol.error());
-      return;
-    }
-  }
-  call.is_unsupported = !understands(call.hospital, call.request);
-  call.response = call.is_unsupported ? earlier_release(call.hospital) : exchange(call.hospital, call.request);
+  call.response = exchange(call.hospital, call.request);
 }
 
 void RecordsClient::exchange_each(std::span<Call> calls, Patience patience) {
   const std::chrono::seconds wait = patience == Patience::brief ? std::chrono::seconds(2) : connecting;
-  connect_for(calls, wait);
-  std::set<Identity> unknown;
-  std::vector<Call> probes;
-  for (const Call& call : calls) {
-    if (call.is_done || !roles::needs_protocol_3(call.request) || is_reached(call.hospital)) continue;
-    const unsigned shown = hospitals_.at(call.hospital).client_->protocol();
-    if (shown >= 3) upgraded_[call.hospital] = shown;
-    if (shown < 3 && unknown.insert(call.hospital).second) probes.push_back({call.hospital, roles::protocol_probe()});
-  }
-  try_each(probes, wait);
-  for (const Call& one : probes) {
-    if (const auto* const stated = one.answer<roles::ProtocolNumber>()) upgraded_[one.hospital] = stated->number;
-  }
+  reach_for(calls, wait);
   try_each(calls, wait);
   try_each(calls, wait);  // servers end connections that are idle
   for (Call& call : calls) {
-    if (!std::exchange(call.is_done, true)) finish(call, patience);  // a slow hospital, or one of an earlier release
+    if (!std::exchange(call.is_done, true)) finish(call, patience);  // a slow hospital
     if (std::holds_alternative<roles::BindKey>(call.request) && call.answer<roles::Done>() != nullptr) bound_.insert(call.hospital);
   }
 }
 
 Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
+  TRY_VOID(reach(hospital));
+  return send(hospital, std::move(request));
+}
+
+Result<roles::RecordResponse> RecordsClient::send(const Identity& hospital, roles::RecordRequest request) {
   TRY(NodeClient* const client, client_of(hospital));
-  if (roles::needs_protocol_3(request)) {
-    TRY_VOID(protocol_of(hospital));
-    if (!understands(hospital, request)) return earlier_release(hospital);
-  }
-  roles::NumberedRequest numbered{0, std::move(request)};
+  const roles::NumberedRequest numbered{0, std::move(request)};
   const Time began = wall_clock();
   const auto may_try_again = [&] {
     silent_.note_failure(hospital, began, wall_clock());
     return check_not_spared(hospital).has_value();
   };
-  const auto protocol = client->protocol();
-  if (!protocol && !may_try_again()) return unanswered(hospital, began, protocol.error());
-  if (protocol && *protocol == 1) {
-    auto older = roles::for_protocol_1(std::move(numbered.request));
-    if (!older)
-      return failure("{0} runs release 0.1.0, which does not know this request: it has to be upgraded first", {to_string(hospital)});
-    numbered.request = *std::move(older);
-  }
   const std::chrono::seconds patience = patience_for(numbered.request);
   auto answer = client->ask<roles::NumberedResponse>(numbered, patience);
   if (!answer && may_try_again()) answer = client->ask<roles::NumberedResponse>(numbered, patience);
   if (!answer) return unanswered(hospital, began, answer.error());
   silent_.forget(hospital);
-  // The connection may be a new one, to a hospital that was upgraded meanwhile.
-  if (const unsigned shown = client->protocol().value_or(0); shown >= 3 && is_reached(hospital)) upgraded_[hospital] = shown;
   return std::move(answer->response);
 }
 
@@ -372,7 +372,6 @@ template Result<roles::NetworkFiles> RecordsClient::ask(const Identity&, roles::
 template Result<roles::ChannelList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Notified> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Part> RecordsClient::ask(const Identity&, roles::RecordRequest);
-template Result<roles::PatientNames> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::RecordStatus> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::StreamedAnswer> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Uploaded> RecordsClient::ask(const Identity&, roles::RecordRequest);

@@ -13,6 +13,12 @@
 
 namespace caduceus {
 
+// Holds the rule that this program needs hospitals of release 0.3.0 or later (docs/upgrading.md). `protocol` is the newest one that
+// the hospital's node speaks. Failure: outdated_hospital().
+[[nodiscard]] Result<void> check_release(const Identity& hospital, unsigned protocol);
+// Says that a hospital must be upgraded.
+[[nodiscard]] Failure outdated_hospital(const Identity& hospital);
+
 // Returns where a node listens now, after a connection to it has failed.
 using Relocate = std::function<std::string(const PeerAddress& failed)>;
 
@@ -106,7 +112,7 @@ class NodeClient {
 };
 
 // Asks hospitals about records (core/roles/record_request.h), for a doctor's or a patient's command: at each one's records
-// port, over mutual TLS.
+// port, over mutual TLS. A hospital that fails check_release() is sent no request, and counts as one that does not answer.
 class RecordsClient {
  public:
   // AddressOf returns where a hospital's records port listens.
@@ -137,7 +143,7 @@ class RecordsClient {
     return *std::move(answer);
   }
 
-  // Does exchange() with requests of one type, which are under way together. REQUIRES: they do not need protocol 3.
+  // Does exchange() with requests of one type, which are under way together.
   [[nodiscard]] Result<std::vector<roles::RecordResponse>> exchange_all(const Identity& hospital,
                                                                         std::vector<roles::RecordRequest> requests);
 
@@ -151,7 +157,6 @@ class RecordsClient {
     roles::RecordRequest request;
     Result<roles::RecordResponse> response{};
     bool is_done = false;
-    bool is_unsupported = false;  // it has failed because the hospital runs an earlier release
 
     // Returns null after a failure, a refusal or another answer.
     template <class T>
@@ -180,17 +185,18 @@ class RecordsClient {
   };
   [[nodiscard]] Result<void> check_not_spared(const Identity& hospital) const;
 
-  // Sends the protocol probe once. Returns nothing if the hospital runs an earlier release. Failure: no answer in time.
-  [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);
-  // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
-  [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
-  // Says, without asking, whether the hospital has shown that it does, and has not failed to answer since.
-  [[nodiscard]] bool is_reached(const Identity& hospital) const { return upgraded_.contains(hospital); }
-  // Says whether the hospital has catalogues (docs/protocol.md §17). Failure: no node of the hospital answers.
-  [[nodiscard]] Result<bool> has_protocol_4(const Identity& hospital);
+  // Sends the protocol probe once. Failure: no answer in time, or check_release() fails.
+  [[nodiscard]] Result<roles::ProtocolNumber> probe(const Identity& hospital, std::chrono::milliseconds patience);
+  // Connects and checks the hospital's release, unless is_reached(). Every exchange begins with this.
+  // Failure: no node of the hospital answers, or check_release() fails.
+  [[nodiscard]] Result<void> reach(const Identity& hospital);
+  // Says, without asking, whether the hospital has passed that check, and has not failed to answer since.
+  [[nodiscard]] bool is_reached(const Identity& hospital) const { return reached_.contains(hospital); }
+  // Says, without asking, whether the last attempt to reach the hospital has found that it must be upgraded.
+  [[nodiscard]] bool is_outdated(const Identity& hospital) const { return outdated_.contains(hospital); }
 
   // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
-  // is down, or of an earlier release, is told the next time.
+  // cannot be reached is told the next time.
   void bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng);
   // Returns that request for exchange_each(), unless the hospital has been told.
   [[nodiscard]] std::optional<roles::BindKey> key_binding(const Identity& hospital, const G1& ppub, const SigningKey& member,
@@ -199,28 +205,31 @@ class RecordsClient {
   // Makes a failure of a response that is not the wanted one: the hospital refused, or answered something else.
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
 
-  // Returns the connection, for requests that must not go out twice. Failure: nobody says where the hospital is.
+  // Returns the connection, for requests that must not go out twice. The caller does reach() before it sends one.
+  // Failure: nobody says where the hospital is.
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
 
  private:
   // Notes that an attempt has brought no answer, and returns the failure.
   [[nodiscard]] tl::unexpected<Failure> unanswered(const Identity& hospital, Time began, const Failure& why);
-  // Returns the hospital's records protocol, by the handshake or else by the probe.
-  [[nodiscard]] Result<unsigned> protocol_of(const Identity& hospital);
-  // Says whether the hospital is known to understand the request, if it is of protocol 3 or later.
-  [[nodiscard]] bool understands(const Identity& hospital, const roles::RecordRequest& request) const;
+  // Does check_release(), and notes the outcome. A failure closes the connection, so that the next attempt notices an upgrade.
+  [[nodiscard]] Result<void> admit(const Identity& hospital, unsigned protocol);
+  // Does exchange() without the check of the release.
+  [[nodiscard]] Result<roles::RecordResponse> send(const Identity& hospital, roles::RecordRequest request);
   // Connects for the calls that are not done. Those whose hospital cannot be reached are done afterwards.
   void connect_for(std::span<Call> calls, std::chrono::seconds wait);
-  // Sends those calls once that are not done, and that their hospitals are known to understand.
+  // Does reach() for the calls that are not done, with all probes under way together. The calls to an outdated hospital are done afterwards.
+  void reach_for(std::span<Call> calls, std::chrono::seconds wait);
+  // Sends those calls once that are not done, and that are probes or go to a hospital that is reached.
   void try_each(std::span<Call> calls, std::chrono::seconds wait);
-  // Makes the call by itself, if its hospital understands it.
+  // Makes the call by itself.
   void finish(Call& call, Patience patience);
 
   AddressOf address_of_;
   Relocate relocate_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
-  std::map<Identity, unsigned> upgraded_;  // the protocols of hospitals that are known to have 3 or a later one
+  std::set<Identity> reached_, outdated_;
   std::set<Identity> bound_;  // that know the member's key
   SilentHosts silent_;
   bool is_sparing_ = false;

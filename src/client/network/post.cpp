@@ -22,10 +22,7 @@ Failure mail_failure(const Identity& host, const HostResponse& response) {
 
 HostResponse Post::deposit(std::uint64_t number, const roles::OutgoingLetter& letter) {
   roles::Deposit request{letter.envelope};
-  if (owner_.is_request && owner_.is_request(number)) {
-    TRY(const bool is_upgraded, owner_.hospitals.has_protocol_3(letter.relay));
-    if (is_upgraded) request.notification.value = roles::NotificationKind::request;
-  }
+  if (owner_.is_request && owner_.is_request(number)) request.notification.value = roles::NotificationKind::request;
   return owner_.hospitals.exchange(letter.relay, std::move(request));
 }
 
@@ -177,7 +174,7 @@ Result<bool> Post::take_upkeep(const Identity& home, std::span<const RecordsClie
   bool has_loss = false;
   std::vector<Identity> silent;
   for (const RecordsClient::Call& call : calls) {
-    if (!std::holds_alternative<roles::AskLostPeriods>(call.request) || call.is_unsupported) continue;
+    if (!std::holds_alternative<roles::AskLostPeriods>(call.request)) continue;
     if (!call.response) {
       silent.push_back(call.hospital);
     } else if (const auto periods = RecordsClient::decoded<roles::LostPeriods>(call.hospital, *call.response)) {

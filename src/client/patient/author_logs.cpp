@@ -41,7 +41,6 @@ RecordsClient::Call author_log_call(const roles::WriteSet& step, const Identity&
 }
 
 Result<void> take_author_log(Wallet& wallet, const RecordsClient::Call& call) {
-  if (call.is_unsupported) return {};
   if (!call.response) return tl::unexpected(call.response.error());
   TRY(roles::AuthorReads page, RecordsClient::decoded<roles::AuthorReads>(call.hospital, *call.response));
   std::vector<roles::SignedLogEntry>& entries = page.entries.items;

@@ -6,7 +6,7 @@
 namespace caduceus {
 
 [[nodiscard]] RecordsClient::Call author_log_call(const roles::WriteSet& step, const Identity& hospital);
-// Takes the answer to that call, and asks for the pages after it. A hospital of an earlier release has no such entries.
+// Takes the answer to that call, and asks for the pages after it.
 [[nodiscard]] Result<void> take_author_log(Wallet& wallet, const RecordsClient::Call& call);
 
 }  // namespace caduceus

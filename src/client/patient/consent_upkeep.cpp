@@ -87,13 +87,11 @@ roles::StatedName stated_name(const roles::WriteSet& step) {
 
 roles::AskConsent consent_question(const roles::ConsentQuestion& question) { return {{encode(question)}}; }
 
-Result<bool> probe_catalogue(Wallet& wallet, const Identity& hospital) {
-  TRY(const bool has_it, wallet.hospitals().has_protocol_4(hospital));
+Result<void> probe_catalogue(Wallet& wallet, const Identity& hospital) {
+  TRY_VOID(wallet.hospitals().reach(hospital));
   roles::WriteSet step = wallet.step();
-  // This device may have its answer from before an upgrade that another one has seen.
-  if (has_it) pat::note_catalogue_support(step, hospital, true);
-  if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
-  return has_it;
+  pat::note_catalogue_support(step, hospital, true);
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
 }
 
 bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, std::vector<std::string>& troubles) {

@@ -11,8 +11,8 @@ namespace caduceus {
 
 [[nodiscard]] roles::AskConsent consent_question(const roles::ConsentQuestion& question);
 
-// Asks whether the hospital has catalogues, and remembers the answer. Errors: it does not answer.
-[[nodiscard]] Result<bool> probe_catalogue(Wallet& wallet, const Identity& hospital);
+// Notes that the hospital has catalogues, as every one does that can be reached. Errors: those of RecordsClient::reach().
+[[nodiscard]] Result<void> probe_catalogue(Wallet& wallet, const Identity& hospital);
 // Sends the take-backs and releases that wait for these hospitals. Returns whether all were confirmed.
 bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, std::vector<std::string>& troubles);
 

@@ -69,8 +69,6 @@ Result<void> note_device(Wallet& wallet, const std::string& name) {
 Result<void> replicate(Wallet& wallet, std::vector<std::string>& troubles) {
   constexpr int most_exchanges = 256;  // enough to read and to write a full replica
   TRY(const roles::Card card, wallet.card());
-  TRY(const bool has_replica, wallet.hospitals().has_protocol_3(card.relay));
-  if (!has_replica) return {};
   roles::ExchangeRows request = next_replica_request(wallet);
   for (int i = 0; i < most_exchanges; ++i) {
     TRY(const roles::RecordResponse response, wallet.hospitals().exchange(card.relay, request));

@@ -7,8 +7,8 @@ namespace caduceus {
 
 // Notes that this device is in use. An empty name keeps its present one.
 [[nodiscard]] Result<void> note_device(Wallet& wallet, const std::string& name = {});
-// Takes the other devices' changes, and sends this one's. Does nothing with a host of an earlier release. A host that has no
-// room for them is a trouble. Errors: it does not answer, or refuses.
+// Takes the other devices' changes, and sends this one's. A host that has no room for them is a trouble.
+// Errors: it does not answer, or refuses.
 [[nodiscard]] Result<void> replicate(Wallet& wallet, std::vector<std::string>& troubles);
 // Replicates if this device has changes. If that fails, the next sync tries again and reports it.
 void share_changes(Wallet& wallet);

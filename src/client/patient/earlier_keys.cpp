@@ -43,7 +43,7 @@ Result<void> keep_earlier_page(Wallet& wallet, const Identity& hospital, const r
 
 Result<void> take_earlier_log(Wallet& wallet, RecordsClient::Call& call) {
   constexpr int most_pages = 256;  // The rest follows the next time.
-  for (int i = 0; i < most_pages && !call.is_unsupported; ++i) {
+  for (int i = 0; i < most_pages; ++i) {
     TRY(const roles::EarlierLog page, earlier_page_in(call));
     TRY_VOID(keep_earlier_page(wallet, call.hospital, page));
     if (page.is_all) break;
@@ -71,7 +71,7 @@ Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Ca
   bool has_earlier = wallet.step().has_under(pat::earlier_logs, {});
   Result<void> outcome;
   for (const RecordsClient::Call& call : asked) {
-    if (!std::holds_alternative<roles::AskNewKeys>(call.request) || call.is_unsupported) continue;
+    if (!std::holds_alternative<roles::AskNewKeys>(call.request)) continue;
     const auto page = earlier_page_in(call);
     if (!page) outcome = tl::unexpected(page.error());
     if (page && std::ranges::any_of(page->standing.names.items, &roles::EarlierName::is_moved)) has_earlier = true;
@@ -87,7 +87,7 @@ Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Ca
   });
   for (const RecordsClient::Call& call : calls) {
     const pat::HeldEarlierLog log = earlier_log_at(step, call.hospital);
-    update_earlier_log(step, call.hospital, {log.standing, log.readmitted, true, log.is_read, call.is_unsupported});
+    update_earlier_log(step, call.hospital, {log.standing, log.readmitted, true, log.is_read});
   }
   if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
   wallet.last_round.earlier_logs_asked = wall_clock();

@@ -39,8 +39,6 @@ Result<Reported<EmergencyChoicesOutput>> choose_lookup(Wallet& wallet, const Fin
   return report;
 }
 
-}  // namespace
-
 Result<void> tell_choices_to(Wallet& wallet, const Identity& hospital) {
   const pat::PatientSelf& self = wallet.self();
   const roles::EmergencyChoices choices = pat::setup_of(wallet.step()).choices;
@@ -52,6 +50,8 @@ Result<void> tell_choices_to(Wallet& wallet, const Identity& hospital) {
   pat::choices_were_sent(step, hospital, done.has_value(), wall_clock());
   return wallet.commit(step);
 }
+
+}  // namespace
 
 Result<void> tell_choices(Wallet& wallet) {
   for (const Identity& hospital : wallet.chains().hospitals()) {

@@ -13,8 +13,6 @@ struct EmergencyChoicesOutput {
 
 // Tells the members that are due. One that does not answer is no failure: it is told later.
 [[nodiscard]] Result<void> tell_choices(Wallet& wallet);
-// Tells one member, due or not.
-[[nodiscard]] Result<void> tell_choices_to(Wallet& wallet, const Identity& hospital);
 // Says and returns by what the patient can be found, and which members have not confirmed the choices. It asks nobody.
 [[nodiscard]] EmergencyChoicesOutput say_choices(Wallet& wallet, Report& report);
 

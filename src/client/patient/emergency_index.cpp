@@ -103,23 +103,7 @@ Result<bool> is_call_overtaken(Wallet& wallet, const Call& call, bool is_number_
   return false;
 }
 
-// Finds out which hospitals of these records may run release 0.1.0, which takes tokens of no keyslot (R20). One that
-// does not answer may: every hospital takes the older tokens until it has said otherwise. None can after the hand-over.
-std::set<Identity> older_hospitals(Wallet& wallet, std::span<const pat::HeldRecord> missing, std::span<const pat::HeldRecord> written) {
-  if (missing.empty() && written.empty()) return {};
-  look_for_custody(wallet);
-  if (pat::has_matching_slot(wallet.step()) || pat::should_enrol_again(wallet.step())) return {};
-  std::set<Identity> all;
-  for (const pat::HeldRecord& record : missing) all.insert(record.name().hospital);
-  for (const pat::HeldRecord& record : written) all.insert(record.name().hospital);
-  std::erase_if(all, [&](const Identity& hospital) {
-    return pat::has_retired_tokens(wallet.step(), hospital) || protocol_of(wallet, hospital).value_or(1) > 1;
-  });
-  return all;
-}
-
-// Tells hospitals that they are to take no older tokens any more. One that does not answer, or runs release 0.1.0, is
-// told the next time.
+// Tells hospitals that they are to take no older tokens any more. One that does not answer is told the next time.
 Result<void> retire_tokens(Wallet& wallet) {
   const pat::PatientSelf& self = wallet.self();
   for (const Identity& hospital : pat::hospitals_to_tell(wallet.step())) {
@@ -297,10 +281,8 @@ class IndexRound {
   Result<void> write_entries(std::vector<pat::HeldRecord> missing) {
     const std::size_t room = room_for_operations();
     std::vector<pat::HeldRecord> written = pat::records_to_write_anew(wallet_.step());
-    const std::set<Identity> older = older_hospitals(wallet_, missing, written);
     roles::WriteSet step = wallet_.step();
     choose(step, missing, room);
-    if (!older.empty()) written = pat::records_to_write_anew(step, older);
     written.resize(std::min(written.size(), room - missing.size()));
     std::vector<std::uint32_t> numbers;
     for (const pat::HeldRecord& record : written) numbers.push_back(step.get(pat::indexed_records, record.htxm())->n);
@@ -308,12 +290,12 @@ class IndexRound {
 
     std::vector<pat::RecordToIndex> records;
     const auto add = [&](const pat::HeldRecord& record, std::uint32_t version) {
-      records.push_back({record, keywords_for_index(step, record), version, !older.contains(record.name().hospital)});
+      records.push_back({record, keywords_for_index(step, record), version});
     };
     for (const pat::HeldRecord& record : missing) add(record, 1);
     confirm_unchanged(step, written, entries);
     for (std::size_t i = 0; i < written.size(); ++i) {
-      if (pat::is_entry_outdated(step, written[i].htxm(), older)) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
+      if (pat::is_entry_outdated(step, written[i].htxm())) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
     }
     const auto added = pat::add_calls(step, account_, next_, records, calls_at_once, wallet_.rng());
     if (!added) return wallet_.refused(Phrase::not_published, added.error());
@@ -422,11 +404,6 @@ void look_for_custody(Wallet& wallet) {
   if (!proven || !proven->value) return;
   step.put(pat::custody_seen, Byte{0}, true);
   static_cast<void>(wallet.commit(step));  // SUP is asked again otherwise
-}
-
-Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
-  TRY(const std::string address, wallet.chains().network().records_of(hospital));
-  return NodeClient(wallet.chains().member().credentials(), {{hospital, address}}, roles::most_record_response).protocol();
 }
 
 Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {

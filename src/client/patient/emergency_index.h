@@ -37,9 +37,6 @@ enum class Until : std::uint8_t {
 [[nodiscard]] Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step);
 // Gives a new keyslot that is due to its holders and to MED, without waiting for a block.
 [[nodiscard]] Result<void> publish_slot(Wallet& wallet);
-// Returns the protocol that a hospital's program speaks: 1 is that of release 0.1.0, which cannot hold a keyslot of
-// today.
-[[nodiscard]] Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital);
 
 // Undoes the waiting calls from the first one that another device's call has overtaken. `next` is the number of the account's
 // call after MED's newest final block.

@@ -13,8 +13,6 @@ namespace pat = roles::patient;
 
 // Returns the hospital's refusal, if any. Failure: the report is to be sent again soon.
 Result<std::optional<Refusal>> submit_error_report(Wallet& wallet, const Identity& hospital, const roles::ReportError& said) {
-  TRY(const bool is_known, wallet.hospitals().has_protocol_3(hospital));
-  if (!is_known) return Refusal::of(Reject::submission_unsupported);
   TRY(const auto response, wallet.hospitals().try_ask<roles::Done>(hospital, said));
   const auto* const refusal = std::get_if<Refusal>(&response);
   if (refusal == nullptr) return std::nullopt;

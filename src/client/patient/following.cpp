@@ -21,7 +21,7 @@ std::vector<std::string> device_warnings(const Wallet& wallet) {
 
 // Returns nothing if the hospital can do what the choice asks of it.
 std::optional<Phrase> shortfall_at(Wallet& wallet, const Identity& hospital, bool is_team) {
-  if (!pat::has_catalogue(wallet.step(), hospital) && !probe_catalogue(wallet, hospital).value_or(false))
+  if (!pat::has_catalogue(wallet.step(), hospital) && !probe_catalogue(wallet, hospital))
     return is_team ? Phrase::no_team_there : Phrase::no_following_there;
   const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
   return cursor.complete < cursor.asked ? std::optional(Phrase::wallet_behind) : std::nullopt;

@@ -17,20 +17,15 @@ namespace pat = roles::patient;
 // Returns false if the hospital knows of a representative. A choice that gets no answer stays.
 bool send_leave_choice(Wallet& wallet, roles::WriteSet& step, const Identity& hospital, const roles::LeaveChoice& choice) {
   const pat::PatientSelf& self = wallet.self();
-  const auto is_supported = wallet.hospitals().has_protocol_4(hospital);
-  const bool is_older = !is_supported.value_or(true);
-  bool is_settled = is_older && !choice.leaves, is_refused = false;
-  if (is_supported.value_or(false)) {
-    roles::Leave request{self.identity(), hospital, choice};
-    request.signature = sign(self.ppub, self.keys.signing, roles::Leave::purpose, signed_part(request), wallet.rng());
-    const auto standing = ask_front_desk<roles::PatientStanding>(wallet.hospitals(), hospital, request);
-    is_refused = !standing && standing.error().message.find(name(Reject::leave_represented)) != std::string::npos;
-    is_settled = is_refused || standing.has_value();
-    if (standing) pat::take_standing(step, hospital, *standing);
-    if (standing && step.has_under(pat::visits, encode(hospital))) pat::compare_soon(step, hospital);
-  }
+  roles::Leave request{self.identity(), hospital, choice};
+  request.signature = sign(self.ppub, self.keys.signing, roles::Leave::purpose, signed_part(request), wallet.rng());
+  const auto standing = ask_front_desk<roles::PatientStanding>(wallet.hospitals(), hospital, request);
+  const bool is_refused = !standing && standing.error().message.find(name(Reject::leave_represented)) != std::string::npos;
+  const bool is_settled = is_refused || standing.has_value();
+  if (standing) pat::take_standing(step, hospital, *standing);
+  if (standing && step.has_under(pat::visits, encode(hospital))) pat::compare_soon(step, hospital);
   pat::HeldStanding held = pat::standing_at(step, hospital);
-  if (is_supported) held.is_unsupported = is_older;
+  held.is_unsupported = wallet.hospitals().is_outdated(hospital);
   held.tried = wall_clock();
   std::erase_if(held.unconfirmed.items, [&](const roles::LeaveChoice& one) { return is_settled && one.scope == choice.scope; });
   step.put(pat::held_standings, hospital, held);
@@ -38,7 +33,6 @@ bool send_leave_choice(Wallet& wallet, roles::WriteSet& step, const Identity& ho
 }
 
 void ask_own_standing(Wallet& wallet, roles::WriteSet& step, const Identity& hospital) {
-  if (!wallet.hospitals().has_protocol_4(hospital).value_or(false)) return;
   roles::AskStandings ask;
   ask.patients.items.push_back(wallet.self().identity());
   const auto found = ask_front_desk<roles::AskStandings::Answer>(wallet.hospitals(), hospital, ask);
@@ -127,11 +121,9 @@ void say_held_standing([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] c
   const std::string shown = wallet.display_name(hospital);
   if (const std::string text = standing_in_words(held.standing, shown, wallet.language()); !text.empty()) report.say(text);
   if (held.unconfirmed.items.empty()) return;
-  const Wording waits =
-      held.is_unsupported
-          ? "{0} runs an older version. Your consents there are being revoked, but new records and emergency access go on until it upgrades."_t
-          : "{0} has not confirmed your choice yet. This device will send it again."_t;
-  report.say(clinical::Formatter(wallet.language()).say(waits, {shown}));
+  report.say(
+      clinical::Formatter(wallet.language()).say("{0} has not confirmed your choice yet. This device will send it again."_t, {shown}));
+  if (held.is_unsupported) report.say(wallet.say(outdated_hospital(hospital)));
 #endif
 }
 
@@ -170,8 +162,7 @@ Result<void> send_leave_choices(Wallet& wallet) {
   constexpr std::uint64_t pause = 60'000;  // ms
   bool is_refused = false;
   for (auto& [hospital, held] : pat::all_standings(wallet.step())) {
-    if (distance(held.tried, wall_clock()) < (wallet.hospitals().is_reached(hospital) && !held.is_unsupported ? pause / 12 : pause))
-      continue;
+    if (distance(held.tried, wall_clock()) < (wallet.hospitals().is_reached(hospital) ? pause / 12 : pause)) continue;
     roles::WriteSet step = wallet.step();
     if (has_stale_standing(step, hospital, held)) {
       held.tried = wall_clock();

@@ -47,12 +47,7 @@ class HostedChannels {
  public:
   HostedChannels(Wallet& wallet, Identity host) : wallet_(wallet), host_(std::move(host)) {}
 
-  // A hospital of an earlier release offers nothing.
-  Result<roles::ChannelList> list() {
-    TRY(const bool is_upgraded, wallet_.hospitals().has_protocol_3(host_));
-    if (!is_upgraded) return roles::ChannelList{};
-    return wallet_.hospitals().ask<roles::ChannelList>(host_, roles::ManageChannels{});
-  }
+  Result<roles::ChannelList> list() { return wallet_.hospitals().ask<roles::ChannelList>(host_, roles::ManageChannels{}); }
 
   Result<roles::ChannelList> apply(const NotifyInput& input) {
     if (!input.email.empty()) return send_code(input.email);

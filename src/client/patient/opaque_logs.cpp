@@ -34,7 +34,6 @@ RecordsClient::Call opaque_log_call(const roles::WriteSet& step, const Identity&
 }
 
 Result<void> take_opaque_log(Wallet& wallet, const RecordsClient::Call& call) {
-  if (call.is_unsupported) return {};
   if (!call.response) return tl::unexpected(call.response.error());
   TRY(roles::OpaqueLog page, RecordsClient::decoded<roles::OpaqueLog>(call.hospital, *call.response));
   std::set<Bytes32> listed;

@@ -87,10 +87,8 @@ Result<ChosenFiles> read_chosen_files(const Wallet& wallet, const std::filesyste
 template <class Answer>
 Result<Answer> ask_about_document(Wallet& wallet, const Identity& hospital, roles::RecordRequest request, std::string* reason = nullptr) {
   const std::string name = wallet.display_name(hospital);
-  const auto is_known = wallet.hospitals().has_protocol_3(hospital);
-  if (!is_known) return wallet.fail(Phrase::document_unreachable, {name});
-  if (!*is_known) return wallet.refused(name, Reject::submission_unsupported);
   const auto response = wallet.hospitals().exchange(hospital, std::move(request));
+  if (!response && wallet.hospitals().is_outdated(hospital)) return tl::unexpected(response.error());
   if (!response) return wallet.fail(Phrase::document_unreachable, {name});
   if (const auto* const answer = std::get_if<Answer>(&*response)) return *answer;
   const auto* const refusal = std::get_if<Refusal>(&*response);
@@ -133,9 +131,6 @@ class DocumentSender {
     roles::AddDocument document{record_hash(salt.expose(), *bytes), bytes->size(), {title}};
     const bool is_export = clinical::is_patient_export(as_text(*bytes));
     if (is_export || choices_.is_excluded) {
-      const auto is_known = wallet_.hospitals().has_protocol_4(hospital_);
-      if (!is_known) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
-      if (!*is_known) return wallet_.refused(hospital_name(), Reject::submission_unsupported);
       document.choices.value = choices_;
       if (const auto names = registered_names(wallet_.step()); is_export && !names.empty())
         document.choices.value->registered = names.front();

@@ -20,8 +20,6 @@ constexpr roles::Table<Identity, HeldEntry> held_entries{roles::patient_table::h
 constexpr roles::Table<Byte, roles::SignedRepresentation> held_statement{roles::patient_table::held_statement};  // one, under 0
 
 Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital) {
-  TRY(const bool is_known, wallet.hospitals().has_protocol_3(hospital));
-  if (!is_known) return roles::OwnEntry{};
   const roles::AskOwnEntry ask{wallet.step().get(held_statement, Byte{0})};
   TRY(roles::OwnEntry entry, ask_front_desk<roles::OwnEntry>(wallet.hospitals(), hospital, ask));
   if (!entry.statement) return entry;

@@ -7,7 +7,7 @@
 
 namespace caduceus {
 
-// Shows a hospital the newest statement that the wallet holds, and takes its entry. A hospital of an earlier release has none.
+// Shows a hospital the newest statement that the wallet holds, and takes its entry.
 [[nodiscard]] Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital);
 // Does that at each linked hospital: every ten minutes, when the wallet has a newer statement, or now if `is_forced`.
 // `mail` is the outcome of reading the mailbox, whose host may have said that the representation has ended.

@@ -54,12 +54,10 @@ struct PublishIndexOutput {
   CADUCEUS_KEYS(PublishIndexOutput, published, waiting);
 };
 
-// A holder has to know her, and to run a release that can hold a keyslot.
+// A holder has to know the patient, and to be reachable.
 Result<void> prepare(Wallet& wallet, const Identity& holder) {
   TRY_VOID(visit_hospital(wallet, holder));
-  TRY(const unsigned protocol, protocol_of(wallet, holder));
-  if (protocol == 1) return wallet.fail(Phrase::holder_is_older, {short_name(holder)});
-  return {};
+  return wallet.hospitals().reach(holder);
 }
 
 std::vector<Identity> usual_holders(const roles::WriteSet& step) {

@@ -117,7 +117,7 @@ std::vector<Identity> ask_link_hosts(Wallet& wallet, const std::set<Identity>& h
   };
   std::vector<Identity> silent;
   for (const RecordsClient::Call& call : calls) {
-    if (!call.is_unsupported && !(call.response && take(call))) silent.push_back(call.hospital);
+    if (!call.response || !take(call)) silent.push_back(call.hospital);
   }
   return silent;
 }

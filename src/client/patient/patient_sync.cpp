@@ -96,8 +96,7 @@ void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   for (const Identity& hospital : pat::visited(wallet.step())) {
     const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
     const bool has_failed = cursor.complete < cursor.asked;
-    if (!has_failed && wallet.hospitals().has_protocol_4(hospital).value_or(false))
-      static_cast<void>(load_pages(wallet, hospital, pages, synced));
+    if (!has_failed && wallet.hospitals().reach(hospital)) static_cast<void>(load_pages(wallet, hospital, pages, synced));
   }
 }
 

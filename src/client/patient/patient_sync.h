@@ -100,7 +100,7 @@ std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshne
 // Tells the hospital that backed a disputed emergency request which records it was for (docs/protocol.md §7).
 // Sends places and titles of the records, as the wallet has them, so that whoever answers knows what the dispute is
 // about. For an unlock, these are the records of its whole emergency. REQUIRES: the hospital has the dispute's words.
-// Errors: nobody answers, or the hospital runs release 0.1.0. The dispute stands without them.
+// Errors: nobody answers. The dispute stands without them.
 [[nodiscard]] Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDispute& dispute);
 
 }  // namespace caduceus

@@ -135,7 +135,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   const auto done = pat::visit_acknowledged(active, hospital, ack);
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
   TRY_VOID(wallet.commit(active));
-  if (probe_catalogue(wallet, hospital).value_or(false)) announce_paging(wallet, hospital);  // sync() tries again
+  if (probe_catalogue(wallet, hospital)) announce_paging(wallet, hospital);  // sync() tries again
   share_changes(wallet);
   static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};
@@ -202,7 +202,7 @@ Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, c
   if (has_other_keys) TRY_VOID(present_desk_code(*wallet, invitation, pat::visited(wallet->step()).empty()));
   speaker.tell(Phrase::start_visits, {short_name(hospital)});
   TRY(const Visited visited, visit_hospital(*wallet, hospital));
-  if (wallet->hospitals().has_protocol_3(hospital).value_or(false)) refresh_names(*wallet, true);
+  refresh_names(*wallet, true);
 
   Reported<StartOutput> report({to_string(wallet->self().identity()), short_name(hospital), folder.string(), (folder / "card").string()});
   report.say(speaker.say(Phrase::start_done_patient, {short_name(hospital), folder.string()}));

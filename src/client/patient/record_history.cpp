@@ -80,20 +80,20 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
   }
 }
 
-// Does the same, and reports a failure as a trouble. `is_known` is the hospital's answer to the probe.
-std::optional<std::uint64_t> try_comparing(Wallet& wallet, const Identity& hospital, const Result<bool>& is_known, Synced& synced) {
-  const auto accesses = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
+// Does the same, and reports a failure as a trouble. `reached` is the outcome of RecordsClient::reach().
+std::optional<std::uint64_t> try_comparing(Wallet& wallet, const Identity& hospital, const Result<void>& reached, Synced& synced) {
+  const auto accesses = reached ? compare_with(wallet, hospital, synced) : tl::unexpected(reached.error());
   if (accesses) return *accesses;
   synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
   return std::nullopt;
 }
 
-// Loads pages where the hospital has them, and says whether more are left for the next round. The history brings what a
-// failed page did not, unless the hospital has stopped answering, which `is_known` then says.
-bool pauses_loading(Wallet& wallet, const Identity& hospital, std::optional<std::uint64_t> pages, Result<bool>& is_known, Synced& synced) {
-  if (!is_known.value_or(false) || !probe_catalogue(wallet, hospital).value_or(false)) return false;
+// Loads pages, and says whether more are left for the next round. The history brings what a failed page did not, unless the
+// hospital has stopped answering, which `reached` then says.
+bool pauses_loading(Wallet& wallet, const Identity& hospital, std::optional<std::uint64_t> pages, Result<void>& reached, Synced& synced) {
+  if (!reached || !probe_catalogue(wallet, hospital)) return false;
   const auto loaded = load_pages(wallet, hospital, pages.value_or(UINT64_MAX), synced);
-  if (!loaded && !wallet.hospitals().is_reached(hospital)) is_known = tl::unexpected(loaded.error());
+  if (!loaded && !wallet.hospitals().is_reached(hospital)) reached = tl::unexpected(loaded.error());
   if (!loaded || !pat::queue_at(wallet.step(), hospital).is_loading()) return false;
   static_cast<void>(tell_exclusions(wallet, hospital));  // the comparison reports a failure
   return true;
@@ -127,12 +127,6 @@ bool lacks_log_entries(const roles::WriteSet& step, const Synced& synced) {
   return synced.lacks_mail || pat::lacks_log_entries_of_other_device(step);
 }
 
-// A later release says in its answer to AskOwnOrder whether it has a journal.
-void note_release_without_journal(Wallet& wallet, roles::WriteSet& step, const Identity& hospital, const Result<bool>& has_protocol_3) {
-  if (!has_protocol_3 || (*has_protocol_3 && wallet.hospitals().has_protocol_4(hospital).value_or(true))) return;
-  step.put(pat::hospital_conditions, hospital, roles::HospitalCondition{.lacks_journal = true});
-}
-
 bool may_have_missed_mail(const pat::HospitalCursor& cursor, Time now) {
   constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
   return cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
@@ -150,13 +144,11 @@ void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& 
   for (const Identity& hospital : pat::visited(wallet.step())) {
     const Time now = wall_clock();
     if (!options.asks_all && !is_comparison_due(wallet.step(), hospital, synced, now)) continue;
-    auto is_known = wallet.hospitals().has_protocol_3(hospital);
-    if (pauses_loading(wallet, hospital, options.pages, is_known, synced)) continue;
-    const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
-    has_asked = has_asked || !is_older;
-    const auto accesses = is_older ? std::nullopt : try_comparing(wallet, hospital, is_known, synced);
+    auto reached = wallet.hospitals().reach(hospital);
+    if (pauses_loading(wallet, hospital, options.pages, reached, synced)) continue;
+    has_asked = true;
+    const auto accesses = try_comparing(wallet, hospital, reached, synced);
     roles::WriteSet step = wallet.step();
-    note_release_without_journal(wallet, step, hospital, is_known);
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
     const bool was_away = may_have_missed_mail(cursor, now);

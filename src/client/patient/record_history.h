@@ -6,8 +6,7 @@
 namespace caduceus {
 
 // Asks each hospital for all after the wallet's cursor, and tells it of exclusions that it lacks. Without `asks_all`
-// only those are asked whose turn has come. A hospital that does not answer is a trouble; one of an earlier release is
-// left to its mail.
+// only those are asked whose turn has come. A hospital that does not answer is a trouble.
 void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& synced);
 
 // Has the hospital take the exclusions that it is not known to have. Errors: it does not answer, or runs an earlier release.

@@ -68,7 +68,7 @@ void load_first_pages(Wallet& wallet, Synced& synced) {
   }
   if (!wallet.commit(step)) return;
   for (const Identity& hospital : unasked) {
-    if (wallet.hospitals().has_protocol_4(hospital).value_or(false)) static_cast<void>(load_pages(wallet, hospital, 1, synced));
+    if (wallet.hospitals().reach(hospital)) static_cast<void>(load_pages(wallet, hospital, 1, synced));
   }
   synced.is_first_page = synced.records > 0 && (!step.writes().empty() || pat::is_loading(wallet.step()));
 }
@@ -136,8 +136,7 @@ void announce_paging(Wallet& wallet, const Identity& hospital) {
 }
 
 Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital) {
-  TRY(const bool has_pages, wallet.hospitals().has_protocol_4(hospital));
-  if (!has_pages) TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, roles::TellAgain{}));
+  TRY_VOID(wallet.hospitals().reach(hospital));
   roles::WriteSet step = wallet.step();
   if (step.get(pat::hospital_cursors, hospital)) pat::compare_soon(step, hospital);
   return wallet.commit(step);

@@ -26,7 +26,7 @@ void finish_loading(Wallet& wallet, std::vector<std::string>& troubles);
 
 // Lets a newly linked hospital know that it need not mail every record. Otherwise the first sync does.
 void announce_paging(Wallet& wallet, const Identity& hospital);
-// Has the next sync bring all records that the wallet lacks. An earlier release mails them all again.
+// Has the next sync bring all records that the wallet lacks. Errors: those of RecordsClient::reach().
 [[nodiscard]] Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital);
 
 }  // namespace caduceus

@@ -137,7 +137,7 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
   recovery.number = newer.number;
   recovery.essentials = {};  // a backup of what both have is due
   recovery.to_tell.items = pat::visited(step);  // the other copy may have taken her letters
-  std::erase_if(recovery.to_tell.items, [&](const Identity& one) { return wallet.hospitals().has_protocol_3(one).value_or(false); });
+  std::erase_if(recovery.to_tell.items, [&](const Identity& one) { return wallet.hospitals().reach(one).has_value(); });
   step.put(pat::recoveries, pat::only, recovery);
   return wallet.commit(step);
 }
@@ -244,7 +244,6 @@ Result<void> replace_code(Wallet& wallet, std::vector<std::string>& troubles) {
       continue;
     }
     if (!left || *left) return wallet.fail(Phrase::recovery_code_stays, {why_not(wallet, one, left)});
-    if (!wallet.hospitals().has_protocol_3(one).value_or(true)) continue;
     // The code opens nothing there any more, so a failure of this is no reason to keep it.
     const auto cancelled = wallet.hospitals().ask<roles::Done>(one, roles::CancelCode{keys.locator()});
     if (!cancelled) troubles.push_back(wallet.say(Phrase::recovery_end_unconfirmed, {short_name(one), wallet.say(cancelled.error())}));

@@ -3,7 +3,6 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/access_report.h"
 #include "client/patient/earlier_keys.h"
-#include "client/patient/older_replacement.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
@@ -47,9 +46,7 @@ Result<StartInvitation> ask_any_for_successor(Wallet& old) {
 Result<bool> give_order(Wallet& old, Wallet& wallet, const Identity& hospital) {
   roles::Readmit order{wallet.self().identity(), old.self().identity(), {std::string(roles::own_order)}};
   TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, order));
-  TRY(const bool knows_signature, old.hospitals().has_protocol_3(hospital));
-  if (knows_signature)
-    order.signature = {roles::sign_replacement(old.self().ppub, old.self().keys.signing, hospital, order.patient, old.rng())};
+  order.signature = {roles::sign_replacement(old.self().ppub, old.self().keys.signing, hospital, order.patient, old.rng())};
   TRY(const auto answer, old.hospitals().try_ask<roles::Done>(hospital, order));
   const auto* const refusal = std::get_if<Refusal>(&answer);
   if (refusal == nullptr) return true;
@@ -142,9 +139,8 @@ class KeyReplacer {
   }
 
   Result<void> replace_at(const Identity& hospital) {
-    TRY(const bool is_current, old_.hospitals().has_protocol_4(hospital));
+    TRY_VOID(old_.hospitals().reach(hospital));
     wallet_.tell(wallet_.say(Phrase::replace_at, {wallet_.display_name(hospital)}));
-    if (!is_current) TRY_VOID(end_card_and_lookup(old_, hospital));
     read_history(hospital);
     TRY_VOID(end_recovery_code(old_, hospital));
     TRY(const bool has_records, give_order(old_, wallet_, hospital));

@@ -180,12 +180,8 @@ Result<void> check_take_back(Wallet& wallet, const roles::WriteSet& after, const
   return {};
 }
 
-// A hospital of an earlier release would acknowledge a take-back, and ignore it.
 Result<void> require_catalogue(Wallet& wallet, const Identity& hospital) {
-  if (pat::has_catalogue(wallet.step(), hospital)) return {};
-  TRY(const bool has_it, probe_catalogue(wallet, hospital));
-  if (!has_it) return wallet.fail(Phrase::no_take_back_there, {wallet.display_name(hospital)});
-  return {};
+  return pat::has_catalogue(wallet.step(), hospital) ? Result<void>() : probe_catalogue(wallet, hospital);
 }
 
 Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeBackInput& input) {

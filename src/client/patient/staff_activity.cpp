@@ -35,7 +35,7 @@ struct StaffActivityRow {
   CADUCEUS_KEYS(StaffActivityRow, time, who, role, kind, action, outcome, order, due, sentence, record);
 };
 struct StaffActivityPage {
-  bool supported = false;
+  bool supported = true;  // always, since a hospital without a staff log is refused
   std::vector<StaffActivityRow> entries;
   std::string next;
   CADUCEUS_KEYS(StaffActivityPage, supported, entries, next);
@@ -53,7 +53,7 @@ void say_staff_activity([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] 
                      row.due == Time() ? "" : wallet.say(Phrase::staff_activity_due, {to_text(row.due)}), one_line(row.sentence)});
   }
   report.say_in_columns(lines);
-  if (lines.empty()) report.say(wallet.say(page.supported ? Phrase::audit_no_match : Phrase::staff_activity_unsupported));
+  if (lines.empty()) report.say(wallet.say(Phrase::audit_no_match));
   if (!page.next.empty()) report.say(wallet.say(Phrase::desk_more, {one_line(page.next)}));
 #endif
 }
@@ -61,19 +61,16 @@ void say_staff_activity([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] 
 Result<Reported<StaffActivityPage>> show_staff_activity(Wallet& wallet, const StaffActivityInput& input) {
   TRY(const Identity hospital, wallet.hospital(input.hospital));
   Reported<StaffActivityPage> report;
-  TRY(report.output.supported, wallet.hospitals().has_protocol_4(hospital));
-  if (report.output.supported) {
-    roles::AskStaffActivity ask = input.ask;
-    ask.in_chinese = wallet.language() == Language::chinese;
-    TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
-    TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
-    for (const roles::StaffActivity& one : found.rows.items) {
-      report.output.entries.push_back({one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value,
-                                       one.order.value, one.due, one.sentence.value,
-                                       one.record ? to_string(roles::patient::RecordName{hospital, *one.record}) : ""});
-    }
-    report.output.next = found.next.value;
+  roles::AskStaffActivity ask = input.ask;
+  ask.in_chinese = wallet.language() == Language::chinese;
+  TRY(const roles::RecordResponse response, wallet.hospitals().exchange(hospital, consent_question(ask)));
+  TRY(const auto found, RecordsClient::decoded<roles::StaffActivities>(hospital, response));
+  for (const roles::StaffActivity& one : found.rows.items) {
+    report.output.entries.push_back({one.time, one.who.value, one.role.value, one.kind.value, one.action.value, one.outcome.value,
+                                     one.order.value, one.due, one.sentence.value,
+                                     one.record ? to_string(roles::patient::RecordName{hospital, *one.record}) : ""});
   }
+  report.output.next = found.next.value;
   say_staff_activity(wallet, report);
   return report;
 }

@@ -17,7 +17,6 @@
   X(cursor_invalid, "this log does not have the cursor's entry {0} (cursor_invalid): the hospital was restored from a backup, the log was changed, or the cursor is another log's. Keep the lines that you have, and start again without --cursor") \
   X(log_chain_broken, "the log's hash chain is broken after entry {0}: run caduceus hospital audit") \
   X(staff_activity_due, "takes effect at {0}") \
-  X(staff_activity_unsupported, "This hospital runs an earlier release, which does not log what its staff do.") \
   X(local_case_number, "case number") \
   X(audit_columns, "Entry|Time|Kind|Doctor|Doctor's hospital|Patient|Date of birth|Purpose or reason|Records|Doctor's account|Patient number") \
   X(review_none, "no emergency access found") \

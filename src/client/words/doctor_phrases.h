@@ -59,8 +59,6 @@
   X(arrived_from, "{0}: {1} of {2} records are here")                                                                                                                                                \
   X(not_received, "records not received: {0}{1}")                                                                                                                                                    \
   X(nothing_verified, "these records are not verified, since no MED node answers: {0}")                                                                                                              \
-  X(ask_for_it_alone,                                                                                                                                                                                \
-    "{0} runs an old release, which refuses the whole request if one record was erased: request this one with --records")                                                                            \
   X(grant_of_hospital, "{0} is not covered by this grant, which is for records at {1}")                                                                                                              \
   X(bad_place_of_hospital, "\"{0}\" does not say which hospital: write h2:1.2")                                                                                                                      \
   /* The summary of an emergency. */                                                                                                                                                                 \

@@ -181,8 +181,7 @@
   X(for_reason, "reason {0} of the consortium's list")                                                                                                                             \
   X(which_grant, "which grant? Give its number: caduceus patient grants shows them")                                                                                               \
   X(which_request, "which request? Give its number: caduceus patient requests shows them")                                                                                         \
-  X(no_index_yet, "you have no emergency index yet: run caduceus patient biometrics enrol first")                                                                                  \
-  X(holder_is_older, "{0} runs release 0.1.0, which cannot hold the lock of your index: choose another, or wait for its upgrade")
+  X(no_index_yet, "you have no emergency index yet: run caduceus patient biometrics enrol first")
 
 // What is said about recovery codes and sealed backups.
 #define CADUCEUS_RECOVERY_PHRASES(X)                                                                                                                                                          \

@@ -52,27 +52,9 @@ Checked<void> verify_replacement(const G1& ppub, const VerificationKey& before, 
   return verify(ppub, before, replacement_purpose, replacement_of(hospital, order.patient, order.before), *order.signature.value);
 }
 
-std::optional<RecordRequest> for_protocol_1(RecordRequest request) {
-  if (request.index() >= RecordRequest(SetPinKey{}).index()) return std::nullopt;
-  if (auto* const delivery = std::get_if<Deliver>(&request)) delivery->notes.value.reset();
-  if (auto* const backing = std::get_if<BeginBacking>(&request)) backing->confirmation.value.reset();
-  return request;
-}
-
 bool is_protocol_probe(const RecordRequest& request) {
   const auto* const part = std::get_if<AskPart>(&request);
   return part != nullptr && encode(*part) == encode(protocol_probe());
-}
-
-bool needs_protocol_3(const RecordRequest& request) {
-  if (const auto* const deposit = std::get_if<Deposit>(&request)) return deposit->notification.value.has_value();
-  if (const auto* const log = std::get_if<AskLog>(&request)) return log->chain.value.has_value();
-  return request.index() >= RecordRequest(AskStatuses{}).index();
-}
-
-bool needs_protocol_4(const RecordRequest& request) {
-  if (const auto* const update = std::get_if<UpdateDirectory>(&request)) return update->profession.value.has_value();
-  return request.index() >= RecordRequest(AskCatalogue{}).index();
 }
 
 }  // namespace caduceus::roles

@@ -366,12 +366,6 @@ struct RecordRequestKinds {
                    AskLostPeriods, AskTransfer, AskLinks>;
 };
 using RecordRequest = LargeVariant<RecordRequestKinds>;
-// What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
-[[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
-// Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
-[[nodiscard]] bool needs_protocol_3(const RecordRequest& request);
-// Says the same of protocol 4.
-[[nodiscard]] bool needs_protocol_4(const RecordRequest& request);
 // Returns a request that every release decodes: earlier ones refuse it, and later ones answer by ProtocolNumber. It works
 // through a public gateway, too, where no TLS handshake tells the release.
 [[nodiscard]] constexpr AskPart protocol_probe() { return {{}, UINT32_MAX, UINT32_MAX}; }

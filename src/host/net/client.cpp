@@ -313,7 +313,7 @@ void Client::call_each(std::span<Call> calls, std::chrono::milliseconds timeout)
 
 unsigned Client::protocol() const {
   if (state_->session->purpose() != Purpose::client) return 1;
-  return state_->session->server_version().empty() ? 2 : std::max(3U, state_->session->server_protocol());
+  return state_->session->server_version().empty() ? unnamed_protocol : std::max(3U, state_->session->server_protocol());
 }
 
 std::string Client::server_version() const {

@@ -56,8 +56,9 @@ class Client {
   static void call_each(std::span<Call> calls, std::chrono::milliseconds timeout);
 
   // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 or more if the handshake has shown it to
-  // speak that protocol; and else 2.
+  // speak that protocol; and else unnamed_protocol, which is all that a browser's handshake shows.
   [[nodiscard]] unsigned protocol() const;
+  static constexpr unsigned unnamed_protocol = 2;
   // Returns the version that the server says it runs, as full_version() writes it. The two releases that name none are
   // told apart by their protocol.
   [[nodiscard]] std::string server_version() const;

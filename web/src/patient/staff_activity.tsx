@@ -45,7 +45,7 @@ function Entries(input: { hospital: string; changes: boolean; cursor?: string })
           ))}
         </ol>
       )}
-      {entries.length === 0 && !report.next && !input.cursor && <p>{say(report.supported ? "no_activity" : "unsupported")}</p>}
+      {entries.length === 0 && !report.next && !input.cursor && <p>{say("no_activity")}</p>}
       {report.next && older}
     </>
   );

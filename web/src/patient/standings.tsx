@@ -14,7 +14,7 @@ export type Scope = "leave" | "close";
 export function choiceOf(one: OwnStanding, scope: Scope) {
   const [state, due, wish] =
     scope === "leave" ? [one.leave, one.leave_due, one.wants_leave] : [one.closure, one.closure_due, one.wants_closure];
-  return { hospital: one.hospital, isOlder: one.unsupported, state, due, wish, isMade: state !== "none" || wish !== null };
+  return { hospital: one.hospital, state, due, wish, isMade: state !== "none" || wish !== null };
 }
 type Choice = ReturnType<typeof choiceOf>;
 
@@ -95,11 +95,7 @@ function Leaving({ scope, of, isPartial, onUndo }: LeavingInput) {
       <Button onPress={onUndo}>{say(`${scope}_${state}_undo`)}</Button>
     </div>
   );
-  const why = waiting.some((one) => one.isOlder)
-    ? "unsupported"
-    : waiting.some((one) => one.wish)
-      ? "unconfirmed_leave"
-      : "unconfirmed_undo";
+  const why = waiting.some((one) => one.wish) ? "unconfirmed_leave" : "unconfirmed_undo";
   return (
     <>
       {taken.length > 0 && (

@@ -87,10 +87,6 @@ export const { say, tell, table } = wordsOf({
   unconfirmed_leave: ["Sharing there has not stopped yet.", "该院的共享尚未暂停。"],
   unconfirmed_undo: ["It does not know yet that you want to stay.", "该院尚未收到您的撤销。"],
   tries_again: ["Keep this app on this device. It tries again whenever it is open.", "请在本设备上保留本应用，应用打开时会自动重试。"],
-  unsupported: [
-    "An older version runs there. Your consents are being stopped for good, but new records and emergency access go on until it upgrades. You can hide the hospital under Emergency.",
-    "该院仍在使用旧版本。您的授权将被永久撤销，但在其升级之前，仍会添加新病历，急救时也仍可调阅。您可以在“急救”中隐藏该院。",
-  ],
   deceased: ["{hospital} has recorded the death of this account’s owner", "{hospital}已登记本账户持有人去世"],
   died_on: ["Date of death: {date}", "去世日期：{date}"],
   deceased_why: [

@@ -225,10 +225,6 @@ export const table: Record<string, Text> = {
   choose_pin: ["{0}. Choose a PIN first", "{0}。请先设置 PIN"],
   reset_pin: ["{0}. That is done in the admin console", "{0}。此操作在管理控制台中完成"],
   nothing_verified: ["these records are not verified: {0}", "这些病历未经核验：{0}"],
-  ask_for_it_alone: [
-    "{0} has older software, which refuses the whole request if one record was erased: open this record by itself",
-    "{0}的软件较旧，只要有一份病历已删除就会拒绝整个请求：请单独打开这份病历",
-  ],
   no_index: ["the patient has not set up emergency access: phone their hospital", "患者尚未设置紧急授权：请致电其就诊医院"],
   which_records: ["choose at least one record", "请至少选择一份病历"],
   too_many_records: ["at most 4,096 records can be added at once: choose fewer", "一次最多添加 4,096 份病历：请减少数量"],

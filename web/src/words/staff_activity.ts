@@ -31,7 +31,6 @@ export const { say, tell, table } = wordsOf({
   staff_at: ["What staff at {hospital} did", "{hospital}工作人员的操作"],
   show_views: ["Also show what they looked at", "同时显示查看记录"],
   no_activity: ["Nothing has been logged.", "暂无记录。"],
-  unsupported: ["This hospital's system does not keep this list yet.", "该院的系统尚不提供此记录。"],
 
   replaced: [
     "{hospital} no longer accepts this app: your records were moved to another one",

@@ -224,7 +224,6 @@ TEST_F(doctor_pin, is_the_same_key_after_an_interruption) {
   EXPECT_TRUE(verify_part(AffineG2(first->key), TransactionHash{1}, *confirm(step, pin("123456"), {1})));
 }
 
-// A hospital of release 799fa5b takes no field after the licence.
 TEST_F(doctor_pin, goes_to_the_hospital_with_the_request) {
   Sharing world;
   const SealingKey sealing = SealingKey::random(world.doctor.signing.identity, world.rng);
@@ -234,9 +233,6 @@ TEST_F(doctor_pin, goes_to_the_hospital_with_the_request) {
   const G1 confirmation = sign_part(BlsKey::random(rng), hash_of(terms));
   const BeginBacking request = BackingDraft(self, terms, rng, confirmation).request();
   EXPECT_EQ(request.confirmation.value, confirmation);
-  const auto older = for_protocol_1(request);
-  ASSERT_TRUE(older);
-  EXPECT_FALSE(std::get<BeginBacking>(*older).confirmation.value);
 }
 
 }  // namespace

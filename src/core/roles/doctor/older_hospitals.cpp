@@ -2,8 +2,6 @@
 
 #include <set>
 
-#include "core/roles/doctor/case_records.h"
-
 namespace caduceus::roles::agent {
 
 std::vector<TransactionHash> records_to_confirm(const WriteSet& view, std::span<const Right> rights) {
@@ -58,25 +56,6 @@ void take_endings(WriteSet& step, std::span<const Right> rights, const EndedRigh
       put_right(step, right);
     }
   }
-}
-
-void take_emergency_list(WriteSet& step, const RightKey& key, EmergencyList list, Time now) {
-  for (const ListedRecord& one : list.current.items) {
-    if (one.entry.hospital != key.hospital) continue;
-    Row row = row_at(step, key, one.entry.place, now);
-    row.htxm = row.htxm.value_or(one.entry.htxm);
-    row.cover(key.id).standing = Standing::listed;
-    row.cover(key.id).order = guessed_order(one.entry);
-    row.is_fhir = one.is_fhir;
-    if (row.title.value.empty()) row.title.value = title_of(one.entry);
-    if (row.keywords.items.empty()) row.keywords.items = one.entry.keywords.items;
-    put_row(step, std::move(row));
-  }
-  take_statuses(step, key, list.ended.items);
-  note_older_answer(step, key, now);
-  Right right = step.get(reader_rights, key).value();
-  add_listed(step, right, std::move(list.current.items), list.is_all, now);
-  put_right(step, right);
 }
 
 void note_older_answer(WriteSet& step, const RightKey& key, std::optional<Time> as_of) {

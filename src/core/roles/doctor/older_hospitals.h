@@ -1,4 +1,4 @@
-// Makes the rows of record_catalogue.h from the answers of a hospital without catalogues (docs/protocol.md §17, "Programs
+// Makes the rows of record_catalogue.h from a hospital's answers about a right that has no catalogue (docs/protocol.md §17, "Programs
 // without the catalogue"). REQUIRES of each function: the answer is known to be that hospital's.
 #pragma once
 
@@ -14,7 +14,6 @@ void take_statuses(WriteSet& step, const RightKey& where, std::span<const Stated
                    std::span<const TransactionHash> asked = {});
 // REQUIRES: the rights are at one hospital.
 void take_endings(WriteSet& step, std::span<const Right> rights, const EndedRights& ended);
-void take_emergency_list(WriteSet& step, const RightKey& key, EmergencyList list, Time now);
 // Notes that the hospital has said all that it can. `as_of` is set if that included the statuses.
 void note_older_answer(WriteSet& step, const RightKey& key, std::optional<Time> as_of);
 

@@ -66,9 +66,7 @@ void take_standing(WriteSet& step, const Identity& hospital, const PatientStandi
 }
 
 bool is_ended_by_leaving(const WriteSet& step, const Policy& policy) {
-  const HeldStanding held = standing_at(step, policy.hospital);
-  return policy.not_before < held.standing.grants_from ||
-         (held.is_unsupported && std::ranges::any_of(held.unconfirmed.items, &LeaveChoice::leaves));
+  return policy.not_before < standing_at(step, policy.hospital).standing.grants_from;
 }
 
 void revoke_after_leaving(WriteSet& step, const PatientSelf& self, Time now, Rng& rng) {

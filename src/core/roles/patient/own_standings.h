@@ -11,7 +11,7 @@ struct HeldStanding {
   PatientStanding standing{};  // as the hospital last stated it
   List<LeaveChoice, 2> unconfirmed{};  // at most one of each scope
   Time tried{};
-  bool is_unsupported = false;  // the hospital runs an earlier release
+  bool is_unsupported = false;  // the last attempt found that the hospital must be upgraded
 
   static auto fields(auto& self, auto visit) { return visit(self.standing, self.unconfirmed, self.tried, self.is_unsupported); }
 };

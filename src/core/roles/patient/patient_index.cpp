@@ -104,7 +104,7 @@ Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const 
                            htxm,
                            one.record.name().hospital,
                            one.record.notice.place,
-                           one.has_slot_token ? emergency_token(factors[i], slot) : emergency_token(factors[i])};
+                           emergency_token(factors[i], slot)};
     const med::IndexOperation entry =
         med::PutEntry{seal_entry(vault.key, maker.account.index_key(), entry_id(vault.key, n), one.version, plain, maker.rng)};
     const std::uint64_t call = maker.make_room(entry);
@@ -112,10 +112,10 @@ Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const 
     maker.append(entry);
     if (!maker.account.is_extended) maker.close();
     waiting_bytes += encode(entry).size();
-    const EntryForm form{one.has_slot_token, note_of(step, htxm).has_value()};
+    const EntryForm form{true, note_of(step, htxm).has_value()};
     step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {form}});
     if (!before) step.put(next_entry, only, n + 1);
-    if (one.has_slot_token) remember_token_slot(step, slot);
+    remember_token_slot(step, slot);
   }
   maker.close();
   return {};
@@ -333,18 +333,18 @@ void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize siz
   }
 }
 
-bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older) {
+bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm) {
   const auto name = step.get(records_by_hash, htxm);
   const auto entry = step.get(indexed_records, htxm);
   if (!name || !entry || !is_settled(step, *entry)) return false;
   const auto& form = entry->form.value;
-  return !form || (!form->has_slot_token && !older.contains(name->hospital)) || (!form->has_note && note_of(step, htxm));
+  return !form || !form->has_slot_token || (!form->has_note && note_of(step, htxm));
 }
 
-std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older) {
+std::vector<HeldRecord> records_to_write_anew(const WriteSet& step) {
   std::vector<HeldRecord> all;
   for (const auto& [htxm, entry] : all_indexed(step)) {
-    if (is_entry_outdated(step, htxm, older)) all.push_back(*step.get(held_records, *step.get(records_by_hash, htxm)));
+    if (is_entry_outdated(step, htxm)) all.push_back(*step.get(held_records, *step.get(records_by_hash, htxm)));
   }
   return all;
 }

@@ -135,9 +135,9 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize size);
 [[nodiscard]] std::size_t count_index_rows(const WriteSet& step, TableId table);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
-// writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
-[[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older = {});
-[[nodiscard]] bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm, const std::set<Identity>& older);
+// writer's keywords came later.
+[[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step);
+[[nodiscard]] bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm);
 // Marks the entry of a record whose place changed, so that it is written anew: its token was of the old place.
 void write_anew(WriteSet& step, const TransactionHash& htxm);
 // An entry's earlier form serves until the new one is final, unless the record has moved to a successor or to a new link.
@@ -151,7 +151,6 @@ struct RecordToIndex {
   HeldRecord record;
   std::vector<std::string> keywords;  // beside date and title
   std::uint32_t version = 1;  // one above the entry's on MED, where there is one
-  bool has_slot_token = true;  // or one that a hospital of release 0.1.0 takes
 };
 // Returns false while a page of operations waits, or as many bytes as a recovery backup allows.
 [[nodiscard]] bool has_room_for_entries(const WriteSet& step);

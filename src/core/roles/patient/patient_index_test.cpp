@@ -225,9 +225,9 @@ struct UpkeepTest : IndexTest {
   void note(std::uint32_t record, const RecordNote& said) {
     change([&](WriteSet& one) { one.put(record_notes, htxm(record), said); });
   }
-  void write_anew(std::uint64_t next, std::size_t most, bool has_slot_token = true) {
+  void write_anew(std::uint64_t next, std::size_t most) {
     std::vector<RecordToIndex> records;
-    for (HeldRecord& one : records_to_write_anew(view())) records.push_back({std::move(one), {"Asthma"}, 2, has_slot_token});
+    for (HeldRecord& one : records_to_write_anew(view())) records.push_back({std::move(one), {"Asthma"}, 2});
     ASSERT_TRUE(step([&](WriteSet& one) { return add_calls(one, account, next, records, most, world.rng); }));
   }
   std::vector<EntryId> entries_that_go() {
@@ -266,14 +266,15 @@ TEST_F(UpkeepTest, a_wallet_of_release_0_1_0_moves_by_itself) {
   EXPECT_TRUE(has_retired_tokens(view(), hospital_id));
 }
 
-// Or a doctor who opened her index would be refused there.
-TEST_F(UpkeepTest, entries_keep_old_tokens_for_as_long_as_their_hospital_knows_no_others) {
-  note(1, {{{{"Penicillin allergy"}}}, {}, false});
-  write_anew(4, 16, false);
-  are_final(5);
-  EXPECT_TRUE(records_to_write_anew(view(), {hospital_id}).empty());
+// Earlier wallets wrote such entries for hospitals of release 0.1.0.
+TEST_F(UpkeepTest, a_stored_entry_with_an_old_token_is_written_anew) {
+  change([&](WriteSet& one) {
+    IndexedRecord entry = one.get(indexed_records, htxm(1)).value();
+    entry.form.value = EntryForm{false, false};
+    one.put(indexed_records, htxm(1), entry);
+  });
   EXPECT_TRUE(hospitals_to_tell(view()).empty());
-  EXPECT_EQ(records_to_write_anew(view()).size(), 1U) << "once it is upgraded";
+  EXPECT_EQ(records_to_write_anew(view()).size(), 1U);
 }
 
 TEST_F(UpkeepTest, keywords_that_come_late_are_written) {
