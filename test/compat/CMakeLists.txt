@@ -1,19 +1,28 @@
-# What each release stored and offered: its data opens whole, its commands and options are there, and its hospitals are
-# upgraded while SUP runs. The tests that need a released program are skipped without it: see releases.mjs.
+# What each release stored and offered: its data opens whole, its commands and options are there, its hospitals are
+# upgraded, and its wallets and agents are still answered. The tests that need a released program are
+# skipped without it: see releases.mjs.
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
-foreach(release 799fa5b 4e68490 3e897c2)
-  caduceus_check(compat.${release}.opens SLICE compat ALONE COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
+foreach(release 799fa5b 4e68490 3e897c2 cdfc479)
+  caduceus_check(compat.${release}.opens SLICE compat COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
   caduceus_check(compat.${release}.commands SLICE compat
     COMMAND ${here}/commands.py $<TARGET_FILE:caduceus> --against ${here}/${release}/commands.tsv)
-  caduceus_check(compat.${release}.upgrade SLICE compat ALONE COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
-  caduceus_check(compat.${release}.ask SLICE compat ALONE COMMAND ${NODE} ${here}/ask_test.mjs ${CMAKE_BINARY_DIR} ${release})
+  caduceus_check(compat.${release}.upgrade SLICE compat COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
+  caduceus_check(compat.${release}.ask SLICE compat COMMAND ${NODE} ${here}/ask_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
+foreach(release 4e68490 3e897c2 cdfc479)
+  caduceus_check(compat.${release}.wallet SLICE compat COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} ${release})
+endforeach()
+foreach(release 799fa5b 3e897c2)
+  caduceus_check(compat.${release}.upgrade_in_steps SLICE compat
+    COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release} --in-steps)
+endforeach()
+# The first of these refuses the probe of its protocol, and the second names protocol 3.
 foreach(release 4e68490 3e897c2)
-  caduceus_check(compat.${release}.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} ${release})
+  caduceus_check(compat.${release}.outdated SLICE compat COMMAND ${NODE} ${here}/outdated_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
-caduceus_check(compat.4e68490.revocation SLICE compat ALONE COMMAND ${NODE} ${here}/revocation_test.mjs ${CMAKE_BINARY_DIR})
-caduceus_check(compat.3e897c2.consent SLICE compat ALONE COMMAND ${NODE} ${here}/consent_test.mjs ${CMAKE_BINARY_DIR})
-caduceus_check(compat.3e897c2.history SLICE compat ALONE COMMAND ${NODE} ${here}/history_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.4e68490.revocation SLICE compat COMMAND ${NODE} ${here}/revocation_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.3e897c2.consent SLICE compat COMMAND ${NODE} ${here}/consent_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.3e897c2.history SLICE compat COMMAND ${NODE} ${here}/history_test.mjs ${CMAKE_BINARY_DIR})
 # A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.
-caduceus_check(compat.authority SLICE compat ALONE COMMAND ${NODE} ${here}/authority_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.authority SLICE compat COMMAND ${NODE} ${here}/authority_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.version COMMAND ${NODE} ${here}/version_test.mjs)

@@ -1,12 +1,12 @@
-// Today's doctor asks for all hospitals in a released network. From 0.2.0, a released wallet answers in full, and a released doctor's
-// program takes a request that is passed on. In 0.1.0 the wallet shows the request, the program survives, and the doctor is told what
-// did not work.
+// Today's doctor asks for all hospitals, and released wallets and agents answer. From 0.2.0, a released wallet answers in full, and a
+// released doctor's program takes a request that is passed on. In 0.1.0 the wallet shows the request, the program survives, and the doctor
+// is told what did not work. The hospitals run the release, too, unless that is outdated.
 //   node ask_test.mjs BUILD RELEASE
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from '../e2e/newcomers.mjs';
-import { unpackRelease } from './releases.mjs';
+import { isOutdated, unpackRelease, upgradeTogether } from './releases.mjs';
 
 const options = unpackRelease(process.argv[3]);
 const released = new Devnet(options);
@@ -14,10 +14,10 @@ const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
 const doctor = (...args) => today.of('dr-okafor', 'doctor', ...args);
 const ask = (...args) => doctor('ask', '--patient', today.path('pat-a', 'card'), '--purpose', 'treatment', ...args);
 const rowOf = async (list, question) => (await doctor('grants'))[list].find((one) => one.question === question);
-const passOn = () => until('SUP has a recent block', () => ask('--colleague', 'dr-chen.h2'));
+const passOn = () => eventually('SUP has a recent block', () => ask('--colleague', 'dr-chen.h2'));
 
 function requestInReleasedWallet(question) {
-  return until('the released wallet shows the request', async () => {
+  return eventually('the released wallet shows the request', async () => {
     await doctor('sync');
     await released.attemptOf('pat-a', 'patient', 'sync');
     return (await released.of('pat-a', 'patient', 'requests')).requests.find((one) => one.question === question);
@@ -52,7 +52,7 @@ async function releasedProgramsAnswerInFull() {
   const passed = await passOn();
   const colleaguesRow = async () =>
     (await released.of('dr-chen', 'doctor', 'grants')).questions.find((one) => one.question === passed.question);
-  await until('the colleague has the request', () => released.of('dr-chen', 'doctor', 'sync').then(colleaguesRow));
+  await eventually('the colleague has the request', () => released.of('dr-chen', 'doctor', 'sync').then(colleaguesRow));
   await requestInReleasedWallet(passed.question);
   await released.of('pat-a', 'patient', 'grant', passed.question);
   assert.equal((await colleaguesRow()).state, 'granted');
@@ -61,9 +61,10 @@ async function releasedProgramsAnswerInFull() {
 
 await runAndReset(released, async () => {
   await released.up();
+  if (isOutdated(process.argv[3])) await upgradeTogether(today);
   await (released.isLegacy ? legacyProgramsAnswerInPart() : releasedProgramsAnswerInFull());
 
-  // An upgraded wallet answers in full, through hospitals that are not upgraded.
+  // An upgraded wallet answers in full.
   const { question } = await ask('--topics', 'all');
   await today.of('pat-a', 'patient', 'requests');
   await answerInFull(today, question);

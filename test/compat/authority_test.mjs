@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fetch as fetchRecords, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import * as badInput from '../e2e/bad_input.mjs';
 import { Commands, Dice, Killer } from '../e2e/kills.mjs';
 import { footprint, Load } from '../e2e/load.mjs';
-import { until } from '../e2e/newcomers.mjs';
 import { openPhone, Tab, TownWithWallets } from '../e2e/wallet/town.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
@@ -32,7 +32,7 @@ const open = (doctor, ...more) =>
 
 /** @param {number} count */
 function anchored(count) {
-  return until(`${count} records are anchored`, async () => {
+  return eventually(`${count} records are anchored`, async () => {
     await net.of(patient, 'patient', 'sync');
     const { records } = await net.of(patient, 'patient', 'records', '--verify');
     return records.filter(({ state }) => state === 'anchored').length === count;
@@ -45,7 +45,7 @@ async function startDespiteKills(folder, role, invitation, delays) {
     const args = [role, 'start', invitation, '--dir', net.path(folder), ...net.words];
     await once(spawn(net.program, args, { stdio: 'ignore', timeout, killSignal: 'SIGKILL' }), 'close');
   }
-  return until(`${folder} starts`, () => net.of(folder, role, 'start', invitation));
+  return eventually(`${folder} starts`, () => net.of(folder, role, 'start', invitation));
 }
 
 async function enrolmentByInvitation() {
@@ -110,7 +110,7 @@ async function enrolBiometrics(holders) {
   expect(enrolled.version === 2 && shown(enrolled.holders) === shown(holders), shown(enrolled));
   await net.of(patient, 'patient', 'publish');
   const [account] = (await net.of(patient, 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
-  await until(`MED has the index of ${enrolled.slot}`, async () => {
+  await eventually(`MED has the index of ${enrolled.slot}`, async () => {
     const index = await net.of(patient, 'light', 'index', '--account', account);
     return index.slot === enrolled.slot && index.entries === 5; // two records, and the hospitals h1 to h3
   });
@@ -176,7 +176,7 @@ async function loadAndKills() {
   const before = footprint(net.daemon('authority').pid);
   load.begin();
   try {
-    await until('the load writes, shares and opens', () => load.written.length > 0 && load.reads > 0 && load.opened.length > 0);
+    await eventually('the load writes, shares and opens', () => load.written.length > 0 && load.reads > 0 && load.opened.length > 0);
     const after = footprint(net.daemon('authority').pid);
     expect(after.mib <= before.mib + 0.5 && after.descriptors <= before.descriptors + 2, `${shown(before)} became ${shown(after)}`);
     await killer.run(() => {});

@@ -1,14 +1,14 @@
-// A history of several pages between release 3e897c2 and today's program. Today's agent and wallet read all of it at released
-// hospitals. After the upgrade, the released agent and wallet do, and a card that today's wallet renews opens for both agents.
+// A history of several pages that release 3e897c2 has stored. After the hospitals' upgrade, today's agent and wallet read all of it, and so
+// do the released ones. A card that today's wallet renews opens for both agents.
 //   node history_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { Devnet, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
+import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
 import { DoctorApp, hasOldestAllergy } from '../e2e/history/doctor_app.mjs';
 import { addLaboratory, sendHistory } from '../e2e/history/laboratory.mjs';
-import { until } from '../e2e/newcomers.mjs';
-import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+import { unpackRelease, upgradeTogether } from './releases.mjs';
 
 const records = 300;
 const options = unpackRelease('3e897c2');
@@ -33,7 +33,7 @@ async function releasedAgentReads(doctor) {
 
 async function recovers(net, wallet) {
   await net.of(wallet, 'patient', 'recover', '--code-file', code, '--at', net.network.hospitals.h1.records);
-  await until(`${wallet} has every record`, async () => (await net.of(wallet, 'patient', 'sync')).anchored === records);
+  await eventually(`${wallet} has every record`, async () => (await net.of(wallet, 'patient', 'sync')).anchored === records);
   assert(hasOldestAllergy(await net.of(wallet, 'patient', 'summary', '--offline')));
   const { accesses } = await net.of(wallet, 'patient', 'accesses');
   assert.deepEqual(accesses.map((one) => one.concern).filter(Boolean), []);
@@ -44,20 +44,16 @@ await runAndReset(released, async () => {
   addLaboratory(released);
   await released.up();
   const ida = (...args) => released.of('ida', 'patient', ...args);
-  const { invitation } = await until('h1 invites', () => released.of('h1', 'hospital', 'invite', '--role', 'patient'));
-  await until('the patient enrols', () => ida('start', invitation));
+  const { invitation } = await eventually('h1 invites', () => released.of('h1', 'hospital', 'invite', '--role', 'patient'));
+  await eventually('the patient enrols', () => ida('start', invitation));
   await ida('emergency', 'card', '--out', card);
   writeFileSync(code, (await ida('recovery')).code, { mode: 0o600 });
   await sendHistory(released, (await ida('status', '--offline')).identity, records);
+
+  await upgradeTogether(today);
   await todaysAgentReads('dr-chen');
   await recovers(today, 'new-wallet');
-
-  for (const name of hospitals) {
-    await today.daemon(name).stop();
-    await today.start(name);
-    await waitUntilCaughtUp(today, name);
-  }
-  await until('h1 has short proofs', () => today.daemon('h1').errors.includes('have short proofs'));
+  await eventually('h1 has short proofs', () => today.daemon('h1').errors.includes('have short proofs'));
   await today.of('new-wallet', 'patient', 'emergency', 'card', '--renew', '--out', card);
   await releasedAgentReads('dr-garcia');
   await todaysAgentReads('dr-okafor');

@@ -1,9 +1,16 @@
 // Drives the browser wallet of each release. The labels are spelled out, because those in Tab follow the current wallet.
 
+async function answerOnOnePage(tab, title) {
+  await tab.follow('Answer');
+  await tab.page.getByRole('checkbox', { name: title }).check();
+  await tab.press(/Let .*okafor.* read 1 record/i);
+}
+
 export const oldWallets = {
   '4e68490': {
     recordsTab: 'Records',
     historyTab: 'Who read',
+    answer: answerOnOnePage,
     async start(tab) {
       for (const field of ['A new passphrase', 'The same again']) await tab.fill(field, tab.passphrase);
       await tab.press('Begin here');
@@ -21,6 +28,7 @@ export const oldWallets = {
   '3e897c2': {
     recordsTab: 'Health',
     historyTab: 'Home',
+    answer: answerOnOnePage,
     async start(tab) {
       await tab.page.locator('input[type=password]').fill(tab.passphrase);
       await tab.press('Get started');
@@ -45,5 +53,24 @@ export const oldWallets = {
       await tab.press('Save the name');
       await tab.lastCall('name');
     },
+  },
+};
+
+oldWallets.cdfc479 = {
+  ...oldWallets['3e897c2'],
+  async answer(tab, title) {
+    await tab.follow('Answer');
+    await tab.press('Choose records');
+    await tab.page.getByRole('checkbox', { name: title }).check();
+    await tab.press('Share 1 record');
+  },
+  async setPrintedName(tab, name) {
+    await tab.to('Health');
+    await tab.follow('To print or give to a doctor');
+    await tab.press('Show the summary');
+    await tab.unfold('Change the printed name');
+    await tab.fill('Your name', name);
+    await tab.press('Save the name');
+    await tab.lastCall('name');
   },
 };

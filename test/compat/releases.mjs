@@ -7,9 +7,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { setChildrenClock } from '../e2e/clock.mjs';
-import { until } from '../e2e/newcomers.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -18,7 +18,17 @@ export const releases = {
   '799fa5b': { version: '0.1.0', commit: '799fa5b', level: 2 },
   '4e68490': { version: '0.1.0', commit: '4e68490', level: 2 },
   '3e897c2': { version: '0.2.0', commit: '3e897c2f', level: 3 },
+  cdfc479: { version: '0.3.0', commit: 'cdfc479b', level: 4 },
 };
+
+/** The oldest release whose hospitals today's program works with. Its own program works with the hospitals of all earlier ones. */
+export const oldestSupported = 'cdfc479';
+
+/** Says whether today's program refuses the hospitals of a release. */
+export const isOutdated = (release) => releases[release].level < releases[oldestSupported].level;
+
+/** Returns the words by which today's program refuses a hospital. */
+export const refusalOf = (hospital) => `hospital:${hospital}#1 runs an earlier release, and must be upgraded to 0.3.0 or later`;
 
 /** Says whether a release is one of the two 0.1.0, which lack PINs, names, record lists and requests for all hospitals. */
 const isLegacy = (release) => releases[release].version === '0.1.0';
@@ -58,29 +68,37 @@ function missingLibraries(program) {
   return execFileSync('ldd', [program], { encoding: 'utf8' }).match(/\S+(?= => not found)/g) ?? [];
 }
 
-/**
- * Unpacks a release's network and program into a new temporary folder, and gives the network ports of its own. Exits with status 77 if
- * the program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.
- * @param {string} release a key of `releases`
- * @returns {{ dir: string, build: string, port: number, isLegacy: boolean }} the options of a Devnet, whose reset() removes all of it
- */
-export function unpackRelease(release) {
-  assert(Object.hasOwn(releases, release), `RELEASE must be one of: ${Object.keys(releases).join(', ')}`);
-  const deb = findPackage(release);
-  const dir = mkdtempSync(join(tmpdir(), `release-${release}-`));
-  execFileSync('dpkg', ['-x', deb, join(dir, 'package')]);
-  const build = join(dir, 'package/usr/bin');
+/** Unpacks a release's program into a folder, and returns where it is. Removes the folder if it skips the test. */
+function unpackProgram(release, deb, dir) {
+  execFileSync('dpkg', ['-x', deb, join(dir, `package-${release}`)]);
+  const build = join(dir, `package-${release}`, 'usr/bin');
   const missing = missingLibraries(join(build, 'caduceus'));
   if (missing.length > 0) {
     rmSync(dir, { recursive: true });
     skip(`release ${release} needs libraries of Debian 12 that this system lacks: ${missing.join(', ')}`);
   }
+  return build;
+}
+
+/**
+ * Unpacks a release's network and program into a new temporary folder, and gives the network ports of its own. Exits with status 77 if
+ * a program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.
+ * @param {string} release a key of `releases`
+ * @param {string} [later] a second release, whose program is then in `laterBuild`
+ * @returns {{ dir: string, build: string, laterBuild?: string, port: number, isLegacy: boolean }} the options of a Devnet, whose
+ *   reset() removes all of it
+ */
+export function unpackRelease(release, later) {
+  assert(Object.hasOwn(releases, release), `RELEASE must be one of: ${Object.keys(releases).join(', ')}`);
+  const packages = (later ? [release, later] : [release]).map((name) => [name, findPackage(name)]);
+  const dir = mkdtempSync(join(tmpdir(), `release-${release}-`));
+  const [build, laterBuild] = packages.map(([name, deb]) => unpackProgram(name, deb, dir));
   const archive = join(here, release, 'net.tar.zst');
   execFileSync('tar', ['-C', dir, '--strip-components=1', '--use-compress-program=unzstd', '-xf', archive]);
   const port = portsOfMyOwn();
   movePorts(dir, port);
   setChildrenClock(Date.parse(readFileSync(join(here, release, 'date'), 'utf8').trim()));
-  return { dir, build, port, isLegacy: isLegacy(release) };
+  return { dir, build, laterBuild, port, isLegacy: isLegacy(release) };
 }
 
 /**
@@ -91,10 +109,20 @@ export function unpackRelease(release) {
 export async function waitUntilCaughtUp(net, name) {
   const status = (hospital) => net.of(hospital, 'hospital', 'status');
   const peer = hospitals.find((other) => other !== name);
-  const { sup } = await until(`${peer} reports its status`, () => status(peer));
-  await until(`${name} catches up with block ${sup}`, async () => {
+  const { sup } = await eventually(`${peer} reports its status`, () => status(peer));
+  await eventually(`${name} catches up with block ${sup}`, async () => {
     const now = await status(name);
     assert(now.sup >= sup && now.votes_again === 0, JSON.stringify(now));
     return true;
   });
+}
+
+/**
+ * Stops all hospitals, and then starts them with the program of `net`.
+ * @param {import('../../tools/devnet/world.mjs').Devnet} net
+ */
+export async function upgradeTogether(net) {
+  for (const name of hospitals) await net.daemon(name).stop();
+  for (const name of hospitals) await net.start(name);
+  for (const name of hospitals) await waitUntilCaughtUp(net, name);
 }

@@ -1,17 +1,18 @@
 // Below level 3, SUP keeps no revocations. Today's wallet warns of that, and repeats a revocation that its hospital has lost, even if
-// the wallet stays closed until the network has left that level.
+// the wallet stays closed until the network has left that level. The network is on its way to 0.3.0: h3 still runs 4e68490.
 //   node revocation_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { shareAll } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll } from '../e2e/consents.mjs';
-import { until } from '../e2e/newcomers.mjs';
-import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+import { oldestSupported, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
-const options = unpackRelease('4e68490');
+const options = unpackRelease('4e68490', oldestSupported);
 const released = new Devnet(options);
+const halfway = new Devnet({ ...options, build: options.laterBuild });
 const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
 const warning = /sharing can resume/;
 const isWarned = async () => (await today.of('pat-a', 'patient', 'status')).unwitnessed_choices;
@@ -37,17 +38,17 @@ async function restart(net, name, meanwhile = () => {}) {
   await net.daemon(name).stop();
   meanwhile();
   await net.start(name);
-  await waitUntilCaughtUp(today, name);
+  await waitUntilCaughtUp(halfway, name);
 }
 
 async function takeSnapshots() {
   rmSync(today.path('reader before'), { recursive: true, force: true });
   cpSync(today.path('dr-okafor'), today.path('reader before'), { recursive: true });
-  await restart(released, 'h2', () => cpSync(today.path('h2'), today.path('snapshot'), { recursive: true }));
+  await restart(halfway, 'h2', () => cpSync(today.path('h2'), today.path('snapshot'), { recursive: true }));
 }
 
 function goBackToSnapshot() {
-  return restart(released, 'h2', () => {
+  return restart(halfway, 'h2', () => {
     rmSync(today.path('h2'), { recursive: true });
     renameSync(today.path('snapshot'), today.path('h2'));
   });
@@ -65,6 +66,7 @@ async function theFirstSyncRepeatsAnOlderWalletsRevocation() {
 
 await runAndReset(released, async () => {
   await released.up();
+  for (const name of ['h1', 'h2', 'h4']) await restart(halfway, name);
   await theFirstSyncRepeatsAnOlderWalletsRevocation();
   const grant = await share();
   await takeSnapshots();
@@ -74,8 +76,9 @@ await runAndReset(released, async () => {
   await assert.rejects(readAsBefore(grant), /revoked/);
 
   await goBackToSnapshot();
+  await restart(halfway, 'h3');
   for (const name of hospitals) await restart(today, name);
-  await until('the network has left level 2', async () => (await today.of('h1', 'hospital', 'members')).level > 2);
+  await eventually('the network has left level 2', async () => (await today.of('h1', 'hospital', 'members')).level > 2);
   await readAsBefore(grant);
   await today.of('pat-a', 'patient', 'sync');
   await assert.rejects(readAsBefore(grant), /revoked/);

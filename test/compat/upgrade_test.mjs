@@ -1,18 +1,21 @@
-// A rolling upgrade, as docs/operations.md describes it: the hospitals of a network that an earlier release made are upgraded one at a time
-// while SUP runs. At each step `hospital members` shows who runs what, and hospitals of both programs revoke and reinstate a doctor
-// together. Where the hospitals hold the master secrets, emergency access and enrolment work halfway through. Then each rotates its key.
-//   node upgrade_test.mjs BUILD RELEASE     RELEASE: a key of `releases`
+// The upgrades of docs/upgrading.md, in a network that an earlier release made. Hospitals of 0.3.0 are upgraded one at a time while SUP
+// runs. Older ones are refused by today's commands, and are upgraded all together, or with --in-steps one at a time by way of 0.3.0.
+// At each step `hospital members` shows who runs what, and the hospitals revoke and reinstate a doctor together. Where they hold the master
+// secrets, emergency access and enrolment work with released and with today's programs. At the end each hospital rotates its key.
+//   node upgrade_test.mjs BUILD RELEASE [--in-steps]     RELEASE: a key of `releases`
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { fetch as fetchRecords, share, verified } from '../../tools/demo/consent.mjs';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
-import { until } from '../e2e/newcomers.mjs';
-import { releases, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+import { isOutdated, oldestSupported, refusalOf, releases, unpackRelease, upgradeTogether, waitUntilCaughtUp } from './releases.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
+const isInSteps = process.argv[4] === '--in-steps';
 const newestLevel = 4; // newest_level in src/core/sup/levels.h
 
 // These checks need no old program, so they come before the test can be skipped.
@@ -23,31 +26,31 @@ for (const [name, { version: archived }] of Object.entries(releases)) {
   assert.equal(status, 0, `version ${version} does not sort above ${archived}, that of release ${name}`);
 }
 
-const options = unpackRelease(release);
+const options = unpackRelease(release, isInSteps ? oldestSupported : undefined);
 const before = new Devnet(options);
 const after = new Devnet({ ...options, build });
 const old = releases[release];
-const oldVersion = `${old.version}+${old.commit}`;
+const versionOf = (name) => `${releases[name].version}+${releases[name].commit}`;
 const newVersion = `${version}+${commit}`;
 
 /** @type {Record<string, string | null>} What each hospital runs now; null while it is stopped. */
-const running = Object.fromEntries(hospitals.map((name) => [name, oldVersion]));
+const running = Object.fromEntries(hospitals.map((name) => [name, versionOf(release)]));
 const doctorOf = (hospital) => Object.keys(doctors).find((name) => doctors[name] === hospital);
 const otherThan = (name) => hospitals.find((other) => other !== name);
 
 /** Asks again until the answer is right, because a busy node can miss the command's deadline and is then shown as unknown. */
-function expectVersionsAt(hospital) {
-  return until(`${hospital} shows the members' versions`, async () => {
-    const { versions } = await after.of(hospital, 'hospital', 'members');
+function expectVersionsAt(net, hospital) {
+  return eventually(`${hospital} shows the members' versions`, async () => {
+    const { versions } = await net.of(hospital, 'hospital', 'members');
     assert.deepEqual(versions, running);
     return true;
   });
 }
 
 /** The same for the output that people read. */
-function expectVersionLinesAt(hospital) {
-  return until(`${hospital} prints a line for each member`, async () => {
-    const { out } = await run(after.program, ['hospital', 'members', '--dir', after.path(hospital), '--lang', 'en', ...after.words]);
+function expectVersionLinesAt(net, hospital) {
+  return eventually(`${hospital} prints a line for each member`, async () => {
+    const { out } = await run(net.program, ['hospital', 'members', '--dir', net.path(hospital), '--lang', 'en', ...net.words]);
     const lines = Object.fromEntries([...out.matchAll(/^version of (\w+): +([^\s:]+)/gm)].map(([, name, shown]) => [name, shown]));
     assert.deepEqual(lines, Object.fromEntries(hospitals.map((name) => [name, running[name] ?? 'unknown'])));
     return true;
@@ -55,35 +58,40 @@ function expectVersionLinesAt(hospital) {
 }
 
 /** Revokes and reinstates a doctor. Each command returns only when a quorum has committed its transaction on SUP. */
-async function commitAt(hospital) {
+async function commitAt(net, hospital) {
   const nodes = hospitals.flatMap((name) => ['--node', `${name}=${after.network.hospitals[name].sup}`]);
   const licence = after.path(`${doctorOf(hospital)}.licence`);
-  for (const what of ['revoke', 'reinstate']) await after.of(hospital, 'hospital', what, '--licence', licence, ...nodes);
+  for (const what of ['revoke', 'reinstate']) await net.of(hospital, 'hospital', what, '--licence', licence, ...nodes);
 }
 
-async function upgrade(name) {
-  await after.daemon(name).stop();
+/**
+ * Upgrades one hospital while the others run.
+ * @param {Devnet} net has the program to upgrade to, which also runs the operators' commands
+ * @param {string} target the version of that program
+ */
+async function upgrade(net, target, name) {
+  await net.daemon(name).stop();
   running[name] = null;
-  await expectVersionsAt(otherThan(name));
-  if (name === 'h2') await expectVersionLinesAt('h1'); // a new, a stopped and two old ones
-  await commitAt(otherThan(name));
+  await expectVersionsAt(net, otherThan(name));
+  if (name === 'h2') await expectVersionLinesAt(net, 'h1'); // a new, a stopped and two old ones
+  await commitAt(net, otherThan(name));
 
-  await after.start(name);
-  running[name] = newVersion;
-  await waitUntilCaughtUp(after, name);
-  await expectVersionsAt(name);
-  await commitAt(name);
-  await commitAt(hospitals.at(-1));
+  await net.start(name);
+  running[name] = target;
+  await waitUntilCaughtUp(net, name);
+  await expectVersionsAt(net, name);
+  await commitAt(net, name);
+  await commitAt(net, hospitals.at(-1));
   console.log(`ok      ${name} is upgraded: ${JSON.stringify(running)}`);
 }
 
-/** A hospital of release 799fa5b could not follow a change of the members. */
-function membershipChangeIsRefused() {
-  return until('a change of members is refused', async () => {
-    const { err } = await after.attemptOf('h1', 'hospital', 'expel', '--hospital', 'h4');
-    assert.match(err, /older-release|release 0\.1\.0/);
-    return true;
-  });
+/** Today's commands name the hospital that they refuse, in both languages. `hospital members` still shows who has to upgrade. */
+async function outdatedHospitalIsRefused() {
+  const { status, err } = await after.attemptOf('h1', 'hospital', 'patients', '--lang', 'en');
+  assert(status === 1 && err.includes(refusalOf('h1')), err);
+  const chinese = await run(after.program, ['hospital', 'patients', '--dir', after.path('h1'), '--lang', 'zh', ...after.words]);
+  assert.match(chinese.err, /h1.*须升级到 0\.3\.0 或更新版本/);
+  await expectVersionsAt(after, 'h1');
 }
 
 /**
@@ -99,14 +107,13 @@ async function emergencyAccess(net, hospital, count) {
   assert.equal(opened.entries.length, count);
   if (net === after)
     assert.deepEqual(
-      opened.hospitals.map((one) => one.state === 'answered'),
-      [true, true, !net.isLegacy],
-      'h3 is not upgraded, and lists its records unless it runs 0.1.0',
+      opened.hospitals.map((one) => one.state),
+      ['answered', 'answered', 'answered'],
     );
   // The demo that made the archive tampered with one record, to see it refused.
   const intact = opened.entries.filter((entry) => entry.hospital !== 'h3' || entry.place !== '1.1');
   const wanted = new Map(intact.map((entry) => [entry.hospital, `${entry.hospital}:${entry.place}`]));
-  assert.equal(new Set([...wanted.keys()].map((name) => running[name])).size, 2, 'the records are at old and at new hospitals');
+  assert.deepEqual([...wanted.keys()].sort(), ['h1', 'h2', 'h3']);
   const out = net.path(`emergency-${hospital}`);
   await emergency('read', '--case', opened.case, '--records', [...wanted.values()].join(), '--out', out);
   const files = readdirSync(out);
@@ -123,19 +130,19 @@ async function enrolment(net, hospital) {
   const patient = `patient-of-${hospital}`;
   const { invitation, identity } = await net.of(hospital, 'hospital', 'invite', '--role', 'patient');
   // On a busy machine the command can run out of time. The same command then continues.
-  const started = await until(`${patient} enrols`, () => net.of(patient, 'patient', 'start', invitation));
+  const started = await eventually(`${patient} enrols`, () => net.of(patient, 'patient', 'start', invitation));
   assert.equal(started.identity, identity);
   writeFileSync(net.path('note.txt'), 'First visit.\n');
   await net.of(doctorOf(hospital), 'doctor', 'write', '--patient', net.path(patient, 'card'), net.path('note.txt'));
-  await until(`${patient} has the record`, async () => (await net.of(patient, 'patient', 'records')).records.length === 1);
+  await eventually(`${patient} has the record`, async () => (await net.of(patient, 'patient', 'records')).records.length === 1);
 }
 
 /** The upgraded wallet adds the hospitals' own entries to an index that the release made. Doctors of both programs open it afterwards. */
 async function walletAddsHospitalEntries() {
   const { account } = await after.of('pat-a', 'patient', 'init', ...after.where, '--relay', 'h1');
   const entries = async () => (await after.of('pat-a', 'light', 'index', '--account', account.match(/[0-9a-f]{64}/)[0])).entries;
-  const ofRecords = await until('MED answers', entries);
-  await until('the index has an entry for each of three hospitals', async () => {
+  const ofRecords = await eventually('MED answers', entries);
+  await eventually('the index has an entry for each of three hospitals', async () => {
     await after.of('pat-a', 'patient', 'sync');
     return (await entries()) === ofRecords + 3;
   });
@@ -144,28 +151,43 @@ async function walletAddsHospitalEntries() {
 
 /** The upgraded wallet syncs an index that already has the hospitals' entries. Returns how many records the release had put in it. */
 async function walletKeepsIndex() {
-  await until('the upgraded wallet syncs', () => after.of('pat-a', 'patient', 'sync'));
+  await eventually('the upgraded wallet syncs', () => after.of('pat-a', 'patient', 'sync'));
   const { records } = JSON.parse(readFileSync(after.path('backups', 'pat-a.records.json'), 'utf8'));
   return records.filter((one) => one.indexed).length;
 }
 
-async function sharedSecretsWorkInMixedNetwork() {
+/** The people of h1 use today's program, and those of h3 the released one. */
+async function sharedSecretsWorkWithBothPrograms() {
   const ofRecords = await (before.isLegacy ? walletAddsHospitalEntries() : walletKeepsIndex());
-  for (const hospital of ['h1', 'h3']) {
-    const net = running[hospital] === newVersion ? after : before;
+  for (const [hospital, net] of Object.entries({ h1: after, h3: before })) {
     await emergencyAccess(net, hospital, ofRecords);
     await enrolment(net, hospital);
-    console.log(`ok      emergency access and enrolment at ${hospital}, with ${running[hospital]}`);
+    console.log(`ok      emergency access and enrolment at ${hospital}, with ${net === after ? newVersion : versionOf(release)}`);
   }
 }
 
-/** Names pass between upgraded hospitals, and reach a doctor whose own hospital is not upgraded. */
-async function namesWorkInMixedNetwork() {
+/** A released agent writes a record at an upgraded hospital. A released wallet gets it and shares it, and that agent reads it. */
+async function releasedProgramsAreAnswered() {
+  const [who, patient] = ['dr-garcia', 'pat-b'];
+  await before.of(patient, 'patient', 'visit', '--hospital', 'h3');
+  writeFileSync(before.path('upgraded.txt'), 'Written after the upgrade.\n');
+  await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), before.path('upgraded.txt'));
+  const { place } = await eventually('the released wallet has the record', async () => {
+    await before.of(patient, 'patient', 'sync');
+    const { records } = await before.of(patient, 'patient', 'records');
+    return records.find((one) => one.title.includes('upgraded') && one.state === 'anchored');
+  });
+  verified(await fetchRecords(before, await share(before, { who, patient, hospital: 'h3', records: [place] }), { who }), 1);
+  console.log('ok      the released wallet and agent write, share and read');
+}
+
+/** Names pass between upgraded hospitals, and reach a doctor of another one. */
+async function namesSpread() {
   await after.publishNames('h2');
   const name = 'Dr Wei Chen-Berg'; // no archive has it
   await after.of('h2', 'hospital', 'name-doctor', '--doctor', 'dr-chen.h2', '--full-name', name);
   for (const [member, party] of Object.entries({ h2: 'hospital', h1: 'hospital', 'dr-okafor': 'doctor' })) {
-    await until(`${member} has the name of h2's doctor`, async () => {
+    await eventually(`${member} has the name of h2's doctor`, async () => {
       const { json, err } = await after.attemptOf(member, party, 'directory');
       const names = json?.doctors?.map((one) => one.name.en);
       assert(names?.includes(name), `it has ${names}. ${err}`);
@@ -176,7 +198,7 @@ async function namesWorkInMixedNetwork() {
 
 /** The release anchored this record, so its proof rests on the members' vote. */
 async function oldRecordHasShortProof() {
-  for (const name of hospitals) await until(`${name} has short proofs`, () => after.daemon(name).errors.includes('have short proofs'));
+  for (const name of hospitals) await eventually(`${name} has short proofs`, () => after.daemon(name).errors.includes('have short proofs'));
   const { records } = await after.of('pat-a', 'patient', 'records');
   const { place } = records.find((one) => one.hospital === 'h1');
   const out = after.path('short.receipt');
@@ -190,7 +212,7 @@ async function rotateAllKeys() {
   const epoch = async () => (await after.of('h2', 'hospital', 'members')).epoch;
   const first = await epoch();
   for (const name of hospitals) await after.of(name, 'hospital', 'rotate');
-  await until('each rotation has begun an epoch', async () => (await epoch()) === first + hospitals.length);
+  await eventually('each rotation has begun an epoch', async () => (await epoch()) === first + hospitals.length);
 }
 
 async function checkLogsAndChains() {
@@ -201,27 +223,50 @@ async function checkLogsAndChains() {
   }
 }
 
+async function peopleCanWork() {
+  await namesSpread();
+  if (before.hasHandedOver) await sharedSecretsWorkWithBothPrograms();
+}
+
+async function upgradeToOldestSupported() {
+  const halfway = new Devnet({ ...options, build: options.laterBuild });
+  for (const name of hospitals) {
+    assert.equal((await halfway.of('h1', 'hospital', 'members')).level, old.level);
+    await upgrade(halfway, versionOf(oldestSupported), name);
+  }
+}
+
+async function upgradeOneAtATime() {
+  for (const name of ['h1', 'h2']) await upgrade(after, newVersion, name);
+  await peopleCanWork();
+  for (const name of ['h3', 'h4']) await upgrade(after, newVersion, name);
+}
+
+async function upgradeAllTogether() {
+  await upgradeTogether(after);
+  for (const name of hospitals) running[name] = newVersion;
+  await expectVersionsAt(after, 'h1');
+  await commitAt(after, 'h1');
+  console.log('ok      all hospitals are upgraded together');
+  await peopleCanWork();
+}
+
 await runAndReset(after, async () => {
   const printed = `caduceus ${old.version}${before.isLegacy ? '' : ` (commit ${old.commit})`}`;
   assert.equal((await run(before.program, ['--version'])).out.trim(), printed);
   assert.equal(before.hasHandedOver, release !== '799fa5b');
   await before.up();
-  await expectVersionsAt('h1');
-  await upgrade('h1');
-  if (release === '799fa5b') await membershipChangeIsRefused();
-  await upgrade('h2');
-  await namesWorkInMixedNetwork();
-  if (before.hasHandedOver) await sharedSecretsWorkInMixedNetwork();
-  await upgrade('h3');
+  await (isOutdated(release) ? outdatedHospitalIsRefused() : expectVersionsAt(after, 'h1'));
+  if (isInSteps) await upgradeToOldestSupported();
+  await (isOutdated(release) && !isInSteps ? upgradeAllTogether() : upgradeOneAtATime());
   const level = async () => (await after.of('h1', 'hospital', 'members')).level;
-  assert.equal(await level(), old.level);
-  await upgrade('h4');
-  await until(`the network reaches level ${newestLevel}`, async () => (await level()) === newestLevel);
+  await eventually(`the network reaches level ${newestLevel}`, async () => (await level()) === newestLevel);
+  await releasedProgramsAreAnswered();
   await oldRecordHasShortProof();
   await rotateAllKeys();
   // Whoever has a quorum now has it by the new program alone.
   await after.daemon('h1').stop();
-  await commitAt('h2');
+  await commitAt(after, 'h2');
   await after.down();
   await checkLogsAndChains();
 });

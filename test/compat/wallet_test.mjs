@@ -4,11 +4,12 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from '../../tools/devnet/patience.mjs';
+import { miners, runAndReset } from '../../tools/devnet/world.mjs';
 import { doctor } from '../e2e/pages/town.mjs';
-import { openPhone, Tab, TownWithWallets, until } from '../e2e/wallet/town.mjs';
+import { openPhone, Tab, TownWithWallets } from '../e2e/wallet/town.mjs';
 import { oldWallets } from './old_wallets.mjs';
-import { unpackRelease, waitUntilCaughtUp } from './releases.mjs';
+import { unpackRelease, upgradeTogether } from './releases.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
@@ -74,9 +75,7 @@ async function startOldWallet() {
 async function shareInOldWallet(card) {
   for (const record of [checkUp, bloodTest]) await write(card, record);
   await net.ask(card, checkUp.purpose);
-  await tab.follow('Answer');
-  await tab.page.getByRole('checkbox', { name: checkUp.title }).check();
-  await tab.press(/Let .*okafor.* read 1 record/i);
+  await old.answer(tab, checkUp.title);
   await tab.sees('You can take it back at any time.');
   await doctorReads(checkUp, 'read-before');
   await tab.to(old.historyTab);
@@ -103,10 +102,10 @@ async function waitForOfferInOldWallet() {
 async function upgradeNetwork() {
   await net.daemon(doctor).stop();
   net.program = join(build, 'caduceus');
-  for (const name of [...hospitals, ...miners]) {
+  await upgradeTogether(net);
+  for (const name of miners) {
     await net.daemon(name).stop();
     await net.start(name);
-    if (hospitals.includes(name)) await waitUntilCaughtUp(net, name);
   }
   await net.startPages(doctor);
 }
