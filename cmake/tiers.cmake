@@ -19,6 +19,9 @@ find_program(NODE node REQUIRED)
 # With this ENVIRONMENT_MODIFICATION, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
 set(cheap_argon2 LD_PRELOAD=path_list_append:${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
 
+# The benchmarks, `caduceus-lab kill` and Ceph keep both cores busy, and take ports from 20000 without reserving them.
+set(with_fixed_ports PROPERTIES PROCESSORS 2 RESOURCE_LOCK fixed_ports)
+
 # Every test's command begins with this program, which prints the test's processor time (test/measured.c).
 set(measured ${CMAKE_BINARY_DIR}/test/measured)
 

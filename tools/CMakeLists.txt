@@ -20,7 +20,7 @@ set_tests_properties(${house_tests} PROPERTIES LABELS house)
 file(GLOB web_tests CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/test/*.test.mjs)
 caduceus_check(web.parts COMMAND ${NODE} --test ${web_tests})
 set_tests_properties(web.parts PROPERTIES LABELS web)
-caduceus_check(devnet.patience COMMAND ${NODE} --test ${here}/devnet/patience.test.mjs)
+caduceus_check(devnet.patience COMMAND ${NODE} --test ${here}/devnet/patience.test.mjs ${here}/devnet/size.test.mjs)
 caduceus_check(vectors SLICE vectors COMMAND ${CMAKE_SOURCE_DIR}/dev vectors)
 
 add_subdirectory(dev)

@@ -23,6 +23,9 @@ endforeach()
 caduceus_check(compat.4e68490.revocation SLICE compat COMMAND ${NODE} ${here}/revocation_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.3e897c2.consent SLICE compat COMMAND ${NODE} ${here}/consent_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.3e897c2.history SLICE compat COMMAND ${NODE} ${here}/history_test.mjs ${CMAKE_BINARY_DIR})
+# The FHIR, HL7 v2 and HTTP requests that the releases documented.
+caduceus_check(compat.requests SLICE compat COMMAND ${NODE} ${here}/requests_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(compat.requests PROPERTIES FIXTURES_REQUIRED network)
 # A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.
 caduceus_check(compat.authority SLICE compat COMMAND ${NODE} ${here}/authority_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.version COMMAND ${NODE} ${here}/version_test.mjs)

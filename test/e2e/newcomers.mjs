@@ -3,9 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, hospitals } from '../../tools/devnet/world.mjs';
 
-// The compatibility tests import it from here.
-export { eventually as until } from '../../tools/devnet/patience.mjs';
-
 export class DevnetWithNewcomers extends Devnet {
   newcomers = [];
   gone = [];

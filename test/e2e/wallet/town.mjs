@@ -8,9 +8,6 @@ import { openBrowser } from '../../../web/test/browser.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, Town } from '../pages/town.mjs';
 
-// The compatibility tests import it from here.
-export { until } from '../../../tools/devnet/patience.mjs';
-
 const wordsIn = (file) => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
 const chinese = { ...wordsIn('../pages/chinese.json'), ...wordsIn('chinese.json') };
 
