@@ -59,6 +59,7 @@ install_missing() {
 }
 
 # Prints the packages whose headers our sources include, though no group above brings them: a fresh machine lacks them.
+unnamed_packages() {
   local named header path
   named=$(apt-cache depends --recurse --no-{recommends,suggests,conflicts,breaks,replaces,enhances} \
     "${program_packages[@]}" "${release_packages[@]}" "${test_build_packages[@]}" valgrind | grep '^[a-z]' | sort -u)
