@@ -33,7 +33,10 @@ test('a failed step is shown, and fails the build', (context) => {
   writeFileSync(join(build, 'CMakeCache.txt'), '');
   writeFileSync(join(build, 'compile_commands.json'), '[]');
   const rules = 'rule run\n  command = $line\n  description = $out\n';
-  writeFileSync(join(build, 'build.ninja'), `${rules}build good: run\n  line = touch good\nbuild bad: run\n  line = echo the cause; false\n`);
+  writeFileSync(
+    join(build, 'build.ninja'),
+    `${rules}build good: run\n  line = touch good\nbuild bad: run\n  line = echo the cause; false\n`,
+  );
   const script = fileURLToPath(new URL('build.mjs', import.meta.url));
   const make = (/** @type {string} */ target) => spawnSync(process.execPath, [script, build, target], { encoding: 'utf8' });
 

@@ -20,16 +20,25 @@ function runTests(context, tests, { table = '', before = '' } = {}) {
   const root = mkdtempSync(join(tmpdir(), 'runner-'));
   context.after(() => rmSync(root, { recursive: true }));
   for (const folder of ['build/made_up', 'build/log', 'test']) mkdirSync(join(root, folder), { recursive: true });
-  for (const file of ['tools/dev/test.sh', 'tools/devnet/patience.mjs', 'cmake/longest_first.cmake']) cpSync(join(checkout, file), join(root, file));
+  for (const file of ['tools/dev/test.sh', 'tools/devnet/patience.mjs', 'cmake/longest_first.cmake'])
+    cpSync(join(checkout, file), join(root, file));
   writeFileSync(join(root, 'test/seconds.tsv'), `# times\n${table}`);
   const lines = Object.entries(tests).map(([name, command]) => `add_test(${name} ${measured} sh -c [[cd ${root}; ${command}]])\n`);
   writeFileSync(join(root, 'build/made_up/CTestTestfile.cmake'), `${lines.join('')}include(${root}/cmake/longest_first.cmake)\n`);
   // Two jobs, each test taking both: ctest orders by cost only when it runs in parallel.
-  writeFileSync(join(root, 'build/made_up/CTestTestfile.cmake'), `set_tests_properties(${Object.keys(tests).join(' ')} PROPERTIES PROCESSORS 2)`, { flag: 'a' });
+  writeFileSync(
+    join(root, 'build/made_up/CTestTestfile.cmake'),
+    `set_tests_properties(${Object.keys(tests).join(' ')} PROPERTIES PROCESSORS 2)`,
+    { flag: 'a' },
+  );
   const script = `set -euo pipefail; red=; headline() { echo "== $*"; }; source tools/dev/test.sh; touch "$times" "$results" "$measured"
     ${before}
     ctests 'made up' made_up again; [[ ! -s $measured ]] || record_times; summary`;
-  const { status, stdout } = spawnSync('bash', ['-c', script], { cwd: root, encoding: 'utf8', env: { ...process.env, CTEST_PARALLEL_LEVEL: '2' } });
+  const { status, stdout } = spawnSync('bash', ['-c', script], {
+    cwd: root,
+    encoding: 'utf8',
+    env: { ...process.env, CTEST_PARALLEL_LEVEL: '2' },
+  });
   return { status, stdout, read: (/** @type {string} */ file) => readFileSync(join(root, file), 'utf8'), root };
 }
 
@@ -45,7 +54,9 @@ test('the longest test starts first, and a failed one runs once', (context) => {
 
 test("a detached server's processor time counts, and the server ends with its test", (context) => {
   const server = 'while (process.cpuUsage().user < 3e5); fs.writeFileSync("ready", ""); setInterval(() => {}, 1000)';
-  const tests = { story: `(setsid ${process.execPath} -e '${server}' >/dev/null 2>&1 & echo $! >pid); until [ -f ready ]; do sleep 0.1; done` };
+  const tests = {
+    story: `(setsid ${process.execPath} -e '${server}' >/dev/null 2>&1 & echo $! >pid); until [ -f ready ]; do sleep 0.1; done`,
+  };
   const { status, read } = runTests(context, tests);
   assert.equal(status, 0);
   assert.ok(Number(read('build/log/seconds.tsv').split('\t')[1]) >= 0.3, read('build/log/seconds.tsv'));
