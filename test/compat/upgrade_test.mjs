@@ -170,8 +170,10 @@ async function sharedSecretsWorkWithBothPrograms() {
 async function releasedProgramsAreAnswered() {
   const [who, patient] = ['dr-garcia', 'pat-b'];
   await before.of(patient, 'patient', 'visit', '--hospital', 'h3');
-  writeFileSync(before.path('upgraded.txt'), 'Written after the upgrade.\n');
-  await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), before.path('upgraded.txt'));
+  const [note, imported] = [before.path('upgraded.txt'), before.path('upgraded.emr')];
+  writeFileSync(note, 'Written after the upgrade.\n');
+  await before.call('emr', 'import', note, '--out', imported);
+  await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), '--emr', imported);
   const { place } = await eventually('the released wallet has the record', async () => {
     await before.of(patient, 'patient', 'sync');
     const { records } = await before.of(patient, 'patient', 'records');
