@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { fetch as fetchRecords, shareAll, verified } from '../../tools/demo/consent.mjs';
 import { eventually, until } from '../../tools/devnet/patience.mjs';
-import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { refusalOf, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
 const options = unpackRelease(process.argv[3]);
@@ -16,7 +16,7 @@ const wallet = (...args) => today.attemptOf('pat-a', 'patient', ...args, '--lang
 const doctor = (...args) => today.attemptOf('dr-okafor', 'doctor', ...args, '--lang', 'en');
 
 const expectRefusal = ({ out, err }) => assert((out + err).includes(refusalOf('h3')), `h3 is not refused by name: ${err || out}`);
-let h3Name = 'h3'; // or the name that it has published
+const h3Name = released.isLegacy ? 'h3' : profiles.h3.name; // Release 0.1.0 publishes no names.
 const gapsAtH3 = ({ gaps }) => gaps.filter((one) => one.includes(h3Name));
 
 async function upgrade(names) {
@@ -55,8 +55,6 @@ await runAndReset(today, async () => {
   const [atH2, atH3] = await shareAll(released, wishes);
   await upgrade(['h1', 'h2', 'h4']);
   await until("h1's log names h3", () => today.daemon('h1').errors.includes(refusalOf('h3')));
-  const { hospitals } = await today.of('h1', 'hospital', 'directory');
-  h3Name = hospitals.find((one) => one.hospital === 'h3')?.name.en || h3Name;
 
   await walletNamesTheGap();
   await agentNamesTheGap(atH2, atH3);
