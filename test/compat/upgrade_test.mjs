@@ -166,7 +166,7 @@ async function sharedSecretsWorkWithBothPrograms() {
   }
 }
 
-/** A released agent writes a record at an upgraded hospital. A released wallet gets it and shares it, and that agent reads it. */
+/** A released agent writes a record at an upgraded hospital. A released wallet gets it, and shares an anchored record with that agent. */
 async function releasedProgramsAreAnswered() {
   const [who, patient] = ['dr-garcia', 'pat-b'];
   await before.of(patient, 'patient', 'visit', '--hospital', 'h3');
@@ -174,12 +174,13 @@ async function releasedProgramsAreAnswered() {
   writeFileSync(note, 'Written after the upgrade.\n');
   await before.call('emr', 'import', note, '--out', imported);
   await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), '--emr', imported);
-  const { place } = await eventually('the released wallet has the record', async () => {
+  const records = await eventually('the released wallet has the record', async () => {
     await before.of(patient, 'patient', 'sync');
-    const { records } = await before.of(patient, 'patient', 'records');
-    return records.find((one) => one.title.includes('upgraded') && one.state === 'anchored');
+    const all = (await before.of(patient, 'patient', 'records')).records;
+    return all.some((one) => one.title === 'upgraded.txt') && all;
   });
-  verified(await fetchRecords(before, await share(before, { who, patient, hospital: 'h3', records: [place] }), { who }), 1);
+  const { hospital, place } = records.findLast((one) => one.state === 'anchored');
+  verified(await fetchRecords(before, await share(before, { who, patient, hospital, records: [place] }), { who }), 1);
   console.log('ok      the released wallet and agent write, share and read');
 }
 
