@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fetch as fetchRecords, share, verified } from '../../tools/demo/consent.mjs';
+import { share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
@@ -180,7 +180,8 @@ async function releasedProgramsAreAnswered() {
     return all.some((one) => one.title === 'upgraded.txt') && all;
   });
   const { hospital, place } = records.findLast((one) => one.state === 'anchored');
-  verified(await fetchRecords(before, await share(before, { who, patient, hospital, records: [place] }), { who }), 1);
+  const grant = await share(before, { who, patient, hospital, records: [place] });
+  verified(await before.attemptOf(who, 'doctor', 'fetch', '--grant', grant, '--out', before.path('fetched-after-upgrade')), 1);
   console.log('ok      the released wallet and agent write, share and read');
 }
 
