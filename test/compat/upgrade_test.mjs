@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fetch as fetchRecords, share, verified } from '../../tools/demo/consent.mjs';
+import { share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
@@ -166,18 +166,22 @@ async function sharedSecretsWorkWithBothPrograms() {
   }
 }
 
-/** A released agent writes a record at an upgraded hospital. A released wallet gets it and shares it, and that agent reads it. */
+/** A released agent writes a record at an upgraded hospital. A released wallet gets it, and shares an anchored record with that agent. */
 async function releasedProgramsAreAnswered() {
   const [who, patient] = ['dr-garcia', 'pat-b'];
   await before.of(patient, 'patient', 'visit', '--hospital', 'h3');
-  writeFileSync(before.path('upgraded.txt'), 'Written after the upgrade.\n');
-  await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), before.path('upgraded.txt'));
-  const { place } = await eventually('the released wallet has the record', async () => {
+  const [note, imported] = [before.path('upgraded.txt'), before.path('upgraded.emr')];
+  writeFileSync(note, 'Written after the upgrade.\n');
+  await before.call('emr', 'import', note, '--out', imported);
+  await before.of(who, 'doctor', 'write', '--patient', before.path(patient, 'card'), '--emr', imported);
+  const records = await eventually('the released wallet has the record', async () => {
     await before.of(patient, 'patient', 'sync');
-    const { records } = await before.of(patient, 'patient', 'records');
-    return records.find((one) => one.title.includes('upgraded') && one.state === 'anchored');
+    const all = (await before.of(patient, 'patient', 'records')).records;
+    return all.some((one) => one.title === 'upgraded.txt') && all;
   });
-  verified(await fetchRecords(before, await share(before, { who, patient, hospital: 'h3', records: [place] }), { who }), 1);
+  const { hospital, place } = records.findLast((one) => one.state === 'anchored');
+  const grant = await share(before, { who, patient, hospital, records: [place] });
+  verified(await before.attemptOf(who, 'doctor', 'fetch', '--grant', grant, '--out', before.path('fetched-after-upgrade')), 1);
   console.log('ok      the released wallet and agent write, share and read');
 }
 
