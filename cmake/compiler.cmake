@@ -53,4 +53,6 @@ endif()
 find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
+elseif(CMAKE_BUILD_TYPE STREQUAL Quick)
+  add_link_options(-fuse-ld=lld)  # A layer and its libraries need each other, which GNU ld does not resolve.
 endif()

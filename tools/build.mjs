@@ -14,8 +14,8 @@ const env = { ...process.env, NINJA_STATUS: mark };
 // The largest units need this much memory each.
 const bytesPerJob = 3 * 2 ** 30;
 // The seconds that a 2 GHz core needs for a unit, for each kilobyte of its sources, and for the wallet, which is a project of its own.
-const quickCosts = { unit: 4, kilobyte: 0.055, wallet: 200 };
-const otherCosts = { unit: 6, kilobyte: 0.17, wallet: 420 };
+const quickCosts = { unit: 8, kilobyte: 0.13, wallet: 200 };
+const otherCosts = { unit: 10, kilobyte: 0.33, wallet: 500 };
 
 /**
  * Estimates the seconds that are left. The first guess gives way to the speed that the build has shown, the more of it is done.

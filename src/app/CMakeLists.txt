@@ -48,7 +48,7 @@ caduceus_unit(program caduceus commands.cpp main.cpp)
 add_executable(caduceus ${program})
 target_include_directories(caduceus PRIVATE ${CMAKE_SOURCE_DIR})
 # Of an inline function the linker keeps the copy that it meets first: that of core is optimised most.
-target_link_libraries(caduceus PRIVATE crypto chain sup med roles commands)
+target_link_libraries(caduceus PRIVATE crypto trie base chain sup med roles commands)
 target_link_options(caduceus PRIVATE LINKER:-z,relro,-z,now)  # no table of functions that can be written to
 set_target_properties(caduceus PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 install(TARGETS caduceus)

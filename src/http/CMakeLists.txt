@@ -13,17 +13,20 @@ add_custom_command(OUTPUT ${pages}
           ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs
   VERBATIM)
 set_source_files_properties(assets.S PROPERTIES OBJECT_DEPENDS ${pages} COMPILE_DEFINITIONS "CADUCEUS_PAGES=\"${pages}\"")
+add_library(pages STATIC assets.S)
 
 # Boost.Beast is seen by http_server.cpp and http_stream.h only.
 caduceus_library(http
   HEADERS api_description.h house_people.h house_server.h house_sign_in.h http_message.h http_server.h http_stream.h http_tls.h
           byte_range.h output_description.h page_responses.h page_server.h page_service.h security_keys.h session_work.h
           content_coding.h listen_address.h trusted_proxies.h
-  SOURCES api_description.cpp assets.S house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp http_server.cpp http_tls.cpp
+  SOURCES api_description.cpp house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp http_server.cpp http_tls.cpp
           byte_range.cpp output_description.cpp page_responses.cpp page_server.cpp page_service.cpp security_keys.cpp session_work.cpp
           content_coding.cpp listen_address.cpp trusted_proxies.cpp
   USES operation runtime
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB nlohmann_json::nlohmann_json)
+# Only programs link the pages, so that this library compiles while the wallet is still being built.
+target_link_libraries(http INTERFACE pages)
 
 caduceus_test(http
   SOURCES api_test.cpp house_people_test.cpp house_server_test.cpp http_server_test.cpp page_server_test.cpp security_keys_test.cpp
