@@ -42,7 +42,7 @@ function(add_layers)
     caduceus_unit(unit ${layer}_layer ${sources})
     add_library(${layer}_layer STATIC ${unit})
     list(REMOVE_ITEM uses ${${layer}_layer})
-    target_link_libraries(${layer}_layer PRIVATE ${uses})
+    target_link_libraries(${layer}_layer PRIVATE ${uses} INTERFACE ${${layer}_layer})  # The libraries keep their embedded data.
     target_include_directories(${layer}_layer PRIVATE ${CMAKE_SOURCE_DIR})
   endforeach()
 endfunction()
