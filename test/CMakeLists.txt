@@ -82,11 +82,8 @@ target_include_directories(faulty_disk PUBLIC ${CMAKE_SOURCE_DIR})
 
 caduceus_test(faulty_disk SOURCES store/faulty_disk_test.cpp USES faulty_disk)
 
-# What a node shares between its threads, apart from the rest of the node: ThreadSanitizer's job in CI builds this program in seconds.
-set(runtime ${CMAKE_SOURCE_DIR}/src/host/runtime)
-caduceus_test(threads
-  SOURCES threads/disk_writer_test.cpp threads/worker_pool_test.cpp ${runtime}/runtime.cpp ${runtime}/system.cpp ${runtime}/wall_clock.cpp
-  USES store Boost::headers)
+# What a node shares between its threads, apart from the rest of the node.
+caduceus_test(threads SOURCES threads/disk_writer_test.cpp threads/worker_pool_test.cpp USES runtime)
 
 # A consortium's keys and genesis, for tests of nodes and for benchmarks.
 add_library(consortium STATIC node/consortium.cpp)
