@@ -4,7 +4,7 @@
 if(CMAKE_BUILD_TYPE STREQUAL Quick)
   set(layers chains roles documents host hospital patient staff app)
 endif()
-set(chains_layer door chain threshold med sup)
+set(chains_layer door chain med sup)
 set(roles_layer roles hospital_roles doctor_roles patient_roles)
 set(documents_layer clinical fhir formats picture)
 set(host_layer store net runtime sup_node)

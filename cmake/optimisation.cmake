@@ -5,7 +5,7 @@
 set(targets_at_O3 crypto finger trie)
 set(targets_at_O2 base clinical chain threshold med sup fhir net store selfish)
 # Preset quick optimises only these. Without that, a signature, a trie or a fingerprint would take many times as long.
-set(optimised_when_quick base crypto finger trie)
+set(optimised_when_quick base crypto finger threshold trie)
 
 set(library_headers <algorithm> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <list> <map> <memory> <mutex>
     <ranges> <set> <thread> <unordered_map> <variant> <nlohmann/json.hpp> <tl/expected.hpp>)
