@@ -19,8 +19,9 @@ find_program(NODE node REQUIRED)
 # With this ENVIRONMENT_MODIFICATION, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
 set(cheap_argon2 LD_PRELOAD=path_list_append:${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
 
-# The benchmarks, `caduceus-lab kill` and Ceph keep both cores busy, and take ports from 20000 without reserving them.
-set(with_fixed_ports PROPERTIES PROCESSORS 2 RESOURCE_LOCK fixed_ports)
+# Tests with these properties run one at a time, beside the light ones. They keep both cores busy, count round trips and so must not be
+# starved, or take ports from 20000 without reserving them. With PROCESSORS instead, ctest would start them only after all light tests.
+set(heavy PROPERTIES RESOURCE_LOCK heavy)
 
 # Every test's command begins with this program, which prints the test's processor time (test/measured.c).
 set(measured ${CMAKE_BINARY_DIR}/test/measured)

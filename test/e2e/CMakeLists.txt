@@ -39,18 +39,14 @@ function(stories_of slice)
   endforeach()
 endfunction()
 
-# These properties are for a story that keeps both cores busy, or that counts round trips and so must not be starved.
-set(heavy PROPERTIES PROCESSORS 2)
-
-# The quick tier's stories: the demo, the commands, the web apps, the phone wallet, and the hospital's FHIR and HL7 v2 feeds.
-caduceus_check(e2e.demo
-  COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
-set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
-story(wallet.story SCRIPT wallet ARGUMENTS --story)
+# The quick tier's stories: the commands, the phone wallet, and the hospital's FHIR and HL7 v2 feeds.
 story(user)
-story(pages)
+story(wallet.story SCRIPT wallet ARGUMENTS --story)
 story(feeds)
 
+caduceus_check(e2e.demo SLICE commands
+  COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
+set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 stories_of(commands fhir interop sickest desk_code new_keys orders representative staff_log staff_roles)
 stories_of(commands chart confirmation devnet identity index large_record night_shift readers reading recovery start writing)
 stories_of(commands bad_input try ${heavy})
@@ -58,7 +54,7 @@ if(TARGET caduceus-reader)
   stories_of(commands fingerprint_reader)
 endif()
 
-stories_of(web front_desk record_numbers staff_pages access_end bedside doctor_day house names officer wallet)
+stories_of(web pages front_desk record_numbers staff_pages access_end bedside doctor_day house names officer wallet)
 stories_of(web ask following_pages documents held held_feeds leaving lost_phone family_phone paper_patient majority phone_files phone_failover)
 stories_of(web integration_guide everyday_input cautions submissions own_imports take_out)
 stories_of(web notifications notification_settings senders browsers family first_run firefox)
@@ -67,7 +63,8 @@ story(wallet.two_devices SLICE web SCRIPT wallet ARGUMENTS --two-devices)
 story(goals.en-GB SLICE web SCRIPT goals ARGUMENTS en-GB)
 # One story in Chinese is enough for the small size.
 story(take_out.zh-CN SLICE web SCRIPT take_out PROPERTIES ENVIRONMENT LOCALE=zh-CN)
-story(own_imports.zh-CN SLICE full SCRIPT own_imports PROPERTIES ENVIRONMENT LOCALE=zh-CN)
+caduceus_check(e2e.own_imports.zh-CN SLICE full
+  COMMAND ${CMAKE_COMMAND} -E env LOCALE=zh-CN CADUCEUS_SIZE=full ${NODE} ${here}/own_imports_test.mjs ${CMAKE_BINARY_DIR})
 story(goals.zh-CN SLICE full SCRIPT goals ARGUMENTS zh-CN)
 caduceus_check(e2e.tour SLICE web COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/screenshots.mjs ${CMAKE_BINARY_DIR} --check)
 set_tests_properties(e2e.tour ${heavy})
@@ -106,7 +103,7 @@ caduceus_check(e2e.both.bad_network SLICE chains COMMAND $<TARGET_FILE:chains_te
 caduceus_check(e2e.sup.bad_network SLICE chains OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> kill sup --bad-network --seconds 15)
 set_tests_properties(e2e.med.bad_network e2e.both.bad_network ${heavy})
 set_tests_properties(e2e.sup.kill e2e.sup.kill_with_one_down e2e.sup.joins_through_a_snapshot e2e.sup.bad_network ceph.journal ceph.journal.full
-  ${with_fixed_ports})
+  ${heavy})
 set_tests_properties(e2e.bad_network e2e.med.bad_network e2e.both.bad_network PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED")
 set_tests_properties(e2e.med e2e.both e2e.verify e2e.med.bad_network e2e.both.bad_network PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 
@@ -122,7 +119,6 @@ caduceus_check(package.installs SLICE package OPTIMISED COMMAND ${NODE} ${here}/
 foreach(name operations pilot_guide)
   caduceus_check(e2e.${name} SLICE package OPTIMISED COMMAND ${NODE} ${here}/${name}_test.mjs ${CMAKE_BINARY_DIR})
 endforeach()
-# Each of these keeps whole machines in memory.
-set_tests_properties(package.installs e2e.operations e2e.pilot_guide ${heavy} FIXTURES_REQUIRED package RESOURCE_LOCK machines)
+set_tests_properties(package.installs e2e.operations e2e.pilot_guide ${heavy} FIXTURES_REQUIRED package)
 
 stories_of(monitoring alert_rules monitoring)

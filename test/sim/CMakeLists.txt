@@ -24,7 +24,7 @@ caduceus_check(sim.consent.few_seeds COMMAND ${lab} sim consent --seeds 30)
 caduceus_check(sim.staff.few_seeds COMMAND ${lab} sim staff --seeds 20)
 caduceus_check(sim.mail.few_seeds COMMAND ${lab} sim mail --seeds 100)
 caduceus_check(sim.roles.disks.few_seeds COMMAND ${lab} sim roles --faults disks,outage,crash --seeds 2)
-caduceus_check(sim.selfish.without_sup
+caduceus_check(sim.selfish.without_sup SLICE simulators
   COMMAND ${lab} sim selfish --rules none --attack eyal-sirer --miners-first 5 --blocks 300 --games 8)
 
 # The quick tier: every seed that has found a bug.
@@ -221,5 +221,5 @@ injected_bug(roles blind-before-sync 1 ${custody} --steps 1 --newcomers 0 --open
 # A newcomer asks again who was given a wrong part.
 injected_bug(roles repeat-nonce 1 ${custody} --steps 1 --newcomers 6 --openers 0 --faults cheats)
 
-caduceus_check(caduceus.knows_nothing_of_the_laboratory
+caduceus_check(caduceus.knows_nothing_of_the_laboratory SLICE injected-bugs
   COMMAND ${CMAKE_COMMAND} -D CADUCEUS=$<TARGET_FILE:caduceus> -D LAB=${lab} "-DPLANTS=${plants}" -P ${here}/product_test.cmake)

@@ -1,2 +1,2 @@
-# Hands the recorded times to ctest, which then starts the longest tests first. ctest reads this folder last, when it knows every test.
-set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_SOURCE_DIR}/cmake/longest_first.cmake)
+# These scripts set properties of tests by name. ctest reads this folder last, when it also knows the tests that GoogleTest has listed.
+set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_SOURCE_DIR}/cmake/longest_first.cmake ${CMAKE_SOURCE_DIR}/cmake/slow_unit_tests.cmake)

@@ -152,12 +152,13 @@ configure() {
   local stamp=build/$1/.configured
   case $1 in
     quick) ;;
+    secrets) install_missing "${release_packages[@]}" valgrind ;;
     asan | tsan | coverage | tidy) install_missing "${release_packages[@]}" "${clang_packages[@]}" ;;
     *) install_missing "${release_packages[@]}" ;;
   esac
   if [[ ! -f build/$1/build.ninja || ! $stamp -nt CMakePresets.json || /var/lib/dpkg/status -nt $stamp ]]; then
     headline "configure $1"
-    cmake --preset "$1" --log-level=WARNING >/dev/null
+    cmake --preset "$1" --log-level=WARNING >/dev/null || die "CMake could not configure preset $1"
     touch "$stamp"
   fi
 }

@@ -3,7 +3,7 @@
 
 # ./dev test --long runs these, in this order. ./dev test --all runs every test that is in none of them.
 long_slices=(mutants core-asan servers-asan ceph servers-tsan full)
-slice_names=(compat web commands custody faults chains package monitoring benchmarks vectors webassembly injected-bugs simulators secrets
+slice_names=(units compat web commands custody faults chains package monitoring benchmarks vectors webassembly injected-bugs simulators secrets
   "${long_slices[@]}")
 
 # labels_of SLICE…: prints the regular expression that matches their labels in ctest.
@@ -15,7 +15,8 @@ install_for() {
   case $1 in
     monitoring) packages=(prometheus) ;;
     ceph) packages=("${ceph_packages[@]}") ;;
-    *-[at]san) packages=("${clang_packages[@]}") ;;
+    servers-[at]san) packages=("${clang_packages[@]}" "${ceph_packages[@]}") ;;
+    core-asan) packages=("${clang_packages[@]}") ;;
     *) return 0 ;;
   esac
   deadline='' step "install for $1" install_missing "${packages[@]}" # An interrupted apt-get would leave packages half installed.

@@ -3,7 +3,7 @@
 
 logs=build/log
 times=$logs/times
-# A line is: passed, skipped, unreached <TAB> what, or failed <TAB> step <TAB> test, or - for the whole step <TAB> the command that runs it again.
+# A line is: passed, skipped or unreached <TAB> what, or failed <TAB> step <TAB> test, or - for the whole step <TAB> the command that runs it again.
 results=$logs/results
 # A line of these two is: test <TAB> processor seconds <TAB> elapsed seconds.
 measured=$logs/seconds.tsv
@@ -61,10 +61,10 @@ built() {
   ((step_status == 0))
 }
 
-# Prints the seconds after which ctest ends a test that hangs. The tests' own limits have the same factor (tools/devnet/patience.mjs).
+# time_limit PRESET: prints the seconds after which ctest ends a test that hangs. The tests' own limits have the same factor (tools/devnet/patience.mjs).
 time_limit() {
   local seconds=1800
-  [[ $1 != *full* && $1 != ceph ]] || seconds=7200
+  [[ $1 != release ]] || seconds=7200 # It runs the full sizes.
   node --input-type=module -e "import { scaled } from './tools/devnet/patience.mjs'; console.log(scaled($seconds));"
 }
 
@@ -73,12 +73,12 @@ ctests() {
   local name=$1 again=$3 result test log build=build/$2
   log=$(log_of "$name")
   rm -f "$build"/Testing/Temporary/LastTest.log*
-  step "$name" ctest --test-dir "$build" --output-on-failure --no-tests=error --timeout "$(time_limit "$name")" \
+  step "$name" ctest --test-dir "$build" --output-on-failure --no-tests=error --timeout "$(time_limit "$2")" \
     -j "${CTEST_PARALLEL_LEVEL:-$(($(nproc) + 1))}" "${@:4}"
   while IFS=$'\t' read -r result test; do
     case $result in
       passed) note passed ;;
-      skipped) note skipped ;;
+      skipped) note "skipped"$'\t'"$test" ;;
       *) note_failure "$name" "$test" "$again -R '^${test//./\\.}\$'" ;;
     esac
   done < <(ctest_results "$log")
@@ -155,6 +155,7 @@ summary() {
   done < <(grep '^failed' "$results")
   echo
   if ((skipped > 0)); then
+    echo "skipped: $(grep '^skipped' "$results" | cut -f2 | xargs)"
     echo "$passed passed, $failed failed, $skipped skipped"
   else
     echo "$passed passed, $failed failed"
@@ -173,7 +174,10 @@ run_tests() {
     long) [[ $# -le 1 && ${1-1} =~ ^[1-9][0-9]{0,4}$ ]] || die '--long takes a number of minutes, as in: ./dev test --long 150' ;;
     release) (($# > 0)) || die '--release needs options of ctest that choose tests, as in: ./dev test --release -R package' ;;
     dev) [[ ${1:--} != -* ]] || die '--dev needs the name of a test program, as in: ./dev test --dev client' ;;
-    slice) for name in "${@:-none}"; do [[ " ${slice_names[*]} " == *" $name "* ]] || die "no slice $name; there are: ${slice_names[*]}"; done ;;
+    slice)
+      (($# > 0)) || die "--slice needs the name of a slice; there are: ${slice_names[*]}"
+      for name; do [[ " ${slice_names[*]} " == *" $name "* ]] || die "no slice $name; there are: ${slice_names[*]}"; done
+      ;;
   esac
   [[ ${CADUCEUS_TIMEOUT_FACTOR:-1} =~ ^[0-9]+(\.[0-9]+)?$ && ${CADUCEUS_TIMEOUT_FACTOR:-1} == *[1-9]* ]] ||
     die "CADUCEUS_TIMEOUT_FACTOR must be a positive number, such as 2 or 1.5, not \"$CADUCEUS_TIMEOUT_FACTOR\""
@@ -185,6 +189,7 @@ run_tests() {
   : >"$measured"
   local packages=("${test_build_packages[@]}" "${quick_test_packages[@]}")
   [[ $what == quick || $what == dev ]] || packages+=("${slow_test_packages[@]}")
+  [[ $what == quick || $what == chosen ]] || packages+=("${release_packages[@]}")
   step setup setup "${packages[@]}"
   if ((step_status != 0)); then
     note_failure setup - './dev setup --all'
@@ -277,7 +282,7 @@ sanitized_programs() {
 # run_coverage CTEST-OPTIONS…
 run_coverage() {
   local to=build/coverage objects=() path
-  setup "${test_build_packages[@]}" "${quick_test_packages[@]}"
+  setup "${test_build_packages[@]}" "${quick_test_packages[@]}" "${slow_test_packages[@]}"
   build_targets coverage all
   rm -rf "$to/profiles"
   mkdir -p "$to/profiles"

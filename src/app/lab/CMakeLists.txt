@@ -38,4 +38,4 @@ caduceus_check(lab.bench_history SLICE benchmarks OPTIMISED COMMAND $<TARGET_FIL
 caduceus_check(lab.bench_selfish SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench selfish --quick --blocks 4000 --trial 1000 --json)
 set_tests_properties(lab.bench_selfish PROPERTIES PASS_REGULAR_EXPRESSION "\"rules\":\"fresh k=0\",\"sblocks_an_mblock\":30,\"means\":\"lying leader\"")
 set_tests_properties(lab.bench_prints_json_lines lab.bench_share lab.bench_feed lab.bench_journal lab.bench_region lab.bench_history
-  ${with_fixed_ports})
+  ${heavy})
