@@ -4,6 +4,7 @@
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 foreach(release 799fa5b 4e68490 3e897c2 cdfc479)
   caduceus_check(compat.${release}.opens SLICE compat COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
+  set_tests_properties(compat.${release}.opens PROPERTIES RESOURCE_LOCK archived_ports)  # All archives name the same ports.
   caduceus_check(compat.${release}.commands SLICE compat
     COMMAND ${here}/commands.py $<TARGET_FILE:caduceus> --against ${here}/${release}/commands.tsv)
   caduceus_check(compat.${release}.upgrade SLICE compat COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
