@@ -1,6 +1,9 @@
 // Bundles a module of web/src, so that a test can run it without a browser.
 import { build } from "esbuild";
+import { webcrypto } from "node:crypto";
 import { fileURLToPath } from "node:url";
+
+globalThis.crypto ??= webcrypto; // Debian 12 has Node.js 18, which lacks this global of the browsers.
 
 export async function load(file, languages = ["en-GB"]) {
   const made = await build({
