@@ -4,7 +4,7 @@ caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp b
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
   sup_members.cpp sup_mishaps.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
-caduceus_unit(consent_model sim_consent consent_parties.cpp consent_story.cpp mail_story.cpp staff_hospital.cpp staff_story.cpp)
+caduceus_unit(consent_model sim_consent consent_guesses.cpp consent_parties.cpp consent_story.cpp mail_story.cpp staff_hospital.cpp staff_story.cpp)
 add_library(sim STATIC ${simulators} ${consent_model})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world nlohmann_json::nlohmann_json caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
@@ -43,7 +43,7 @@ caduceus_check(sim.consent.a_lost_correction_can_be_taken_back COMMAND ${lab} si
 caduceus_check(sim.consent.a_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 1084)
 caduceus_check(sim.consent.a_lost_correction_of_an_erased_record_can_be_hidden COMMAND ${lab} sim consent --seed 500940)
 caduceus_check(sim.consent.a_lost_correction_leaves_a_gap_after_an_erasure COMMAND ${lab} sim consent --seed 733035)
-caduceus_check(sim.consent.a_partly_listed_lost_correction_keeps_its_warning COMMAND ${lab} sim consent --seed 733742)
+caduceus_check(sim.consent.a_partly_listed_lost_correction_can_be_hidden COMMAND ${lab} sim consent --seed 733742)
 caduceus_check(sim.consent.a_return_after_a_restore_reopens_emergencies COMMAND ${lab} sim consent --seed 122859158)
 caduceus_check(sim.consent.a_withdrawn_result_hides_no_other_read COMMAND ${lab} sim consent --seed 917519688)
 caduceus_check(sim.consent.a_suspension_outlasts_an_outage COMMAND ${lab} sim consent --seed 917519968)
@@ -202,6 +202,8 @@ injected_bug(consent never-leave 16)
 injected_bug(consent feed-overrules-desk 8)
 injected_bug(consent widen-older-grant 9)
 injected_bug(consent unnamed-history 2)
+injected_bug(consent judge-own-guess 1)
+injected_bug(consent trust-unseen 1)
 
 injected_bug(staff approve-own-order 1)
 injected_bug(staff shorten-wait 2)

@@ -87,10 +87,13 @@ struct Model {
   [[nodiscard]] bool is_representation_over() const { return majority && *majority <= now; }
   [[nodiscard]] bool is_held(Id r) const { return now < records[r].released || records[r].is_confidential; }
   // A later version is held as the one before it is, whatever its own labels say.
-  void hold(Record& one) const {
+  void hold(Record& one) {
     if (one.is_delayed && !one.withdraws) one.released = now + hold_steps;
     if (one.replaces && now < records[*one.replaces].released) one.released = records[*one.replaces].released;
     one.is_confidential = (majority && one.has_label()) || (one.replaces && records[*one.replaces].is_confidential);
+    if (!one.withdraws || now >= first(*one.replaces).released) return;
+    one.released = never_released;  // It was withdrawn unseen.
+    for (auto version = one.replaces; version; version = records[*version].replaces) records[*version].released = one.released;
   }
 
   [[nodiscard]] Id first_version(Id r) const { return records[r].replaces ? first_version(*records[r].replaces) : r; }
@@ -123,11 +126,16 @@ struct Model {
   }
   [[nodiscard]] bool is_taken_back(const Permit& grant, Id r) const { return first(r).taken_back_from.contains(grant.holder); }
   [[nodiscard]] bool is_chosen(const Permit& grant, Id r) const { return grant.chosen.contains(r) && !is_taken_back(grant, r); }
+  // A grant ignores what its reader wrote, unless the patient has made a choice about it.
+  [[nodiscard]] bool is_own(const Permit& grant, Id r) const {
+    return records[r].author == grant.holder && !grant.chosen.contains(r) && !grant.unticked.contains(r);
+  }
 
   // A grant covers the later versions of its records, unless they gain a label or the patient has hidden them since.
   [[nodiscard]] bool is_next_version(const Permit& grant, Id r) const {
     const Record& one = records[r];
-    if (!one.replaces || grant.old.contains(r) || !covers(grant, *one.replaces) || repeats_withheld_medicine(grant, r)) return false;
+    if (!one.replaces || grant.old.contains(r) || is_own(grant, r) || !covers(grant, *one.replaces) || repeats_withheld_medicine(grant, r))
+      return false;
     return (!one.has_label() || records[*one.replaces].has_label()) && hidden_at(r) <= grant.time;
   }
 
@@ -145,20 +153,25 @@ struct Model {
 
   [[nodiscard]] bool repeats_withheld_medicine(const Permit& grant, Id r) const {
     if (records[r].topic != Topic::medicines || records[r].stops || !records[r].names_subject()) return false;
-    bool is_hidden = false;
-    for (Id other = records.size(); other-- > 0;) {
+    const auto has_it = [&](Id other) {
       const Record& one = records[other];
-      if (one.topic != Topic::medicines || one.subject != records[r].subject) continue;
-      if (one.hospital != grant.hospital || !one.names_subject()) continue;
-      if (other < r ? covers(grant, other) : is_chosen(grant, other)) return false;
-      is_hidden = is_hidden || (other < r && is_withheld(grant, other));
+      return one.topic == Topic::medicines && one.subject == records[r].subject && one.hospital == grant.hospital && one.names_subject();
+    };
+    if (std::ranges::any_of(grant.chosen, [&](Id one) { return has_it(one) && is_chosen(grant, one); })) return false;
+    bool is_hidden = false;
+    std::set<Id> sharing;  // the covered records that have made the medicine known, and are still in the patient's chart
+    for (Id other = 0; other < r; ++other) {
+      if (has_it(other) && !is_held(other) && (!is_hidden || !sharing.empty()) && covers(grant, other)) sharing.insert(other);
+      if (records[other].replaces && !records[other].is_lost) sharing.erase(*records[other].replaces);
+      is_hidden = is_hidden || (has_it(other) && is_withheld(grant, other));
     }
-    return is_hidden;
+    return is_hidden && sharing.empty();
   }
 
   // A hospital can judge only its own records.
   [[nodiscard]] bool is_withheld(const Permit& grant, std::optional<Id> r) const {
-    if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_next_version(grant, *r)) return false;
+    if (!r || records[*r].hospital != grant.hospital || is_chosen(grant, *r) || is_own(grant, *r) || is_next_version(grant, *r))
+      return false;
     const Record& one = records[*r];
     if (one.is_confidential) return false;  // Holding others back for it would give it away.
     const auto is_refused = [&](Id which) { return is_taken_back(grant, which) || hidden_at(which); };
@@ -174,7 +187,7 @@ struct Model {
     const Record& one = records[r];
     if (one.hospital != grant.hospital || one.is_confidential || is_taken_back(grant, r)) return Verdict::out;
     if (grant.chosen.contains(r)) return Verdict::in;
-    if (grant.is_list || grant.old.contains(r)) return Verdict::out;
+    if (grant.is_list || grant.old.contains(r) || is_own(grant, r)) return Verdict::out;
     if (is_next_version(grant, r)) return Verdict::in;
     if (grant.follows.empty() || !one.has_content() || is_withheld(grant, r)) return Verdict::out;
     // A correction stays out with the version before it, unless erasure has left nothing of that to judge.

@@ -195,7 +195,8 @@ void Parties::switch_power(Id hospital) {
 void Parties::store_newest_record() {
   const Record& one = model_.records.back();
   Step step(*hospitals_.at(one.hospital).disk, &hospitals_.at(one.hospital).stamps);
-  const Identity signer = one.author ? people().holder(*one.author) : roles::service_signer(roles::RecordOrigin::system, {});
+  const bool is_signed = one.author && bug_ != "judge-own-guess";
+  const Identity signer = is_signed ? people().holder(*one.author) : roles::service_signer(roles::RecordOrigin::system, {});
   Stored made{json_of(records_.size())};
   const Bytes32 salt = rng_.bytes<32>();
   const RecordTerms terms{signer, people().hospital(one.hospital), record_hash(salt, as_bytes(made.json)), now()};
@@ -208,7 +209,7 @@ void Parties::store_newest_record() {
   const auto version = step.get(roles::file_versions, the_patient());
   roles::RecordHold hold = roles::hold_for(made.json, now(), 1).hold;
   if (hold.mark.until) hold.mark.until = time_of(model_.now + hold_steps);
-  if (bug_ == "deliver-held" && one.replaces) hold.mark.until.reset();
+  if ((bug_ == "deliver-held" && one.replaces) || bug_ == "trust-unseen") hold.mark.until.reset();
   if (bug_ == "tell-representative" && !one.author) hold.is_restricted = false;
   const roles::AskedHold asked{hold, {"1970-01-01"}};  // In the model, only a representation makes a child.
   const roles::IncomingRecord incoming{{salt, terms.record, made.json.size(), record_digest(as_bytes(made.json)), asked},

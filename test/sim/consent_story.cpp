@@ -1,5 +1,6 @@
 #include "test/sim/consent_story.h"
 
+#include "test/sim/consent_guesses.h"
 #include "test/sim/consent_parties.h"
 
 namespace caduceus::sim::consent {
@@ -82,10 +83,6 @@ class Story {
     one.time = model_.now;
     one.is_delayed = has_holds_ && !one.is_imported && (one.topic == Topic::results || one.topic == Topic::allergies) && one_in(2);
     model_.hold(one);
-    if (one.withdraws && model_.now < model_.first(*one.replaces).released) {  // It was withdrawn unseen.
-      one.released = never_released;
-      for (auto version = one.replaces; version; version = at(*version).replaces) at(*version).released = one.released;
-    }
     log("record " + std::to_string(model_.records.size()) + field("hospital", one.hospital) + field("author", one.author) +
         field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
         field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) + field("resends", one.resends) +
@@ -361,7 +358,6 @@ class Story {
     log("one page" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
     had_.at(reader) = chart.shown;
-    for (const Id r : chart.named) partly_listed_.at(reader).insert(r);
     for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
       const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
       if (!is_urgent || !parties_.is_up(at(r).hospital) || !model_.may_see(reader, r)) continue;
@@ -413,7 +409,6 @@ class Story {
     const ReaderChart chart = parties_.refresh(reader);
     log("refresh" + field("reader", reader) + " shows " + listed(chart.shown));
     check_pages(reader, chart);
-    std::erase_if(partly_listed_.at(reader), [&](Id r) { return !at(r).is_lost && parties_.is_up(at(r).hospital); });
     for (const Id h : chart.silent_hospitals) expect(!parties_.is_up(h), "a hospital that answers is no gap", h);
     for (const Id h : chart.cut_off_hospitals) {
       // Only the hospital can tell the reader that a suspension has ended.
@@ -463,19 +458,12 @@ class Story {
     }
   }
 
-  // No choice reaches a lost correction that the wallet never had, if the reader's listing broke off before the earlier versions.
-  bool escapes_choices(Id reader, Id r) {
-    const auto is_held_there = [&](const Permit& one) { return one.hospital == at(r).hospital && model_.holds(reader, one); };
-    return at(r).is_lost && at(r).replaces && !known_.contains(r) && partly_listed_.at(reader).contains(r) &&
-           (model_.in_emergency.contains(reader) || std::ranges::any_of(model_.grants, is_held_there));
-  }
-
   void check_record(Id reader, const ReaderChart& chart, Id r) {
     const bool is_shown = chart.shown.contains(r), had = had_.at(reader).contains(r), may_see = model_.may_see(reader, r);
     const bool has_ended = !at(r).has_content() || model_.is_replaced(r, false), may_have_ended = has_ended || model_.is_replaced(r, true);
     if (!parties_.is_up(at(r).hospital)) {
       if (is_shown) expect(had && chart.silent_hospitals.contains(at(r).hospital), "an outage leaves earlier copies, with a gap", r);
-    } else if ((!may_see && !(had && escapes_choices(reader, r))) || has_ended) {
+    } else if (!may_see || has_ended) {
       expect(!is_shown, has_ended ? "an ended record is not shown" : "a record is shown only under a right", r);
     } else if (at(r).is_lost) {
       if (is_shown) expect(chart.unconfirmed.contains(r), "a lost record has a warning", r);
@@ -578,7 +566,6 @@ class Story {
   bool has_life_;  // leaving and death
   bool has_refused_ = false;  // the patient has hidden or taken back a record
   std::array<std::set<Id>, reader_count> listable_;  // at any refresh so far
-  std::array<std::set<Id>, reader_count> partly_listed_;  // by a single page, and not in full since
   std::set<Id> known_;  // to the wallet
   std::set<Id> offered_;  // current, as far as the wallet knows
   std::array<std::vector<Record>, hospital_count> backed_up_{};
@@ -587,6 +574,11 @@ class Story {
 
 }  // namespace
 
-StoryReport play_story(std::uint64_t seed, std::string_view bug) { return Story(seed, bug).play(); }
+StoryReport play_story(std::uint64_t seed, std::string_view bug) {
+  // Only the guesses may find their bugs, so that a failure shows that they work.
+  StoryReport report = Story(seed, std::ranges::count(bugs_of_guesses, bug) > 0 ? "" : bug).play();
+  if (report.why.empty()) play_guesses(seed, bug, report);
+  return report;
+}
 
 }  // namespace caduceus::sim::consent

@@ -55,7 +55,7 @@ struct CatalogueQuery {
   CatalogueCursor cursor{};
   std::optional<ShownRight> shown{};
   List<TransactionHash, most_missing> missing{};  // that a catalogue from the beginning lacked
-  std::uint16_t page_size = UINT16_MAX;  // the most items that the reader wants
+  std::uint16_t page_size = UINT16_MAX;  // the most items that the reader wants, without their earlier versions
 
   static auto fields(auto& self, auto visit) { return visit(self.right, self.cursor, self.shown, self.missing, self.page_size); }
 };

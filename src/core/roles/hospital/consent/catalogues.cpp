@@ -104,7 +104,7 @@ std::vector<ChainItem> ranked_items(const PatientFile& file, const FileCover& co
   std::vector<ChainItem> items;
   items.reserve(cover.records.size());
   std::set<TransactionHash> corrections;
-  for (const auto& [i, rank] : rank_file(file, is_listed)) {
+  for (const auto& [i, rank] : rank_file(file, is_listed, cover.ranked_updates)) {
     items.push_back(item_of(file, file.records()[i], cover.records[i], rank));
     if (file.records()[i].replaces) corrections.insert(items.back().htxm);
   }
@@ -227,6 +227,33 @@ std::vector<std::size_t> page_order(const std::vector<ChainChange>& pending, std
   return order;
 }
 
+// Fills a page, and returns which of the pending changes it has. A correction comes only together with its pending earlier versions. If a
+// restore loses it, only those can tell the reader that the patient has hidden the record.
+std::vector<bool> fill_page(const WriteSet& step, const KnownRight& right, const std::vector<ChainChange>& pending, std::size_t page_size,
+                            CataloguePage& page, std::size_t& room) {
+  std::unordered_map<TransactionHash, std::size_t, HtxmHasher> ended;
+  for (std::size_t i = 0; i < pending.size(); ++i) {
+    if (pending[i].item.state != ItemState::current) ended.emplace(pending[i].item.htxm, i);
+  }
+  std::vector<bool> is_sent(pending.size());
+  for (const std::size_t i : page_order(pending, page_size)) {
+    std::vector<std::size_t> together{i};
+    for (const TransactionHash& htxm : pending[i].item.earlier.items) {
+      if (pending[i].item.state == ItemState::current && ended.contains(htxm)) together.push_back(ended.at(htxm));
+    }
+    std::erase_if(together, [&](std::size_t one) { return is_sent[one]; });
+    const std::size_t before = page.items.items.size();
+    const auto add = [&](std::size_t one) { return add_to_page(step, right, pending[one].item, page, room); };
+    if (before + together.size() > CataloguePage::most_items || !std::ranges::all_of(together, add)) {
+      page.items.items.resize(before);
+      page.tokens.items.resize(std::min(before, page.tokens.items.size()));
+      break;
+    }
+    for (const std::size_t one : together) is_sent[one] = true;
+  }
+  return is_sent;
+}
+
 // A page tells of the whole chain, so its cursor has the hash of the chain's end: a restore that loses any of it is noticed.
 CataloguePage page_after(const WriteSet& step, const KnownRight& right, const CatalogueHead& head, const CatalogueQuery& query,
                          std::size_t& room) {
@@ -241,10 +268,7 @@ CataloguePage page_after(const WriteSet& step, const KnownRight& right, const Ca
   if (has_room) {
     room -= tag_bytes;
     page.outdated_tags = head.outdated_tags;
-    for (const std::size_t i : page_order(pending, std::min<std::size_t>(query.page_size, CataloguePage::most_items))) {
-      if (!add_to_page(step, right, pending[i].item, page, room)) break;
-      is_sent[i] = true;
-    }
+    is_sent = fill_page(step, right, pending, std::min<std::size_t>(query.page_size, CataloguePage::most_items), page, room);
   }
   for (std::size_t i = 0; i < pending.size(); ++i) {
     if (!is_sent[i]) ++page.waiting;

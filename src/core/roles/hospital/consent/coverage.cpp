@@ -24,7 +24,7 @@ class GrantJudge {
   FileCover cover() {
     read_choices();
     // A grant of only what the patient chose depends on no record's bytes.
-    const auto needs_facts = [&](const Case& one) { return !one.is_chosen && (!one.is_settled || may_mark(one)); };
+    const auto needs_facts = [&](const Case& one) { return !one.is_chosen && !one.is_own && (!one.is_settled || may_mark(one)); };
     if (std::ranges::any_of(cases_, needs_facts)) read_facts();
     for (auto begin = cases_.begin(); begin != cases_.end();) {
       const auto end = std::find_if(begin, cases_.end(), [&](const Case& one) { return one.batch() != begin->batch(); });
@@ -39,6 +39,7 @@ class GrantJudge {
 
  private:
   using Reason = std::optional<HeldBackReason>;
+  using Name = clinical::RecordFacts::Name;
   using Names = clinical::RecordFacts::Names;
 
   struct Case {
@@ -46,13 +47,15 @@ class GrantJudge {
     const clinical::RecordFacts* facts = nullptr;
     bool is_taken_back = false;
     bool is_chosen = false;   // or released
+    bool is_own = false;      // The reader wrote it, and the patient has made no choice about it. Its facts are never read.
     bool is_settled = false;  // by rows 1 to 3, or for lack of facts
     bool is_named = false;    // among the withheld, by its number or its bytes
     bool is_excluded = false;
-    const Case* replaced = nullptr;
+    Case* replaced = nullptr;
     std::vector<const Case*> version_of{}, updated{}, updated_by_identity{};
     Reason withheld{};
     RecordCover cover{};
+    std::vector<const Name*> shares{};  // its part of `shared_`
 
     [[nodiscard]] std::uint32_t batch() const { return record->place.batch; }
   };
@@ -69,17 +72,21 @@ class GrantJudge {
   }
 
   void read_choices() {
+    std::set<RecordPlace> named;
+    for (const WithheldRecord& withheld : open_.withheld.records.items) {
+      named.insert(withheld.place);
+      withheld_digests_.insert(withheld.digest);
+    }
     cases_.reserve(file_.records().size());
     for (const FileRecord& record : file_.records()) {
       Case one{&record, &no_facts_, is_taken_back_from(grant_.reader(), file_, record)};
       const bool is_barred = one.is_taken_back || record.is_notice || record.hold.mark.is_confidential;
-      one.is_chosen = !is_barred && (open_.terms.is_chosen(record.place) || is_released(record));
-      one.is_settled = is_barred || one.is_chosen || is_old(one);
+      const bool was_chosen = open_.terms.is_chosen(record.place) || is_released(record);
+      one.is_chosen = was_chosen && !is_barred;
+      one.is_named = named.contains(record.place);
+      one.is_own = !was_chosen && !one.is_named && !open_.terms.team && record.terms.doctor.name == grant_.policy.doctor.name;
+      one.is_settled = is_barred || one.is_chosen || one.is_own || is_old(one);
       cases_.push_back(std::move(one));
-    }
-    for (const WithheldRecord& withheld : open_.withheld.records.items) {
-      if (Case* const one = numbered(fact_number(withheld.place))) one->is_named = true;
-      withheld_digests_.insert(withheld.digest);
     }
     has_lost_cursor_ = open_.withheld.after && numbered(fact_number(*open_.withheld.after)) == nullptr;
   }
@@ -87,6 +94,7 @@ class GrantJudge {
   void read_facts() {
     for (std::size_t i = 0; i < cases_.size(); ++i) {
       Case& one = cases_[i];
+      if (one.is_own) continue;
       if (const auto* const facts = file_.facts(i)) {
         one.facts = facts;
       } else {
@@ -96,9 +104,35 @@ class GrantJudge {
       match_digest(one);
       const auto& diagnoses = one.facts->diagnoses.items;
       if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
-      if (one.is_chosen) add_names(shared_, *one.facts);
+      for (const Names* const names : {&one.facts->diagnoses, &one.facts->indications}) {
+        for (const auto& name : names->items) first_stated_.try_emplace(name, one.batch());
+      }
       link_versions(one);
       for (const clinical::RecordUpdate& update : one.facts->updates.items) link_update(update);
+    }
+    for (Case& one : cases_) {
+      if (one.is_chosen) share_names(one);
+    }
+  }
+
+  // Shares the record's names, except those that are withheld by now. Its mentions also include problems that only the reader has stated,
+  // which do not count.
+  void share_names(Case& one) {
+    const auto share = [&](const Name& name) {
+      if (withheld_.contains(name) && !shared_.contains(name)) return;
+      ++shared_[name];
+      one.shares.push_back(&name);
+    };
+    for (const auto& name : one.facts->mentions.items) {
+      if (const auto stated = first_stated_.find(name); stated != first_stated_.end() && stated->second <= one.batch()) share(name);
+    }
+    for (const auto& ingredient : one.facts->ingredients.items) std::ranges::for_each(ingredient.keys.items, share);
+  }
+
+  // The patient's chart no longer has a record that was corrected or withdrawn, so it shares nothing from then on.
+  void unshare_names(Case& replaced) {
+    for (const Name* const name : std::exchange(replaced.shares, {})) {
+      if (--shared_.at(*name) == 0) shared_.erase(*name);
     }
   }
 
@@ -140,8 +174,11 @@ class GrantJudge {
       while (std::ranges::count_if(batch, [&](Case& one) { return widen(one); }) > 0) {
       }
     } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
+    for (Case& one : batch) {
+      if (one.cover.is_in && !one.is_chosen && !one.record->hold.mark.is_held()) share_names(one);
+    }
     for (const Case& one : batch) {
-      if (one.cover.is_in) add_names(shared_, *one.facts);
+      if (one.replaced != nullptr && !one.replaced->is_chosen) unshare_names(*one.replaced);
     }
   }
 
@@ -172,7 +209,7 @@ class GrantJudge {
   bool withhold(Case& one) {
     // The reason for holding another record back would tell the representative of this one.
     if (one.record->hold.mark.is_confidential) return false;
-    if (one.withheld || one.is_chosen || (one.cover.is_in && is_version_of_covered(one))) return false;
+    if (one.withheld || one.is_chosen || one.is_own || (one.cover.is_in && is_version_of_covered(one))) return false;
     const Reason own = why_withheld(one);
     one.withheld = own ? own : why_repeat(one, one.facts->mentions);
     if (!one.withheld && may_be_labelled(one)) one.withheld = HeldBackReason::unreadable;
@@ -194,9 +231,13 @@ class GrantJudge {
   [[nodiscard]] static bool may_be_labelled(const Case& one) {
     return one.record->damage && one.record->medium == Medium::fhir && one.facts->is_unreadable;
   }
-  [[nodiscard]] static bool is_covered(const Case* one) { return one->cover.is_in; }
+  // Returns a test of whether an earlier record can bring this one in. A record that the patient cannot see brings only its corrections.
+  [[nodiscard]] static auto lets_in(const Case& one) {
+    return
+        [&one](const Case* earlier) { return earlier->cover.is_in && (!earlier->record->hold.mark.is_held() || earlier == one.replaced); };
+  }
   [[nodiscard]] static bool is_version_of_covered(const Case& one) {
-    return !one.version_of.empty() && std::ranges::all_of(one.version_of, is_covered);
+    return !one.version_of.empty() && std::ranges::all_of(one.version_of, lets_in(one));
   }
   [[nodiscard]] bool has_hidden(const Names& names) const {
     return std::ranges::any_of(names.items, [&](const auto& name) { return hidden_problems_.contains(name); });
@@ -216,8 +257,8 @@ class GrantJudge {
     if (one.record->is_erased) return {};
     if (one.facts->is_unreadable || fact_number(one.record->place) >= blind_from_) return {false, unreadable};
     // Every old diagnosis of an import would update "No known problems".
-    if (std::ranges::any_of(one.updated, is_covered)) {
-      const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, is_covered);
+    if (std::ranges::any_of(one.updated, lets_in(one))) {
+      const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, lets_in(one));
       return stays ? RecordCover{false, history} : RecordCover{true};
     }
     if ((one.facts->topics & open_.terms.topics) == 0) return {};
@@ -279,9 +320,7 @@ class GrantJudge {
   }
   [[nodiscard]] bool may_mark(const Case& one) const { return may_tag(one) || (open_.terms.is_version_2() && one.is_named); }
   // A doctor's chart has their own records under another right.
-  [[nodiscard]] bool marks_entries(const Case* update) const {
-    return is_missed(update) && may_mark(*update) && (open_.terms.follows() || update->record->terms.doctor != grant_.policy.doctor);
-  }
+  [[nodiscard]] bool marks_entries(const Case* update) const { return is_missed(update) && !update->is_own && may_mark(*update); }
 
   void mark_outdated() {
     constexpr std::size_t tag_block = 16;
@@ -306,9 +345,10 @@ class GrantJudge {
   clinical::RecordFacts no_facts_;
   std::vector<Case> cases_;
   std::set<RecordDigest> withheld_digests_;
-  std::set<clinical::RecordFacts::Name> open_problems_, hidden_problems_;
-  std::set<clinical::RecordFacts::Name> withheld_;  // the indications and ingredients of withheld records
-  std::set<clinical::RecordFacts::Name> shared_;  // all that chosen and earlier covered records name
+  std::set<Name> open_problems_, hidden_problems_;
+  std::set<Name> withheld_;  // the indications and ingredients of withheld records
+  std::map<Name, std::size_t> shared_;  // how often the chosen and the earlier covered records share each name
+  std::map<Name, std::uint32_t> first_stated_;  // the batch of each diagnosis and indication
   std::uint64_t blind_from_ = UINT64_MAX;  // Records from here on may repeat a withheld one that is damaged.
   bool has_lost_cursor_ = false;
   FileCover found_;
@@ -346,6 +386,7 @@ FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownR
   } else {
     cover.records.reserve(file.records().size());
     for (const FileRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
+    if (std::holds_alternative<KnownAuthor>(right.basis)) cover.ranked_updates = RankedUpdates::stated;
   }
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     const FileRecord& record = file.records()[i];

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/roles/grant_messages.h"
-#include "core/roles/hospital/records/patient_file.h"
+#include "core/roles/hospital/records/file_ranking.h"
 #include "core/roles/hospital/state/known_rights.h"
 #include "core/roles/messages/consent.h"
 
@@ -21,6 +21,7 @@ struct FileCover {
   std::vector<RecordCover> records{};  // beside PatientFile::records()
   std::vector<std::uint16_t> outdated_tags{};
   bool awaits_analysis = false;  // Some record is out only until a FileAnalysis has found its facts.
+  RankedUpdates ranked_updates = RankedUpdates::all;
 };
 [[nodiscard]] FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownRight& right);
 [[nodiscard]] HoldGaps hold_gaps_of(const WriteSet& step, const PatientFile& file, const FileCover& cover, const Policy& policy);

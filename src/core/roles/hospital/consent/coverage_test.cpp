@@ -264,6 +264,103 @@ TEST_F(CoverageTest, ARepeatOfAMedicineThatOnlyWithheldRecordsHaveIsHeldBack) {
   EXPECT_EQ(reasons(), (std::vector{Why::updates_withheld, Why::updates_withheld, Why::labelled}));
 }
 
+struct GuessingTest : CoverageTest {
+  static std::string unseen() { return "'meta':{'security':[{'code':'NOPAT'}]},"; }
+  TransactionHash as_reader(const std::function<TransactionHash()>& writing) {
+    const Identity clinic = std::exchange(author, licence.doctor);
+    const TransactionHash htxm = writing();
+    author = clinic;
+    return htxm;
+  }
+  TransactionHash guess(const std::string& text) {
+    return as_reader([&] { return write(text); });
+  }
+  void write_secrets() { write(clinical::bundle({problem("HIV infection", label()), taking("Dolutegravir", "active", label())})); }
+};
+
+TEST_F(GuessingTest, NeitherARightNorAWrongGuessIsListed) {
+  write_secrets();
+  grant({}, clinical::all_topics);
+  for (const std::string& text : {problem("HIV infection"), problem("Hepatitis C"), taking("Dolutegravir"), taking("Lithium")}) guess(text);
+  EXPECT_EQ(states(), "-----");
+  EXPECT_TRUE(reasons().empty());
+}
+
+TEST_F(GuessingTest, CorrectionsOfChosenRecordsAnswerNoGuess) {
+  write_secrets();
+  const auto first = guess(problem("Gout")), second = guess(problem("Acne"));
+  grant({{2, 1}, {3, 1}}, 0);
+  as_reader([&] { return correct(first, problem("HIV infection")); });
+  as_reader([&] { return correct(second, problem("Hepatitis C")); });
+  EXPECT_EQ(states(), "-cc--");
+  EXPECT_FALSE(listed.at({2, 1}).corrected_by || listed.at({3, 1}).corrected_by);
+}
+
+TEST_F(GuessingTest, AReadersRecordNeitherSharesNorHidesANameAndMarksNothing) {
+  write_secrets();
+  const auto aspirin = write(taking("Aspirin"));
+  grant({{2, 1}}, clinical::all_topics);
+  guess(clinical::bundle({allergy_to("Latex"), taking("Dolutegravir")}));
+  guess(problem("Gout", label()));
+  guess(taking("Aspirin", "stopped", tag("ends", aspirin)));
+  write(taking("Dolutegravir"));
+  write(problem("Gout"));
+  EXPECT_EQ(states(), "-x----x");
+  EXPECT_TRUE(listed.at({2, 1}).outdated.items.empty());
+}
+
+TEST_F(GuessingTest, AGuessDoesNotTurnAnotherRecordsWordsIntoASharedReason) {
+  grant({}, clinical::all_topics);
+  guess(problem("HIV"));
+  write("HIV test ordered");
+  write(taken_for("Efavirenz", "HIV", label()));
+  write("Seen for HIV");
+  EXPECT_EQ(states(), "-x--");
+}
+
+TEST_F(GuessingTest, ThePatientsChoiceAboutTheReadersRecordCounts) {
+  guess(problem("Depression"));
+  unticked.push_back({{1, 1}, {}});
+  grant({}, clinical::all_topics);
+  write(problem("Depression"));
+  EXPECT_EQ(states(), "--");
+}
+
+TEST_F(GuessingTest, ARecordOutsideThePatientsChartSharesNoName) {
+  grant({}, clinical::all_topics);
+  write(clinical::bundle({allergy_to("Latex", unseen()), taking("Dolutegravir", "active", unseen())}));
+  withdraw(write(clinical::bundle({allergy_to("Nuts"), taking("Dolutegravir")})));
+  write_secrets();
+  write(taking("Dolutegravir"));
+  EXPECT_EQ(states(), "xwn--");
+}
+
+TEST_F(GuessingTest, AnAllergyDoesNotFreeTheWithheldMedicineBesideIt) {
+  write_secrets();
+  grant({}, clinical::all_topics);
+  write(clinical::bundle({allergy_to("Latex"), taking("Dolutegravir")}));
+  write(taking("Dolutegravir"));
+  EXPECT_EQ(states(), "-x-");
+}
+
+TEST_F(GuessingTest, AHeldRecordBringsInOnlyItsCorrections) {
+  grant({}, bit_of(clinical::Topic::allergies));
+  const auto held = write(clinical::bundle({taking("Lithium", "active", unseen()), allergy_to("Latex", unseen())}));
+  write(taking("Lithium", "stopped", tag("updates", held)));
+  correct(held, taking("Aspirin"));
+  EXPECT_EQ(states(), "c-x");
+}
+
+TEST_F(CoverageTest, ACorrectionComesWithItsEarlierVersionsOnTheSmallestPage) {
+  correct(correct(write(allergy_to("Latex")), allergy_to("Nuts")), allergy_to("Penicillin"));
+  write(result("Iron"));
+  ASSERT_TRUE(analyse());
+  unlock();
+  page_size = 1;
+  EXPECT_EQ(ask().value().waiting, 1U);
+  EXPECT_EQ(listed.size(), 3U);
+}
+
 TEST_F(CoverageTest, AChosenDiagnosisIsNotHidden) {
   store({problem("Asthma"), problem("Asthma", label())});
   grant({{1, 1}});

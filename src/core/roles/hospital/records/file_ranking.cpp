@@ -12,7 +12,8 @@ clinical::RankInput rank_input_of(const FileRecord& record, const clinical::Reco
 
 }  // namespace
 
-std::vector<clinical::Ranked> rank_file(const PatientFile& file, const std::function<bool(std::size_t)>& is_covered) {
+std::vector<clinical::Ranked> rank_file(const PatientFile& file, const std::function<bool(std::size_t)>& is_covered,
+                                        RankedUpdates updates) {
   std::vector<std::size_t> covered;
   std::vector<std::optional<std::size_t>> input_of(file.records().size());
   std::vector<clinical::RankInput> inputs;
@@ -30,7 +31,10 @@ std::vector<clinical::Ranked> rank_file(const PatientFile& file, const std::func
   for (const std::size_t i : covered) {
     link(file.replaced_by(file.records()[i]), i, {.position = clinical::RecordUpdate::no_position});
     if (file.facts(i) == nullptr) continue;
-    for (const auto& update : file.facts(i)->updates.items) link(file.index_of(update.record), file.index_of(update.by), update);
+    for (const auto& update : file.facts(i)->updates.items) {
+      if (updates == RankedUpdates::all || update.kind == clinical::UpdateKind::tag)
+        link(file.index_of(update.record), file.index_of(update.by), update);
+    }
   }
   std::vector<clinical::Ranked> ranked = clinical::rank_records(inputs);
   for (clinical::Ranked& one : ranked) one.record = covered[one.record];

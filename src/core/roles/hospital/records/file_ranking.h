@@ -9,7 +9,12 @@
 
 namespace caduceus::roles {
 
+// Says which updates count in a ranking. Those that a chart finds depend on all records, and so could tell an author, who chooses what to
+// write, what the others say.
+enum class RankedUpdates : std::uint8_t { all, stated };
+
 // Returns the covered ones of file.records() by their indexes, the best first.
-[[nodiscard]] std::vector<clinical::Ranked> rank_file(const PatientFile& file, const std::function<bool(std::size_t)>& is_covered);
+[[nodiscard]] std::vector<clinical::Ranked> rank_file(const PatientFile& file, const std::function<bool(std::size_t)>& is_covered,
+                                                      RankedUpdates updates = RankedUpdates::all);
 
 }  // namespace caduceus::roles

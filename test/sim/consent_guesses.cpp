@@ -1,0 +1,145 @@
+#include "test/sim/consent_guesses.h"
+
+#include "test/sim/consent_parties.h"
+
+namespace caduceus::sim::consent {
+namespace {
+
+// Has all that the reader is shown at one look.
+struct GuessersView {
+  std::set<Id> named{}, removed{}, shown{}, outdated{}, served{};
+
+  friend bool operator==(const GuessersView&, const GuessersView&) = default;
+};
+
+// One of the two histories. Its draws depend only on the seed, and `secret` says which problem and which medicine the patient withholds.
+class GuessedHistory {
+ public:
+  GuessedHistory(std::uint64_t seed, std::string_view bug, Id secret, StoryReport& report)
+      : rng_(seed ^ UINT64_C(0x6775657373)), parties_(model_, ~seed, bug), secret_(secret), report_(report) {}
+
+  std::vector<GuessersView> play() && {
+    constexpr std::uint64_t steps = 20;
+    const std::uint64_t granted = 3 + rng_.below(4), withheld = 1 + rng_.below(10);
+    parties_.register_patient();
+    for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) {
+      parties_.pass_time();
+      if (model_.now == withheld) withhold();
+      if (model_.now == granted) grant();
+      if (model_.now < granted) write_ordinary();
+      if (model_.now > granted) go_on(model_.now >= withheld);
+      if (model_.now >= granted && (one_in(3) || model_.now == steps)) look();
+    }
+    return std::move(views_);
+  }
+
+ private:
+  static constexpr Id guesser = 0, colleague = 2, place = 0, candidates = 2;
+
+  bool one_in(Id times) { return rng_.below(times) == 0; }
+  Topic any_topic() { return one_in(2) ? Topic::problems : Topic::medicines; }
+  Id unused_subject() const { return candidates + model_.records.size(); }
+
+  Id store(Record one) {
+    one.time = model_.now;
+    model_.hold(one);
+    report_.log(model_.now, "with secret " + std::to_string(secret_) + ", record " + std::to_string(model_.records.size()) +
+                                field("author", one.author) + field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
+                                field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) +
+                                (one.is_labelled ? " labelled" : "") + (one.is_delayed ? " NOPAT" : ""));
+    model_.records.push_back(std::move(one));
+    parties_.store_newest_record();
+    return model_.records.size() - 1;
+  }
+  void withdraw(Id r) {
+    const Record& one = model_.records[r];
+    store({.hospital = place, .author = one.author, .topic = one.topic, .subject = one.subject, .withdraws = true, .replaces = r});
+  }
+
+  // A record that comes after the grant can be withheld only by its label.
+  void withhold() {
+    for (const Topic topic : {Topic::problems, Topic::medicines})
+      secrets_.insert(store({place, {}, topic, secret_, 0, one_in(2) || !model_.grants.empty()}));
+  }
+  void write_ordinary() { store({place, one_in(2) ? std::optional(guesser) : std::nullopt, any_topic(), unused_subject()}); }
+
+  void grant() {
+    parties_.open_wallet();
+    Permit permit{.holder = guesser, .hospital = place, .time = model_.now, .until = 3 * steps_per_day, .unticked = secrets_};
+    if (!one_in(3)) permit.follows = {Topic::allergies, Topic::medicines, Topic::problems};
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      permit.old.insert(r);
+      if (!secrets_.contains(r)) permit.chosen.insert(r);
+    }
+    report_.log(model_.now, permit.follows.empty() ? "grant" : "grant that follows");
+    model_.grants.push_back(std::move(permit));
+    parties_.give_grants();
+  }
+
+  void go_on(bool is_withheld) {
+    const Id kind = rng_.below(6);
+    if (kind < 2) return guess({place, guesser, any_topic()});
+    if (kind < 4) return change_own();
+    if (kind == 4) return write_ordinary();
+    if (is_withheld) return static_cast<void>(store({place, {}, any_topic(), secret_}));
+    prepare_unseen();
+  }
+  void guess(Record one) {
+    one.subject = rng_.below(candidates);
+    one.is_labelled = one_in(4);
+    one.is_delayed = one_in(2);
+    store(std::move(one));
+  }
+  void change_own() {
+    std::vector<Id> own;
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (model_.records[r].author == guesser && model_.is_current(r) && !model_.records[r].stops) own.push_back(r);
+    }
+    if (own.empty()) return;
+    const Id r = own[rng_.below(own.size())];
+    const Record one = model_.records[r];
+    if (one_in(4)) return withdraw(r);
+    if (one.topic == Topic::medicines && one_in(4))
+      return static_cast<void>(store({.hospital = place, .author = guesser, .topic = one.topic, .subject = one.subject, .stops = r}));
+    guess({.hospital = place, .author = guesser, .topic = one.topic, .replaces = r});
+  }
+  // A colleague names both medicines before either is withheld, in records that the patient's chart does not have.
+  void prepare_unseen() {
+    const bool is_delayed = one_in(2), is_withdrawn = !is_delayed || one_in(2);
+    for (Id subject = 0; subject < candidates; ++subject) {
+      const Id r = store({.hospital = place, .author = colleague, .topic = Topic::medicines, .subject = subject, .is_delayed = is_delayed});
+      if (is_withdrawn) withdraw(r);
+    }
+  }
+
+  void look() {
+    const ReaderChart chart = parties_.refresh(guesser);
+    GuessersView& view = views_.emplace_back(GuessersView{chart.named, chart.removed, chart.shown, chart.outdated});
+    // A withheld prescription marks a covered one of the same medicine as outdated, as it should.
+    std::erase_if(view.outdated, [&](Id r) { return model_.records[r].author == colleague; });
+    for (Id r = 0; r < model_.records.size(); ++r) {
+      if (parties_.would_serve(0, r)) view.served.insert(r);
+      if (model_.records[r].author == guesser) continue;
+      report_.expect(view.served.contains(r) == model_.covers(model_.grants[0], r), "no guess or unseen record changes what a grant covers",
+                     r);
+    }
+  }
+
+  SeededRng rng_;
+  Model model_;
+  Parties parties_;
+  Id secret_;
+  StoryReport& report_;
+  std::set<Id> secrets_;
+  std::vector<GuessersView> views_;
+};
+
+}  // namespace
+
+void play_guesses(std::uint64_t seed, std::string_view bug, StoryReport& report) {
+  const std::vector<GuessersView> one = GuessedHistory(seed, bug, 0, report).play(), other = GuessedHistory(seed, bug, 1, report).play();
+  for (Id look = 0; look < std::min(one.size(), other.size()); ++look)
+    report.expect(one[look] == other[look], "a reader's guesses reveal nothing that the patient has withheld", look);
+}
+
+}  // namespace caduceus::sim::consent
