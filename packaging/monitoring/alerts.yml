@@ -70,6 +70,12 @@ groups:
         annotations:
           summary: Another machine votes in this hospital's name.
           description: Turn the old machine off permanently.
+      - alert: CaduceusManyKeysReplaced
+        expr: caduceus_retirement_alarms > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A member has replaced unusually many patients' keys, which ends their emergency cards.
+          description: caduceus hospital status names it. Ask its operator why, and see "A hospital is expelled" in members.md.
       - alert: CaduceusEquivocation
         expr: caduceus_sup_member_equivocated == 1
         labels: {severity: critical}

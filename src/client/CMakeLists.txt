@@ -104,7 +104,8 @@ caduceus_library(hospital_client
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/pilot_limits.h hospital/portal_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
-          hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/record_transfer.h hospital/record_recovery.h hospital/trusted_state.h hospital/peer_progress.h
+          hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/record_transfer.h hospital/record_recovery.h hospital/trusted_state.h
+          hospital/thiefs_retirements.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/journal_note.cpp hospital/journal_place.cpp
           hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp hospital/privacy_commands.cpp
@@ -118,7 +119,8 @@ caduceus_library(hospital_client
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/pilot_limits.cpp hospital/portal_note.cpp
           hospital/order_client.cpp hospital/order_commands.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp hospital/waiting_records.cpp
-          hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/record_transfer.cpp hospital/record_recovery.cpp hospital/trusted_state.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
+          hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/record_transfer.cpp hospital/record_recovery.cpp hospital/trusted_state.cpp
+          hospital/thiefs_retirements.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation scan_client directory_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 

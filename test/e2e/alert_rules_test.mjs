@@ -60,6 +60,7 @@ const faults = [
   ['ClockWrong', 2, { caduceus_time_seconds: [-20, 60] }],
   ['ClockWrong', 2, { caduceus_clock_jump_seconds: [3600] }],
   ['DuplicateNode', 1, { caduceus_duplicate_node: [0, 1] }],
+  ['ManyKeysReplaced', 1, { caduceus_retirement_alarms: [0, 1] }],
   ['OlderDisk', 1, { caduceus_older_disk: [0, 1] }],
   ['Equivocation', 1, { 'caduceus_sup_member_equivocated member="h2"': [0, 1] }],
   ['DiskAlmostFull', 5, { caduceus_disk_free_bytes: [9e9] }],

@@ -1,4 +1,4 @@
-// A parent hands a child's records over at majority. The authority still enrols here, so the tokens for new keys are its own.
+// A child comes of age, and gets the records at the front desk. The authority still enrols here, so the tokens for new keys are its own.
 //   node majority_test.mjs BUILD [SCREENSHOTS]
 import assert from 'node:assert/strict';
 import { until } from '../../tools/devnet/patience.mjs';
@@ -40,12 +40,7 @@ async function finishSigningOut(tab) {
   return tab.writeCodeDown();
 }
 
-async function confirmAtTheDesk(child, clerk) {
-  await seesRecords(child, 'Asthma', 'Migraine');
-  assert.doesNotMatch(await child.page.innerText('main'), /Chlamydia/);
-  await child.to('Home');
-  await child.sees('Confirm that this account is yours');
-  await look(child, 'unconfirmed-home');
+async function inviteAgain(clerk) {
   await clerk.sees('Patients to see in person');
   await look(clerk, 'unconfirmed-today');
   await clerk.page.getByRole('link', { name: /Kim Lee.*Has come of age/ }).click();
@@ -56,20 +51,7 @@ async function confirmAtTheDesk(child, clerk) {
   await clerk.field('Kim Lee is here in person').check();
   await clerk.field("The code is for the patient's own phone").check();
   await look(clerk, 'unconfirmed-form');
-  const { invitation } = await clerk.reportOf('invite', () => clerk.press('Make the invitation'));
-  await child.account('hospitals');
-  await child.unfold('Paste it instead');
-  await child.fill('Code or link', invitation);
-  await child.press('Continue');
-  await child.confirm('Use the code');
-  await child.confirm('Done');
-  await seesRecords(child, 'Before you read on');
-  await child.press('Show my records');
-  await child.sees('Chlamydia');
-  await child.to('Home');
-  await until('Home no longer asks', async () => !(await statusOf(child)).unconfirmed_at);
-  assert.deepEqual((await net.of('h1', 'hospital', 'patients', '--unconfirmed')).patients, []);
-  console.log('ok      Today and Home ask for a visit, which brings the confidential record');
+  return (await clerk.reportOf('invite', () => clerk.press('Make the invitation'))).link;
 }
 
 await runWithPhones(net, async (newPhone, wrong) => {
@@ -95,32 +77,22 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await represent(parent, '--majority', '16');
   await parent.to('Home');
   await parent.sees('Only the patient sees who has read the records');
-  await parent.account('family');
-  await parent.press('Show the hand-over code');
-  await parent.unlock();
-  const handed = await parent.page.locator('dialog code').innerText();
-  await parent.look();
-  const child = await Tab.open(net, await newPhone(), wrong);
-  await child.press('I have a recovery code');
-  await child.enterCode(handed);
-  await child.press('I am taking over');
-  await child.press('Sign them out now');
-  const code = await finishSigningOut(child);
-  await seesRecords(child, 'Vaccination');
-  await until('the child has their name', async () => (await statusOf(child)).name === 'Kim Lee');
-  assert.equal((await statusOf(child)).representative, null);
-  await writeDiagnosis(await child.showCard(), 'Migraine');
-  await parent.sees('This device was signed out');
-  console.log('ok      the child has the records, and the parent is signed out');
+  await parent.sees('the front desk of each of their hospitals');
+  await look(parent, 'former-parent');
 
   const browser = await openBrowser();
-  try {
-    await confirmAtTheDesk(child, await Person.open(browser, net.linkOf('h1'), wrong, { width: 1000 }));
-  } finally {
-    await browser.close();
-  }
+  const invited = await inviteAgain(await Person.open(browser, net.linkOf('h1'), wrong, { width: 1000 })).finally(() => browser.close());
+  const child = await Tab.enrol(net, await newPhone(), wrong, invited);
+  await seesRecords(child, 'Before you read on');
+  await child.press('Show my records');
+  for (const text of ['Vaccination', 'Asthma', 'Chlamydia']) await child.sees(text);
+  await until('the child has their name', async () => (await statusOf(child)).name === 'Kim Lee');
+  assert.equal((await statusOf(child)).representative, null);
+  assert.deepEqual((await net.of('h1', 'hospital', 'patients', '--unconfirmed')).patients, []);
+  await parent.sees('This device was signed out');
+  console.log('ok      the front desk gives the child all records, and the parent is signed out');
 
-  const fromCode = ['--code-file', net.file('code', code), '--at', net.network.hospitals.h1.records];
+  const fromCode = ['--code-file', net.file('code', child.code), '--at', net.network.hospitals.h1.records];
   assert.deepEqual((await net.of('new', 'patient', 'replace-keys', '--old', net.path('old'), ...fromCode)).hospitals, ['h1']);
   assert.match(JSON.stringify(await net.of('new', 'patient', 'records')), /Vaccination/);
   console.log('ok      the command needs no invitation either');

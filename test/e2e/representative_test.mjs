@@ -84,27 +84,29 @@ async function aChild() {
   const later = await writeNote(net, 'dr-chen', 'mary', 'private');
   await assert.rejects(app('mary', 'sync'), /no longer acts for this patient/);
   await assert.rejects(app('mary', 'grant', '--doctor', 'dr-okafor'), /representation_ended/);
-  await assert.rejects(app('mary', 'emergency', 'remove', 'card'), /representation_ended/);
+  await assert.rejects(app('mary', 'emergency', 'card', '--new'), /representation_ended/);
+  await assert.rejects(replaceKeys('mary', 'mary-again'), /representation_ended/);
   assert.equal(await recordIn('mary', later), undefined);
   assert.equal((await app('mary', 'grants')).grants[0].state, 'ended');
   await untilPublished(net, 'h2');
-  const opened = await doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+  const open = () => doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+  const opened = await open();
   const read = await doctor('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('urgent'), ...net.withPin);
   assert.ok(read.records.some((one) => one.htxm === later.htxm));
 
-  await replaceKeys('mary', 'tom');
-  const { identity, name, representative } = await app('tom', 'status');
+  assert.deepEqual((await app('mary', 'emergency', 'remove', 'card')).unconfirmed_choices, []);
+  await assert.rejects(open(), /the patient has cancelled this card.*card_cancelled/);
+
+  // Each front desk moves its own records.
+  const { identity: before } = await app('mary', 'status', '--offline');
+  await start('tom', '--patient', before, '--reason', 'passport shown');
+  const { name, representative } = await app('tom', 'status');
   assert.deepEqual([name, representative], ['Tom Lee', null]);
+  assert.deepEqual(await toSee('h1'), []);
+  const again = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--patient', before, '--reason', 'passport shown');
+  await app('tom', 'use-code', again.invitation, '--yes');
   const toms = await grantOf('tom', 'h2', later);
   await expectGiver('tom', toms, null);
-
-  // Each front desk confirms for itself, and that ends no consent.
-  assert.deepEqual((await app('tom', 'status')).unconfirmed_at, ['h1', 'h2']);
-  const again = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--patient', identity, '--reason', 'passport shown');
-  await app('tom', 'use-code', again.invitation);
-  assert.deepEqual((await app('tom', 'status')).unconfirmed_at, ['h1']);
-  assert.deepEqual(await toSee('h1'), [identity]);
-  assert.ok(!(await toSee('h2')).includes(identity));
   verified(await fetch(net, toms), 1);
 }
 

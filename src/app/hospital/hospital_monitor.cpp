@@ -101,6 +101,8 @@ void add_record_metrics(MetricsText& out, const RecordServer::Figures& figures) 
   out.add("caduceus_med_height", "Height of the latest MED block.", status.med.value());
   out.add("caduceus_med_final_height", "Height of the latest final MED block.", status.med_final.value());
   out.add("caduceus_duplicate_node", "1 if another machine votes in this hospital's name after a restore.", status.is_another_seen);
+  out.add("caduceus_retirement_alarms", "Members that have lately replaced unusually many patients' keys.",
+          figures.retirement_alarms.items.size());
   out.add("caduceus_share_missing", "1 if this hospital lacks its share of the master secrets.", figures.lacks_share);
   out.add("caduceus_journal_enabled", "1 if the hospital keeps a continuous backup.", figures.journal != Journal::Status::off);
   out.add("caduceus_journal_down", "1 if the journal's destination is unavailable.", figures.journal == Journal::Status::down);

@@ -30,7 +30,7 @@ struct RecoverRecordsOptions : SessionOptions<Desk> {
     journal.declare(command);
     blobs.declare(command);
     command.add_option("--accept", accepted, "Apply these listed changes: ids, or a kind such as erasure");
-    command.add_option("--reject", rejected, "Ignore these listed changes: ids, or a kind such as erasure");
+    command.add_option("--reject", rejected, "Undo these listed changes: ids, or a kind such as erasure or new_keys");
     const Option unproven = command.add_flag("--unproven-backup", is_unproven, "Use a backup that the thief could have changed");
     command.add_flag("--with-numbers", with_numbers, "Also take the medical record numbers, if this hospital uses the same ones")
         .excludes(unproven);
@@ -42,26 +42,29 @@ struct RecoverRecordsOptions : SessionOptions<Desk> {
 // Keeps the operator's decisions from run to run. The first one on a change stands, since the node has acted on it.
 class ChangeVerdicts {
  public:
-  using Stored = List<std::pair<Text<1, 256>, bool>, 1U << 24U>;
-
-  ChangeVerdicts(const RecoverRecordsOptions& options, const Stored& stored) {
-    for (const auto& [id, is_accepted] : stored.items) decided_.emplace(id.value, is_accepted);
-    for (const std::string& id : options.accepted) given_.emplace(trimmed_id(id), true);
-    for (const std::string& id : options.rejected) {
-      if (given_.emplace(trimmed_id(id), false).first->second) contradicted_ = id;
-    }
+  // Reads the files of earlier runs, whose names begin with `stem`.
+  static Result<ChangeVerdicts> read(const RecoverRecordsOptions& options, const std::string& stem) {
+    ChangeVerdicts verdicts(options, stem);
+    TRY(verdicts.decided_, read_ids(stem + ".decided"));
+    TRY(verdicts.listed_, read_ids(stem + ".listed"));
+    return verdicts;
   }
 
   roles::EndingVerdict operator()(const roles::LaterEndings::Change& change) {
     const std::string id = to_hex(change.id);
-    for (const std::string& name : {id, std::string(DoubtedChangeName(change.kind).text())}) {
-      if (given_.contains(name)) decided_.emplace(id, given_.at(name));
+    const std::string kind(DoubtedChangeName(change.kind).text());
+    const bool is_move = change.kind == roles::DoubtedChange::new_keys;
+    if (given_.contains(id)) decided_.emplace(id, given_.at(id));
+    // Rejecting an honest move lets a lost phone in again, so the operator has to see each patient first.
+    if (given_.contains(kind) && (!is_move || listed_.contains(id))) decided_.emplace(id, given_.at(kind));
+    if (!decided_.contains(id)) {
+      if (is_move) listing_.emplace(id, true);
+      return roles::EndingVerdict::open;
     }
-    if (!decided_.contains(id)) return roles::EndingVerdict::open;
     return decided_.at(id) ? roles::EndingVerdict::accepted : roles::EndingVerdict::rejected;
   }
 
-  [[nodiscard]] Result<void> save(const std::filesystem::path& file) const {
+  [[nodiscard]] Result<void> save() const {
     std::string wrong = contradicted_;
     for (const auto& [id, is_accepted] : given_) {
       if (id == "new_keys" && is_accepted)
@@ -69,13 +72,38 @@ class ChangeVerdicts {
       if (std::ranges::count(DoubtedChangeName::choices, id) == 0 && (!decided_.contains(id) || decided_.at(id) != is_accepted)) wrong = id;
     }
     if (!wrong.empty()) return failure("{0} is not an open change: run this without --accept and --reject to list them", {wrong});
+    return write_ids(stem_ + ".decided", decided_);
+  }
+  // Follows a run whose report has the open changes.
+  [[nodiscard]] Result<void> save_listed() const { return write_ids(stem_ + ".listed", listing_); }
+
+ private:
+  using Ids = std::map<std::string, bool>;  // and whether each is accepted
+  using Stored = List<std::pair<Text<1, 256>, bool>, 1U << 24U>;
+
+  ChangeVerdicts(const RecoverRecordsOptions& options, std::string stem) : stem_(std::move(stem)) {
+    for (const std::string& id : options.accepted) given_.emplace(trimmed_id(id), true);
+    for (const std::string& id : options.rejected) {
+      if (given_.emplace(trimmed_id(id), false).first->second) contradicted_ = id;
+    }
+  }
+
+  static Result<Ids> read_ids(const std::filesystem::path& file) {
+    Ids all;
+    if (!std::filesystem::exists(file)) return all;
+    TRY(const auto stored, load<Stored>(file, "a list of decisions", std::filesystem::file_size(file)));
+    for (const auto& [id, is_accepted] : stored.items) all.emplace(id.value, is_accepted);
+    return all;
+  }
+  static Result<void> write_ids(const std::filesystem::path& file, const Ids& all) {
     Stored stored;
-    for (const auto& [id, is_accepted] : decided_) stored.items.emplace_back(Text<1, 256>{id}, is_accepted);
+    for (const auto& [id, is_accepted] : all) stored.items.emplace_back(Text<1, 256>{id}, is_accepted);
     return write_durably(file, encode(stored), IfExists::replace);
   }
 
- private:
-  std::map<std::string, bool> given_, decided_;
+  std::string stem_;
+  Ids given_, decided_;
+  Ids listed_, listing_;  // the open moves that the last run has shown, and those that this one shows
   std::string contradicted_;
 };
 
@@ -136,20 +164,23 @@ Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& d
   TRY(RecordStore bodies, RecordStore::open(*records, *blobs, record_key_of(backup.member), random, {}, RecordStore::Orphans::ignore));
   if (destination) bodies.set_spares({[&](const store::BlobId& id) { return destination->open(id); }});
 
-  const std::filesystem::path decided = scratch.parent_path() / (gone.hospital.name.value + ".decided");
-  ChangeVerdicts::Stored stored;
-  if (std::filesystem::exists(decided)) {
-    TRY(stored, load<ChangeVerdicts::Stored>(decided, "a list of decisions", std::filesystem::file_size(decided)));
-  }
-  ChangeVerdicts verdicts(options, stored);
+  TRY(ChangeVerdicts verdicts, ChangeVerdicts::read(options, scratch.parent_path() / gone.hospital.name.value));
   const SealedTables sealed(*records, RecordContext::tables_column, backup.member.table_key(), random);
   roles::WriteSet tables(sealed);
   const roles::EndingsJournal journal(desk.genesis().authority.parameters.signing, backup.member.keys.signing, backup.member.table_key());
   roles::LaterEndings endings(tables, journal, gone.decision->time, std::ref(verdicts));
   TRY_VOID(read_later_endings(desk.sup(), gone.hospital, heads ? endings.next_position() : 0, endings));
-  TRY_VOID(verdicts.save(decided));
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  std::vector<Identity> members;
+  std::ranges::transform(committees.newest().seats, std::back_inserter(members), &Seat::hospital);
+  ThiefsRetirements retirements(desk, gone.hospital, std::move(members));
+  retirements.find(endings);
+  TRY_VOID(verdicts.save());
+  TRY(WithdrawnRetirements withdrawn, retirements.withdraw(endings.returning()));
   desk.leave();
-  TRY(Report report, untyped(recover_records(desk, {gone, tables, bodies, endings, proven_at, options.with_numbers})));
+  TRY(Report report,
+      untyped(recover_records(desk, {gone, tables, bodies, endings, proven_at, options.with_numbers, std::move(withdrawn)})));
+  TRY_VOID(verdicts.save_listed());
   if (!options.log.empty()) TRY_VOID(export_old_logs(desk, tables, options.log, report));
   return report;
 }

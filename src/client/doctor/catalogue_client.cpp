@@ -51,7 +51,7 @@ class CatalogueLister {
   void fail(roles::WriteSet& step, std::span<const Right> rights, const Failure& why, const std::optional<Refusal>& refusal = {}) {
     for (const Right& right : rights) {
       roles::agent::note_failure(step, right.key, refusal);
-      outcome_.failures.try_emplace(right.key.hospital, why);
+      if (!right.has_ended) outcome_.failures.try_emplace(right.key.hospital, why);
     }
   }
 
@@ -221,6 +221,7 @@ Result<void> note_successors(DoctorSession& session, std::span<roles::agent::Rig
     if (last || right.kind != roles::agent::RightKind::grant) continue;
     roles::agent::end_right(step, right.key);
     right.has_ended = true;
+    right.listing.refusal.reset();
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }
@@ -251,9 +252,12 @@ std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles:
 }
 
 Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights, const ListingOptions& options) {
-  std::erase_if(rights, [now = session.now()](const roles::agent::Right& one) { return !one.is_in_force(now); });
+  const auto needs_no_listing = [now = session.now()](const roles::agent::Right& one) {
+    return !one.is_in_force(now) && !one.may_resume(now);
+  };
+  std::erase_if(rights, needs_no_listing);
   if (!rights.empty()) TRY_VOID(note_successors(session, rights));
-  std::erase_if(rights, [](const roles::agent::Right& one) { return one.has_ended; });
+  std::erase_if(rights, needs_no_listing);
   return CatalogueLister(session, options).list(std::move(rights));
 }
 

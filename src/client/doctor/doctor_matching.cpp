@@ -5,6 +5,7 @@
 
 #include "client/network/custody_reader.h"
 #include "client/scan/lock_words.h"
+#include "core/base/shown_text.h"
 #include "core/med/state.h"
 
 namespace caduceus {
@@ -184,13 +185,30 @@ class Matching {
       return outcome.error() == Reject::holders_too_few &&
              std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), says_so), custody_.threshold());
     };
-    if (is_refused_as(Reject::card_cancelled)) return session_.refused(Phrase::lock_card, Reject::card_cancelled);
+    if (is_refused_as(Reject::card_cancelled)) return refuse_card(opening.troubles());
     if (is_refused_as(Reject::emergency_limit)) return session_.fail(Phrase::openings_used_up, {in_words(opening.troubles())});
     if (outcome.error() == Reject::holders_too_few)
       return session_.fail(Phrase::too_few_holders, {std::to_string(custody_.threshold()), in_words(opening.troubles())});
     std::string why = session_.refused(Phrase::the_scan, outcome.error()).value().message;
     if (outcome.error() == Reject::biometrics_differ) why = session_.say(Phrase::scan_differs, {why});
     return failure(why + in_words(lies));
+  }
+
+  // Names the hospital that has ended the card, if enough holders do so that one of them is honest.
+  [[nodiscard]] tl::unexpected<Failure> refuse_card(std::span<const HolderTrouble> troubles) const {
+    for (const HolderTrouble& one : troubles) {
+      const std::string& why = one.refusal.explanation.value;
+      const auto agrees = [&](const HolderTrouble& other) { return other.refusal.explanation.value == why; };
+      if (!why.starts_with(roles::card_ended_by) || std::cmp_less(std::ranges::count_if(troubles, agrees), custody_.threshold())) continue;
+      std::string hospital = why.substr(roles::card_ended_by.size());
+      for (const Identity& member : session_.chains().hospitals()) {
+        if (member.name.value == hospital) hospital = session_.display_name(member);
+      }
+      return failure(
+          "{0} has ended this card, by giving the patient new keys. Look for a newer card, use a fingerprint, or phone that hospital (card_cancelled)",
+          {one_line(hospital)});
+    }
+    return session_.refused(Phrase::lock_card, Reject::card_cancelled);
   }
 
   std::vector<VaultOpening::Question> next(VaultOpening& opening) {

@@ -282,6 +282,15 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   if (auto one = med_warning(desk, state)) warnings.push_back(*std::move(one));
   if (const auto one = older_disk_warning(desk.folder().path())) warnings.insert(warnings.begin(), desk.say(*one));
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
+  // A node of release 0.3.0 does not know this request.
+  const roles::RetirementAlarms alarms = desk.ask(roles::AskRetirementAlarms{}).value_or(roles::RetirementAlarms{});
+  for (const roles::RetirementAlarm& one : alarms.items) {
+    warnings.insert(
+        warnings.begin(),
+        desk.say(Failure(
+            "ALARM: {0} replaced the keys of {1} patients in one day, most recently at {2}. That ends their emergency cards. Ask its operator why: if it was broken into, the members can expel it and undo this",
+            {one.hospital.name.value, std::to_string(one.names), to_text(one.raised)})));
+  }
   add_storage_warnings(desk, warnings);
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
   std::ranges::move(staff_warnings(desk.folder().path(), desk.language()), std::back_inserter(warnings));

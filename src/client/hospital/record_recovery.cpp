@@ -204,6 +204,18 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
          return Row{one.id,      one.time ? to_text(*one.time) : "", std::string(one.change.text()), one.patient, one_line(one.known_as),
                     one.new_name};
        });
+  const auto is_move = [](const UndecidedChange& one) { return one.change.text() == "new_keys"; };
+  if (std::ranges::any_of(done.undecided, is_move)) {
+    report.say(desk.say(Failure(
+        "Ask the patients with new_keys whether they got new keys, and --accept those IDs. Then --reject new_keys rejects the others on this list, whose cards and wallets work again.")));
+  }
+  list(Failure("Patients whose keys, cards and consents work again:"), done.returned,
+       [](const std::string& patient) { return Row{patient}; });
+  for (const std::string& member : done.unconfirmed_members) {
+    report.troubles.push_back(desk.say(
+        Failure("{0} has not confirmed which patients' keys it refuses. Run this again when its node is up, and has release 0.4.0 or later",
+                {member})));
+  }
   list(Failure("Patients whose record numbers clash, or are of a system that is not declared here:"), done.without_numbers,
        [](const std::string& patient) { return Row{patient}; });
   if (!done.missing.empty())
@@ -220,6 +232,8 @@ Result<Reported<RecoveredRecords>> recover_records(Desk& desk, const RecoverySou
   output.gap_from = source.proven_at.value_or(Time(0));
   output.gap_until = source.gone.time;
   output.undecided = undecided_changes(source);
+  output.returned = source.withdrawn.returned;
+  output.unconfirmed_members = source.withdrawn.unconfirmed;
   TRY_VOID(RecordRecovery(desk, source, output).run());
   describe_recovery(desk, report);
   return report;

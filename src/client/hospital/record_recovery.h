@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/hospital/desk.h"
+#include "client/hospital/thiefs_retirements.h"
 #include "client/network/successions.h"
 #include "core/roles/hospital/restore/later_endings.h"
 
@@ -15,6 +16,7 @@ struct RecoverySource {
   const roles::LaterEndings& endings;
   std::optional<Time> proven_at;  // the time of this state, if SUP knew it by the trusted block
   bool with_numbers = false;
+  WithdrawnRetirements withdrawn{};
 };
 
 enum class RecoveryGap : Byte { damaged, not_on_med, after_trusted, undecided, erased_later };
@@ -39,7 +41,9 @@ struct RecoveredRecords {
   std::vector<UnrecoveredRecord> missing;
   std::vector<UndecidedChange> undecided;
   std::vector<std::string> without_numbers;
-  CADUCEUS_KEYS(RecoveredRecords, hospital, records, patients, gap_from, gap_until, missing, undecided, without_numbers);
+  std::vector<std::string> returned, unconfirmed_members;
+  CADUCEUS_KEYS(RecoveredRecords, hospital, records, patients, gap_from, gap_until, missing, undecided, without_numbers, returned,
+                unconfirmed_members);
 };
 
 // Wherever it stops, the same call goes on.

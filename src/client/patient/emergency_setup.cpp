@@ -174,7 +174,19 @@ struct RemoveLockInput {
   }
 };
 
+// Hospitals take no new keyslot from a former representative, so the card is only cancelled.
+Result<Reported<EmergencySetupOutput>> cancel_lost_card(Wallet& wallet) {
+  LockChange change{wallet, {}, {}, wallet.step()};
+  pat::cancel_cards(change.step, change.locks);
+  TRY_VOID(change.cancel_first());
+  TRY_VOID(tell_choices(wallet));
+  Reported<EmergencySetupOutput> report;
+  report.output = say_emergency_setup(wallet, report);
+  return report;
+}
+
 Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
+  if (own_representation(wallet.step()).has_ended(wall_clock()) && trimmed_id(input.lock) == "card") return cancel_lost_card(wallet);
   TRY(LockChange change, LockChange::begin(wallet, {}));
   const std::vector<threshold::LockName> names = change.locks.names();
   const auto found = std::ranges::find(names, trimmed_id(input.lock), lock_key);

@@ -5,6 +5,7 @@
 #include "client/patient/consent_upkeep.h"
 #include "client/patient/devices.h"
 #include "client/patient/earlier_keys.h"
+#include "client/patient/emergency_choices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/error_reports.h"
@@ -278,6 +279,8 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
   synced.link_changes = look_after_links(wallet, synced.troubles);
+  // A former representative gets no mail, and may still have a lost card to cancel.
+  if (!mail && own_representation(wallet.step()).has_ended(wall_clock())) TRY_VOID(tell_choices(wallet));
   TRY_VOID(mail);
   look_after_disputes(wallet, options.asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);

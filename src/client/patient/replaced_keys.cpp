@@ -3,6 +3,7 @@
 #include "client/patient/access_logs.h"
 #include "client/patient/access_report.h"
 #include "client/patient/earlier_keys.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
@@ -197,6 +198,8 @@ Result<void> enrol_successor(Wallet& old, const std::filesystem::path& folder) {
 Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   const Identity &before = old.self().identity(), &patient = wallet.self().identity();
   if (before == patient || old.net() != wallet.net()) return wallet.fail(Phrase::replace_needs_new);
+  // Members that know of no representative would follow the order, and end the patient's card.
+  if (own_representation(old.step()).has_ended(wall_clock())) return tl::unexpected(Failure::of(Reject::representation_ended));
   Report report{{"identity", "", to_string(patient)}, {"before", "", to_string(before)}};
   TRY_VOID(follow_departures(old, report.troubles));
   TRY_VOID(follow_departures(wallet, report.troubles));

@@ -31,6 +31,7 @@ caduceus_library(hospital_roles
           hospital/patients/desk_codes.h hospital/patients/hospital_patients.h hospital/patients/hospital_sealed_backups.h
           hospital/patients/invitations.h hospital/patients/name_variants.h hospital/patients/number_table.h hospital/patients/numbers.h
           hospital/patients/paper_entries.h hospital/patients/representatives.h hospital/patients/retired_names.h
+          hospital/patients/retirement_alarms.h
           hospital/patients/succession_limits.h
           hospital/audit/audit_index.h hospital/audit/doctors_release.h hospital/audit/earlier_log.h hospital/audit/emergency_review.h
           hospital/audit/staff_log.h
@@ -59,7 +60,7 @@ caduceus_library(hospital_roles
           hospital/patients/desk_codes.cpp hospital/patients/hospital_patients.cpp hospital/patients/hospital_sealed_backups.cpp
           hospital/patients/invitations.cpp hospital/patients/name_variants.cpp hospital/patients/number_table.cpp
           hospital/patients/numbers.cpp hospital/patients/paper_entries.cpp hospital/patients/representatives.cpp
-          hospital/patients/retired_names.cpp hospital/patients/succession_limits.cpp
+          hospital/patients/retired_names.cpp hospital/patients/retirement_alarms.cpp hospital/patients/succession_limits.cpp
           hospital/audit/audit_index.cpp hospital/audit/doctors_release.cpp hospital/audit/earlier_log.cpp
           hospital/audit/emergency_review.cpp hospital/audit/staff_log.cpp
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp
@@ -73,7 +74,8 @@ caduceus_library(hospital_roles
           hospital/lifecycle/ordered_changes.cpp hospital/lifecycle/orders.cpp hospital/lifecycle/paper_orders.cpp
           hospital/lifecycle/register_search.cpp hospital/lifecycle/retirement_notices.cpp hospital/lifecycle/senders.cpp
           hospital/lifecycle/staff_activity.cpp hospital/lifecycle/standings.cpp
-          hospital/restore/endings_journal.cpp hospital/restore/handed_patients.cpp hospital/restore/later_endings.cpp
+          hospital/restore/endings_journal.cpp hospital/restore/handed_patients.cpp hospital/restore/inherited_retirements.cpp
+          hospital/restore/later_endings.cpp
           hospital/restore/progress.cpp hospital/restore/repeated_erasures.cpp
   USES roles)
 

@@ -21,7 +21,7 @@ struct Representative {
 struct Appointment {
   Representative who;
   std::optional<Time> until{};
-  bool ends_at_majority = false;  // the patient may then replace the keys without the front desk
+  bool ends_at_majority = false;  // the patient is a child until then
 
   static auto fields(auto& self, auto visit) { return visit(self.who, self.until, self.ends_at_majority); }
 };

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/roles/hospital/lifecycle/senders.h"
+#include "core/roles/hospital/patients/retirement_alarms.h"
 #include "core/roles/hospital/patients/succession_limits.h"
 #include "core/roles/hospital/records/feeds.h"
 #include "host/hospital/records/renewals.h"
@@ -155,6 +156,7 @@ RecordServer::Figures RecordServer::figures() {
           .backup_limit = backups_.limits().bytes,
           .is_current = context_->is_sup_current() && endings_.are_applied(),
           .lacks_share = !held && held.error() == Reject::share_missing,
+          .retirement_alarms = roles::retirement_alarms(context_->step(), context_->now()),
           .feeds = roles::all_feeds(context_->step()).items,
           .notifications = notifications_.health(),
           .journal = context_->journal().status()};

@@ -73,6 +73,7 @@ class RecordServer final : public TransportEvents {
     std::uint64_t callers = 0, backup_bytes = 0, backup_limit = 0;
     bool is_current = false;  // requests are not refused with Reject::sup_behind
     bool lacks_share = false;
+    roles::RetirementAlarms retirement_alarms{};
     std::vector<roles::Feed> feeds{};
     const SenderHealth* notifications = nullptr;
     Journal::Status journal = Journal::Status::off;

@@ -12,7 +12,7 @@ import { ConfirmedChange, type Setup, whyStalled } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
-import { useRepresented } from "./representative.tsx";
+import { useEndOfRepresentation, useRepresented } from "./representative.tsx";
 
 function ReplaceCard({ status, onChange }: Setup) {
   const [isLost, setLost] = useState(false);
@@ -32,6 +32,7 @@ function ReplaceCard({ status, onChange }: Setup) {
 export function MakeCard({ status, onChange }: Setup) {
   const label = say(useRepresented() ? "make_their_card" : "make_card");
   const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
+  if (useEndOfRepresentation()) return null;
   if (status.locks.includes("card")) return <ReplaceCard status={status} onChange={onChange} />;
   if (status.enrol_again) return <ConfirmedChange label={label} effect={say("replaces_scan")} change={make} />;
   return (
@@ -47,6 +48,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
   const name = useRepresented();
   const hasCard = status.locks.includes("card");
   const version = cardVersion(status);
+  const cancelWhy = useEndOfRepresentation() ? say("cancel_their_card_why", { name }) : say("cancel_card_why");
   useEffect(() => {
     setCard(keptCards.get(version));
     if (!version) return;
@@ -67,7 +69,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
       <div class="actions">
         <MakeCard status={status} onChange={onChange} />
-        {hasCard && <ConfirmedChange label={say("cancel_card")} effect={say("cancel_card_why")} change={cancel} />}
+        {hasCard && <ConfirmedChange label={say("cancel_card")} effect={cancelWhy} change={cancel} />}
         {!hasCard && !showsNumber && (
           <Button kind="plain" onPress={() => setShowsNumber(true)}>
             {say("number_card")}

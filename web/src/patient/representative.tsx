@@ -58,7 +58,7 @@ export function RepresentativeNotice() {
       {isMajority && <p>{sayLater("confidential")}</p>}
       {isSoon && <p>{say("majority_soon")}</p>}
       {ended && <p>{say("after_end")}</p>}
-      {ended && <p>{isMajority ? say("after_majority") : tell("after_term", names)}</p>}
+      {ended && <p>{say("after_term")}</p>}
     </Notice>
   );
 }

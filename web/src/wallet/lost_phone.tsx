@@ -21,7 +21,7 @@ interface Input {
   person: Person;
 }
 
-// New keys would end the card that this person carries, and make the former representative pass for them.
+// Hospitals give a former representative no new keys.
 const isFormerWard = ({ status }: Person) => !!status?.representative?.ended;
 
 const hospitalsIn = (all: string[]) => formatList(all.map(hospitalName));
@@ -33,35 +33,26 @@ export function KeysPage({ person }: Input) {
 }
 
 function LostPhoneQuestion({ person }: Input) {
-  const [reason, setReason] = useState<"lost" | "handed_over">();
-  const representative = person.status?.representative;
-  if (reason === "lost" && isFormerWard(person))
+  const [isLost, setLost] = useState(false);
+  if (isLost && isFormerWard(person))
     return (
       <Page title={say("sign_out")} lead={say("former_ward", { name: nameOf(person) })}>
-        <Button onPress={() => setReason(undefined)}>{say("go_back")}</Button>
+        <Button onPress={() => setLost(false)}>{say("go_back")}</Button>
       </Page>
     );
-  if (reason)
+  if (isLost)
     return (
-      <Page
-        key={reason}
-        title={say(reason === "lost" ? "sign_out" : "take_over")}
-        lead={say(reason === "lost" ? "sign_out_why" : "take_over_why")}
-      >
-        {reason === "handed_over" && representative && !representative.ended && (
-          <Notice>{say("take_over_early", { name: representative.name })}</Notice>
-        )}
+      <Page key="lost" title={say("sign_out")} lead={say("sign_out_why")}>
         <Confirmation person={person} />
-        <Button kind="plain" onPress={() => setReason(undefined)}>
+        <Button kind="plain" onPress={() => setLost(false)}>
           {say("go_back")}
         </Button>
       </Page>
     );
   return (
     <Page title={say("lost_title")} lead={say("lost_why")}>
-      <Button onPress={() => restoreFamily(person).then(() => setReason("lost"))}>{say("lost_yes")}</Button>
+      <Button onPress={() => restoreFamily(person).then(() => setLost(true))}>{say("lost_yes")}</Button>
       <Button onPress={() => keepDevices(person)}>{say("lost_no")}</Button>
-      <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
       <p class="hint">{say("lost_later")}</p>
     </Page>
   );

@@ -56,8 +56,8 @@ export const { say, tell, table } = wordsOf({
   you_act_for: ["You are acting for {patient}", "您正在代管 {patient} 的病历"],
   you_acted_for: ["You no longer act for {patient}", "您已不再代管 {patient} 的病历"],
   majority_soon: [
-    "On that day your access and all sharing end. From then on, move the records to their own phone: see Account, or ask a front desk.",
-    "届时您的访问权限和全部授权都将终止。请从那天起把病历转到其本人的手机上：可在“账户”中操作，或咨询医院服务台。",
+    "On that day your access and all sharing end. The front desk of each hospital can move the records to their own phone. The emergency card works until then.",
+    "届时您的访问权限和全部授权都将终止。各医院的服务台可以把病历转到其本人的手机上；在此之前，急救卡仍然有效。",
   ],
   term_soon: [
     "On that day your access and all sharing end. {hospital} can extend it at the front desk.",
@@ -67,9 +67,8 @@ export const { say, tell, table } = wordsOf({
     "No new records arrive here, and sharing has ended. Doctors can still add records and use emergency access.",
     "这里不会再收到新病历，授权也已终止。医生仍可书写病历，紧急访问不受影响。",
   ],
-  after_majority: [
-    "To move the records to their own phone, see Account, or ask a front desk.",
-    "如需把病历转到其本人的手机上，可在“账户”中操作，或咨询医院服务台。",
+  after_term: [
+    "To get the records on their own phone, they take their ID to the front desk of each of their hospitals.",
+    "本人携带身份证件到各就诊医院的服务台，即可把病历转到自己的手机上。",
   ],
-  after_term: ["The front desk of {hospital} can move the records to their own phone.", "{hospital}服务台可以把病历转到其本人的手机上。"],
 });

@@ -1,4 +1,4 @@
-// Signing out other devices, handing records over, and restoring a backup file.
+// Signing out other devices, and restoring a backup file.
 import { wordsOf } from "./table.ts";
 
 export const { say, table } = wordsOf({
@@ -9,22 +9,12 @@ export const { say, table } = wordsOf({
   ],
   lost_yes: ["Yes, it is lost or stolen", "是的，已丢失或被盗"],
   lost_no: ["No, keep my other devices", "没有，保留其他设备"],
-  lost_handed_over: ["I am taking over from a parent or carer", "我要从家长或照护人处接管"],
   lost_later: ["You can also sign out other devices later, under Account.", "以后也可以在“账户”中停用其他设备。"],
   lost_card: ["Lost a phone?", "手机丢了？"],
   sign_out: ["Sign out all other devices", "停用其他所有设备"],
   sign_out_why: [
     "Once they are signed out, your other devices receive nothing new, and cannot share your records.",
     "停用后，其他设备将收不到任何新内容，也无法再把您的病历授权给别人。",
-  ],
-  take_over: ["Take over your records", "接管您的病历"],
-  take_over_why: [
-    "From now on you decide who reads them. This signs out the phone of your parent or carer.",
-    "今后由您自己决定谁能查看病历。家长或照护人的手机将被停用。",
-  ],
-  take_over_early: [
-    "Your hospital still lists {name} as acting for you. Ask its front desk to change that.",
-    "医院仍登记由{name}为您代管，请到服务台办理变更。",
   ],
   go_back: ["Go back", "返回"],
   you_keep: [
@@ -54,8 +44,8 @@ export const { say, table } = wordsOf({
   ],
   family_unchecked: ["Your hospital did not answer, so your family could not be included", "医院暂无响应，无法同时为家人办理"],
   former_ward: [
-    "Only {name} can sign out devices now, by taking over on their own phone or at the front desk.",
-    "现在只有{name}本人可以停用设备：请在本人手机上接管病历，或到医院服务台办理。",
+    "Only a hospital's front desk can sign out devices now. It moves the records to a phone of {name}'s own.",
+    "现在只有医院服务台可以停用设备，并把病历转到{name}本人的手机上。",
   ],
   still_exposed: ["Not protected yet: {names}", "尚未受保护：{names}"],
   still_exposed_how: [
@@ -136,23 +126,6 @@ export const { say, table } = wordsOf({
     "如需继续在本设备上使用，请先删除旧副本，再输入新的恢复码。",
   ],
   remove_old: ["Remove the old copy", "删除旧副本"],
-  hand_over: ["Hand over to {name}", "移交给{name}"],
-  hand_over_why: [
-    "When {name} comes of age, the records move to their own phone. Your access then ends at every hospital.",
-    "{name}成年后，病历应转到本人的手机上。届时您在所有医院的代管权限都将终止。",
-  ],
-  hand_over_show: ["Show the hand-over code", "显示移交码"],
-  hand_over_offline: ["No hospital can be reached now. Try again later.", "暂时无法连接医院，请稍后再试。"],
-  hand_over_open: ["On their phone, scan this with the camera, or open {link}", "用对方手机的相机扫描此码，或打开 {link}"],
-  hand_over_scan: [
-    "There, choose “{button}”, and scan or type this code. Show it to nobody else.",
-    "在打开的页面中选择“{button}”，再扫描或输入此码。请勿向其他人出示。",
-  ],
-  hand_over_code: ["The hand-over code", "移交码"],
-  hand_over_confirm: [
-    "Then choose “{button}”. This device will show when it has been signed out.",
-    "然后选择“{button}”。完成后，本设备会显示已停用。",
-  ],
   restore_title: ["Restore a backup file", "从备份文件恢复"],
   restore_why: [
     "The file can be from a phone or a computer. Newer records then come from your hospitals.",

@@ -259,6 +259,10 @@ export const { say, tell, table } = wordsOf({
   make_their_card: ["Make their emergency card", "为其生成急救卡"],
   new_card: ["Replace the card", "更换急救卡"],
   cancel_card: ["Cancel the card", "注销急救卡"],
+  cancel_their_card_why: [
+    "Do this only if the card is lost, and tell {name}. You cannot make another: they get one on their own phone, after a visit to the front desk.",
+    "请只在急救卡丢失时这样做，并告知{name}。您无法再制作新卡：本人到医院服务台办理后，可在自己的手机上制作。",
+  ],
   cancel_card_why: ["Your card stops working at once. Without a fingerprint, no doctor can then see your allergies in an emergency.", "急救卡将立即失效。如果没有登记指纹，急救时医生将看不到您的过敏信息。"],
   card_elsewhere: ["Your card was made on another device, and can be shown only there.", "您的急救卡是在另一台设备上生成的，只能在该设备上显示。"],
   replaces_scan: ["Your earlier scan is of an older kind, and will stop working. You can add a fingerprint at any front desk.", "您此前的扫描属于旧类型，将不再有效。您可以在任一医院服务台添加指纹。"],

@@ -5,8 +5,8 @@ export const { say, tell, table } = wordsOf({
   list: ["Patients to see in person", "需本人到场确认的患者"],
   one: ["See this patient in person", "请患者本人到场确认"],
   why: [
-    "A parent or former representative may still have the account. They can then see emergency accesses and end the emergency card, and any confidential records stay held.",
-    "账户可能仍由家长或原代理人持有。对方能看到紧急访问记录，也能使急救卡失效；保密病历（如有）暂不发送。",
+    "A parent or former representative may still have the account. Until you invite the patient again, the patient cannot use it alone, and any confidential records stay held.",
+    "账户可能仍由家长或原代理人持有。重新邀请之前，患者本人无法独立使用账户，保密病历（如有）也暂不发送。",
   ],
   how: [
     "Contact the patient directly, check their ID, and choose “Invite again”. They scan the code with their own phone, even if it has the app already.",

@@ -199,7 +199,9 @@ void take_suspension(WriteSet& step, Right& right, const Refusal& refusal, Time 
 bool take_page(WriteSet& step, Right right, const CatalogueQuery& query, CataloguePage page, Time as_of) {
   Listing& listing = right.listing;
   const bool restarts = page.is_from_beginning && query.cursor != CatalogueCursor{};
-  if (restarts || listing.is_older) expect_again(step, right);
+  const bool resumes = right.may_resume(as_of) && page.is_from_beginning;
+  if (resumes) resume_grant(step, right);
+  if (restarts || resumes || listing.is_older) expect_again(step, right);
   listing.has_restarted = listing.has_restarted || restarts;
   const std::vector<RecordPlace> chosen = page.items.items.empty() ? std::vector<RecordPlace>() : chosen_for(step, right);
   for (const CatalogueItem& item : page.items.items) take_item(step, right, chosen, item, as_of);
@@ -249,7 +251,8 @@ void end_unaccepted_rights(WriteSet& step, const RightKey& key) {
 }  // namespace
 
 CatalogueQuery next_query(const Right& right, Extent extent) {
-  CatalogueQuery query{right.key.id, right.listing.cursor};
+  // The rows of a right that has ended are pruned, so one that resumes is listed anew.
+  CatalogueQuery query{right.key.id, right.has_ended ? CatalogueCursor{} : right.listing.cursor};
   // Rows that run far ahead of the first read would delay its screen.
   if (extent == Extent::page) query.page_size = page_size_after(right.has_cost() && !right.is_used ? 0 : right.listing.items);
   for (const auto& [place, htxm] : right.listing.missing.items) {
@@ -296,6 +299,8 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {
   auto right = step.get(reader_rights, key);
   if (!right || (right->listing.contact == Contact::failed && encode(right->listing.refusal) == encode(refusal))) return;
+  // The reason of an end decides whether the right may resume, so an outage must not replace it.
+  if (right->has_ended && !(refusal && names_the_end(*right, *refusal))) return;
   right->listing.as_of = confirmed_at(step, *right);
   right->listing.contact = Contact::failed;
   right->listing.refusal = std::move(refusal);

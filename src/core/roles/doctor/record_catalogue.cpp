@@ -292,6 +292,14 @@ void end_right(WriteSet& step, const RightKey& key) {
   count_change(step, key.patient);
 }
 
+void resume_grant(WriteSet& step, Right& right) {
+  right.has_ended = right.is_pruned = false;
+  GrantHistory history = step.get(doctor_grant_histories, right.grant.id).value_or(GrantHistory{});
+  history.end.reset();
+  step.put(doctor_grant_histories, right.grant.id, history);
+  count_change(step, right.key.patient);
+}
+
 void prune(WriteSet& step, Time now) {
   std::map<RightKey, std::set<RightId>> over;  // by patient and hospital
   std::set<RightId> emergencies;

@@ -110,6 +110,11 @@ struct Right {
     return kind != RightKind::emergency && listing.contact == Contact::complete && listing.is_shown && !listing.expects_records &&
            listing.missing.items.empty();
   }
+  // Says whether it is a grant that has ended only because the patient's keys were retired, which a hospital can withdraw.
+  [[nodiscard]] bool may_resume(Time now) const {
+    return kind == RightKind::grant && has_ended && now < until && listing.refusal &&
+           listing.refusal->reason.value == name(Reject::name_replaced);
+  }
   [[nodiscard]] bool is_over(Time now) const { return has_ended || until <= now; }
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }
   static auto fields(auto& self, auto visit) {
@@ -258,6 +263,8 @@ void add_written(WriteSet& step, const Licence& author, const Identity& patient,
 void note_read(WriteSet& step, const RightKey& key, std::span<const FetchedFile> files, std::span<const RecordPlace> missed, Time now);
 
 void end_right(WriteSet& step, const RightKey& key);
+// Takes back the end of a grant that its hospital serves again. The caller stores the right.
+void resume_grant(WriteSet& step, Right& right);
 // Forgets the expired rights, and the titles, keywords and copies that no right covers any more.
 void prune(WriteSet& step, Time now);
 

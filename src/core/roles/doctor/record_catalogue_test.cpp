@@ -111,6 +111,22 @@ struct ReaderRows : DoctorTest {
   std::uint64_t changes = 0;
 };
 
+TEST_F(ReaderRows, AGrantResumesWhenTheRetirementOfItsPatientIsWithdrawn) {
+  const RightKey key = give({1}, 1), revoked = give({2}, 1);
+  const auto rows = [&] { return chart_basis(writes, self.hospital(), subject, now).records.size(); };
+  list(key, {item(1), item(3)});
+  take(key, Refusal::of(Reject::name_replaced));
+  take(revoked, Refusal::of(Reject::grant_revoked));
+  prune(writes, now);
+  note_failure(writes, key);
+  EXPECT_EQ(rows(), 0U);
+  EXPECT_EQ(overview_of(writes, now).due_seldom.items, std::vector{key});
+  EXPECT_EQ(next_query(right(key)).cursor, CatalogueCursor{});
+  list(key, {item(1), item(3)}, true);
+  list(revoked, {item(2)}, true);
+  EXPECT_EQ(rows(), 2U);
+}
+
 TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) {
   const RightKey key = give_and_read({1});
   list(key, {item(1, ItemState::corrected)});

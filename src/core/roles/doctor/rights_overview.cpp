@@ -41,6 +41,7 @@ RightsOverview overview_of(WriteSet& step, Time now) {
   for (const Right& right : rights) {
     overview.has_expired = overview.has_expired || right.until <= now;
     if (now < right.until) overview.until = std::min(overview.until, now < right.from ? right.from : right.until);
+    if (right.may_resume(now)) overview.due_seldom.items.push_back(right.key);
     if (!right.is_in_force(now)) continue;
     add_due(overview, right);
     if (right.is_settled()) stamps[right.key.hospital].items.push_back(right.listing.stamp);

@@ -63,6 +63,9 @@ struct RetireTokens {
 // Errors: Reject::letter_parties, signature_….
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& patient, const RetireTokens& retirement);
 
+// The explanation of card_cancelled begins so if a hospital has retired the patient's keys. The hospital's name follows.
+constexpr std::string_view card_ended_by = "the card was ended by ";
+
 // Has the hospital keep the caller's keyslot, and write to this card when it is used. Without the slot's bytes, a hospital that lacks
 // them refuses with keyslot_unknown.
 struct KeepSlot {
@@ -105,7 +108,7 @@ struct FinishComparison {
 };
 using DoneOrOpeningPart = std::variant<Done, threshold::OpeningPart>;
 
-// Tells a member of the patient's emergency choices, such as how the patient can be looked up.
+// Tells a member of the patient's emergency choices, such as how the patient can be looked up. A former representative can only cancel a card.
 struct SetChoices {
   static constexpr std::string_view purpose = "emergency-choices";
 

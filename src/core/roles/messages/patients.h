@@ -101,7 +101,7 @@ enum class KeyHolder : Byte {
   unknown,
   patient,     // The front desk has seen the patient with these keys.
   family,      // The wallet is or was a child's.
-  taken_over,  // The keys have replaced a representative's after majority, without the front desk.
+  taken_over,  // The keys have replaced a former representative's without the front desk, as releases before 0.4.0 allowed.
 };
 constexpr bool is_known(KeyHolder holder) { return holder <= KeyHolder::taken_over; }
 
@@ -420,6 +420,22 @@ struct AskRetirements {
   std::uint64_t newest = 0;  // of the sender's own moves, so that the receiver asks in turn
 
   static auto fields(auto& self, auto visit) { return visit(self.after, self.newest); }
+};
+
+// Says that a hospital's notices have retired unusually many names in one day.
+struct RetirementAlarm {
+  Identity hospital{};
+  Time raised{};
+  std::uint64_t names = 0;  // on that day
+
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.raised, self.names); }
+};
+constexpr std::size_t most_retirement_alarms = 1024;
+using RetirementAlarms = List<RetirementAlarm, most_retirement_alarms>;
+
+// Returns the hospitals that have lately retired unusually many patients' keys.
+struct AskRetirementAlarms {
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
 constexpr std::size_t most_earlier_names = 256;

@@ -110,14 +110,15 @@
   X(DismissMerge,         bool,                           administrator,                 named_outage_to_write, 15, numbers, 8) \
   X(ForgetAllNumbers,     bool,                           administrator,                 named_outage_to_write, 15, numbers, 9) \
   X(CheckUnmatched,       UnmatchedPeople,                administrator,                 nothing,               60, feeds, 3) \
-  X(AskSuccessor,         SuccessorToken,                 linked_patient | former_parent, nothing,               15, none, 58) \
+  X(AskSuccessor,         SuccessorToken,                 linked_patient,                nothing,               15, none, 58) \
   X(AskRetirements,       RetirementNotices,              seated_hospital,               nothing,               15, new_keys, 0) \
+  X(AskRetirementAlarms,  RetirementAlarms,               administrator,                 nothing,               15, new_keys, 3) \
   X(AskPersonNames,       PersonNames,                    own_doctor,                    nothing,               15, new_keys, 2) \
-  X(ReserveBackup,        Done,                           any_patient | former_representative, nothing,               15, none, 49) \
+  X(ReserveBackup,        Done,                           any_patient,                   nothing,               15, none, 49) \
   X(CancelCode,           Done,                           any_patient | former_representative | retiring_keys, nothing, 15, none, 50) \
   /* audit */ \
-  X(AskAccesses,          Accesses,                       linked_patient | former_parent | retiring_keys, nothing, 15, none, 14) \
-  X(AskOpenings,          Accesses,                       any_patient | former_parent | retiring_keys, nothing, 15, vault, 2) \
+  X(AskAccesses,          Accesses,                       linked_patient | retiring_keys, nothing, 15, none, 14) \
+  X(AskOpenings,          Accesses,                       any_patient | retiring_keys, nothing, 15, vault, 2) \
   X(AskAuthorReads,       AuthorReads,                    linked_patient,                nothing,               15, consent, 1) \
   X(AskEarlierLog,        EarlierLog,                     any_patient,                   nothing,               15, new_keys, 1) \
   X(AskOpaqueLog,         OpaqueLog,                      linked_patient,                nothing,               15, consent, 13) \
@@ -163,18 +164,18 @@
   X(ResetPinKey,          Done,                           administrator,                 nothing,               15, none, 27) \
   X(StoreKeyslot,         Done,                           linked_patient,                nothing,               15, none, 13) \
   X(RetireTokens,         Done,                           linked_patient,                nothing,               15, none, 24) \
-  X(KeepSlot,             Done,                           any_patient | former_parent | retiring_keys, nothing, 15, vault, 0) \
-  X(AskSlot,              RawBytes,                       any_doctor | any_patient | former_parent | retiring_keys, nothing, 15, vault, 1) \
+  X(KeepSlot,             Done,                           any_patient | retiring_keys, nothing, 15, vault, 0) \
+  X(AskSlot,              RawBytes,                       any_doctor | any_patient | retiring_keys, nothing, 15, vault, 1) \
   X(BringSlot,            Done,                           any_doctor,                    nothing,               15, vault, 3) \
   X(BeginComparison,      threshold::Blinding,            any_doctor,                    nothing,               15, vault, 4) \
   X(FinishComparison,     DoneOrOpeningPart,              any_doctor,                    nothing,               15, vault, 5) \
-  X(SetChoices,           Done,                           any_patient | former_parent | retiring_keys, nothing, 15, vault, 6) \
+  X(SetChoices,           Done,                           any_patient | former_representative | retiring_keys, nothing, 15, vault, 6) \
   X(LookUp,               Candidates,                     any_doctor,                    nothing,               15, vault, 7) \
-  X(KeepCalls,            Done,                           any_patient | former_parent | retiring_keys, nothing, 15, vault, 8) \
+  X(KeepCalls,            Done,                           any_patient | retiring_keys, nothing, 15, vault, 8) \
   /* lifecycle */ \
-  X(Readmit,              Done,                           administrator | any_patient | former_parent | replaced_keys, restore, 60, none, 26) \
+  X(Readmit,              Done,                           administrator | any_patient | replaced_keys, restore, 60, none, 26) \
   X(Leave,                PatientStanding,                any_patient,                   nothing,               15, front_desk, 8) \
-  X(AskStandings,         PatientStandings,               administrator | any_patient | former_representative, nothing, 15, front_desk, 9) \
+  X(AskStandings,         PatientStandings,               administrator | any_patient,   nothing,               15, front_desk, 9) \
   X(PlaceOrder,           OrderOutcome,                   administrator,                 restore,               15, orders, 0) \
   X(ApproveOrder,         OrderOutcome,                   administrator,                 restore,               15, orders, 1) \
   X(CancelOrder,          OrderOutcome,                   administrator,                 restore,               15, orders, 2) \
@@ -192,7 +193,9 @@
   X(AskPatientToHandOver, PatientToHandOver,              administrator,                 nothing,               15, transfer, 0) \
   X(HandOverPatient,      bool,                           any_hospital,                  nothing,               15, transfer, 1) \
   X(HandOverAbsentRecord, bool,                           any_hospital,                  nothing,               15, transfer, 2) \
-  X(HandOverLostPeriod,   bool,                           any_hospital,                  nothing,               15, transfer, 3)
+  X(HandOverLostPeriod,   bool,                           any_hospital,                  nothing,               15, transfer, 3) \
+  X(ListRetirements,      ConsolePage<NoticedRetirement>, any_hospital,                  restore,               15, new_keys, 4) \
+  X(WithdrawRetirements,  WithdrawRetirements::Names,     administrator,                 restore,               15, new_keys, 5)
 // clang-format on
 
 namespace caduceus::roles {
@@ -208,11 +211,10 @@ constexpr unsigned any_patient = 1U << 5U;  // A patient, whether or not linked 
 constexpr unsigned linked_patient = 1U << 6U;  // A patient who is linked to this hospital.
 constexpr unsigned miner = 1U << 7U;  // A miner of MED.
 // A patient's keys can lose their rights. They are then served only if the row also names their state.
-constexpr unsigned former_representative = 1U << 8U;  // Keys of somebody who no longer acts for the patient.
-constexpr unsigned former_parent = 1U << 9U;  // Keys of a representative whose term ended because the patient came of age.
-constexpr unsigned replaced_keys = 1U << 10U;  // Keys that were replaced or retired.
-constexpr unsigned retiring_keys = 1U << 11U;  // Keys that were retired by their own order, which has yet to be given at this hospital.
-constexpr unsigned unproven_key = 1U << 12U;  // The request proves the caller's key itself, so the gate checks only the kind of caller.
+constexpr unsigned former_representative = 1U << 8U;  // Keys of somebody who no longer acts for the patient, such as an adult's parent.
+constexpr unsigned replaced_keys = 1U << 9U;  // Keys that were replaced or retired.
+constexpr unsigned retiring_keys = 1U << 10U;  // Keys that were retired by their own order, which has yet to be given at this hospital.
+constexpr unsigned unproven_key = 1U << 11U;  // The request proves the caller's key itself, so the gate checks only the kind of caller.
 
 constexpr unsigned any_hospital = administrator | other_hospital;  // This hospital or any other.
 constexpr unsigned any_user = any_doctor | any_patient | former_representative;  // Any doctor, patient or former representative.

@@ -112,4 +112,33 @@ using HandOverAbsentRecord = FromHospital<AbsentRecord>;
 // Tells the successor of a period in which records were lost, if a TakeOver has named the caller.
 using HandOverLostPeriod = FromHospital<LostPeriod>;
 
+// A name that a member has retired on another hospital's word alone.
+struct NoticedRetirement {
+  static constexpr std::size_t most_earlier = 64;
+
+  Identity name{};
+  Identity successor{};
+  List<Identity, most_earlier> earlier{};  // The names that passed to this one by the patient's own orders.
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.successor, self.earlier); }
+};
+// Returns the names that an expelled hospital's notices have retired here, if SUP names the caller as its successor.
+struct ListRetirements {
+  Identity hospital{};
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.cursor); }
+};
+// Tells all members to let these patients' keys and cards in again, if SUP names this hospital as the expelled one's successor. The answer has
+// the names that stay out, because the patient's own keys or another hospital have replaced them.
+struct WithdrawRetirements {
+  static constexpr std::size_t most = 256;
+  using Names = List<Identity, most>;
+
+  Identity hospital{};
+  Names names{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.names); }
+};
+
 }  // namespace caduceus::roles

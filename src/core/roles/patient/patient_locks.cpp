@@ -39,6 +39,7 @@ HandedChange present_change(const WriteSet& step) {
 // Takes the cards out, and returns the lowest number above all earlier cards.
 std::uint32_t remove_cards(EmergencySetup& setup, threshold::Locks& locks) {
   std::vector<LockName> all = locks.names();
+  all.insert(all.end(), setup.locks.items.begin(), setup.locks.items.end());
   if (setup.card) all.push_back(setup.card->lock());
   std::uint32_t above = setup.choices.least_card;
   for (const LockName& one : all) {

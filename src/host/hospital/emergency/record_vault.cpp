@@ -111,7 +111,9 @@ void RecordSlots::on(const RecordCall& call, const roles::SetChoices& set) {
     TRY_VOID(roles::verify(context_.ppub(), set.card));
     return verify(context_.ppub(), set.card.patient, roles::SetChoices::purpose, encode(set.choices), set.signature);
   };
-  take(call, std::make_shared<Arrival>(Arrival{call.caller, set.card, std::nullopt, check_signatures, {}, set.choices}));
+  const bool is_former = roles::has_representation_ended(context_.step(), call.caller, context_.now());
+  const roles::EmergencyChoices choices = is_former ? roles::EmergencyChoices{set.choices.least_card, {}, {}, {}} : set.choices;
+  take(call, std::make_shared<Arrival>(Arrival{call.caller, set.card, std::nullopt, check_signatures, {}, choices}));
 }
 
 void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
@@ -247,7 +249,11 @@ void RecordSlots::watch() {
 void RecordComparisons::on(const RecordCall& call, roles::BeginComparison begin) {
   const auto attempt = std::make_shared<Attempt>(Attempt{std::move(begin)});
   context_.run_exclusive(call, about_emergency(attempt->begin.request.htxu), [this, attempt](RecordCall mine) {
-    if (const auto allowed = check(mine.caller, *attempt); !allowed) return context_.refuse(mine, allowed.error());
+    const auto allowed = check(mine.caller, *attempt);
+    if (const auto& by = attempt->card_ended_by)
+      return context_.answer(mine,
+                             Refusal{{std::string(name(Reject::card_cancelled))}, {std::string(roles::card_ended_by) + by->name.value}});
+    if (!allowed) return context_.refuse(mine, allowed.error());
     context_.work(
         [this, attempt](RecordContext::Worker& /*own*/) {
           return roles::verify_opening(context_.ppub(), attempt->begin.request, attempt->view);
@@ -264,7 +270,10 @@ Checked<void> RecordComparisons::check(const Identity& caller, Attempt& attempt)
   TRY(attempt.shares, context_.shares());
   const auto ended =
       roles::ended_access_of(step, request.scope.patient, std::bind_front(&ChainAccess::has_final_keyslot, &context_.chains()));
-  if (ended.card && threshold::lock_in(request.scope.nonce).kind == threshold::ScanKind::card) return reject(Reject::card_cancelled);
+  if (ended.card && threshold::lock_in(request.scope.nonce).kind == threshold::ScanKind::card) {
+    attempt.card_ended_by = ended.hospital;
+    return reject(Reject::card_cancelled);
+  }
   TRY_VOID(roles::check_guess(step, attempt.begin, attempt.shares->custody.vault(), slots_.named(request.scope.patient)));
   return check_room(request);
 }

@@ -110,6 +110,7 @@ class RecordComparisons {
     EmergencyView view{};
     std::shared_ptr<const roles::HeldShares> shares{};
     std::shared_ptr<KeptSlot> slot{};
+    std::optional<Identity> card_ended_by{};  // the hospital, if that is why the attempt is refused
   };
   // Waiting is a session between the rounds.
   struct Waiting {

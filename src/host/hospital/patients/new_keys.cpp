@@ -1,7 +1,10 @@
 #include "host/hospital/patients/new_keys.h"
 
+#include <iostream>
+
 #include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/emergency/hospital_emergency.h"
+#include "core/roles/hospital/patients/retirement_alarms.h"
 #include "core/sup/custody.h"
 
 namespace caduceus {
@@ -19,6 +22,11 @@ std::vector<roles::CheckedNotice> check_notices(RecordContext& context, const ro
   std::vector<roles::CheckedNotice> all;
   for (roles::RetirementNotice one : page.notices.items) {
     if (one.admitted.role != Role::patient || one.move.successor.role != Role::patient) continue;
+    // Such a notice retires nobody, so it needs no account.
+    if (one.move.before == one.move.successor) {
+      all.push_back({one});
+      continue;
+    }
     if (one.card && (one.card->patient.identity != one.admitted || !roles::verify(context.ppub(), *one.card))) one.card.reset();
     all.push_back({one, account_of(one.admitted), account_of(one.move.successor)});
   }
@@ -85,13 +93,22 @@ void RecordNewKeys::read(const Identity& sender, const roles::RetirementNotices&
 
 void RecordNewKeys::take(const Identity& sender, std::uint64_t next, std::vector<roles::CheckedNotice> notices) {
   roles::WriteSet step = context_.step();
+  const roles::MayRecover may_recover = context_.request_context(step, sender).sup.may_recover;
+  std::optional<roles::RetirementAlarm> alarm;
   for (roles::CheckedNotice& one : notices) {
+    roles::take_return(step, sender, one.notice.move, may_recover);
+    if (one.notice.move.before == one.notice.move.successor) continue;
     const auto account = context_.chains().sup().patient_account(one.admitted_account);
     // SUP is behind here, or the sender lies.
     if (!account) return context_.after(std::chrono::seconds(10), [this, sender] { reading_.erase(sender); });
     std::optional<roles::Card>& card = one.notice.card;
     if (card && account->key_hash != patient_key_hash(one.notice.admitted, card->patient.public_point)) card.reset();
-    roles::take_retirement(step, sender, one, admitters(), context_.now());
+    if (!roles::take_retirement(step, sender, one, admitters(), context_.now()) || sender == context_.self()) continue;
+    if (auto raised = roles::count_retirement(step, sender, context_.now())) alarm = std::move(raised);
+  }
+  if (alarm) {
+    std::clog << "ALARM: " << sender.name.value << " has replaced the keys of " << alarm->names
+              << " patients today, which ends their emergency cards. Ask its operator why: see members.md, \"A hospital is expelled\"\n";
   }
   reading_.erase(sender);
   step.put(roles::heard_name_moves, sender, next);

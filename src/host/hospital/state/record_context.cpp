@@ -8,6 +8,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/members/hospital_shares.h"
 #include "core/roles/hospital/restore/endings_journal.h"
+#include "core/sup/succession.h"
 #include "host/hospital/state/blob_guard.h"
 #include "host/runtime/stored_value.h"
 #include "host/runtime/system.h"
@@ -193,7 +194,8 @@ roles::RequestContext RecordContext::request_context(roles::WriteSet& step, cons
           {[&state](Height since, const roles::SupFacts::Visit& visit) { state.for_each_emergency(since, visit); },
            [&state](const TransactionHash& htxu) { return state.emergency(htxu); },
            [&state](const Identity& who) { return state.account(who).has_value(); },
-           [&state](const TransactionHash& first, const auto& visit) { state.for_each_dispute(first, visit); }}};
+           [&state](const TransactionHash& first, const auto& visit) { state.for_each_dispute(first, visit); },
+           [&state](const Identity& keeper, const Identity& gone) { return sup::may_recover(TrieDraft(state.state()), keeper, gone); }}};
 }
 
 roles::OrderContext RecordContext::order_context() {

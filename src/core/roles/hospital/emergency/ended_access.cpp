@@ -22,9 +22,10 @@ PersonNames names_of_person(const WriteSet& step, const Identity& patient) {
 EndedAccess ended_access_of(const WriteSet& step, const Identity& patient, const HasKeyslot& has_keyslot) {
   EndedAccess ended;
   Identity earlier = patient;
+  if (const auto first = retirement_of(step, patient); first && first->by != patient) ended.hospital = first->by;
   for (const Identity& successor : successors_of(step, patient)) {
     const Retirement retired = retirement_of(step, std::exchange(earlier, successor)).value();
-    if (retired.is_own) return {true, true};
+    if (retired.is_own) return {true, true, ended.hospital};
     if (!retired.account || !has_keyslot(*retired.account)) continue;
     ended.card = true;
     if (choices_of(step, successor).chosen != Time(0)) ended.lookup = true;

@@ -10,6 +10,7 @@ namespace caduceus::roles {
 struct EndedAccess {
   bool card = false;
   bool lookup = false;
+  std::optional<Identity> hospital{};  // It has ended the card, unless the patient's keys gave that order here.
 };
 // Says which of a name's ways into an emergency have given way to its successor's.
 [[nodiscard]] EndedAccess ended_access_of(const WriteSet& step, const Identity& patient, const HasKeyslot& has_keyslot);

@@ -70,16 +70,23 @@ RetirementNotices notices_after(const WriteSet& step, const Identity& self, std:
   return page;
 }
 
-void take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice& checked, const AdmitterOf& admitter_of, Time now) {
+void take_return(WriteSet& step, const Identity& sender, const NameMove& move, const MayRecover& may_recover) {
+  const auto undone = move.is_return ? step.get(retirements, move.successor) : std::nullopt;
+  if (undone && (undone->by == sender || may_recover(sender, undone->by))) step.erase(retirements, move.successor);
+}
+
+bool take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice& checked, const AdmitterOf& admitter_of, Time now) {
   const NameMove& move = checked.notice.move;
-  if (const auto undone = step.get(retirements, move.successor); move.is_return && undone && undone->by == sender)
-    step.erase(retirements, move.successor);
-  if (move.before == move.successor || !may_retire(sender, admitter_of(checked.admitted_account), checked.notice.card)) return;
+  if (move.before == move.successor || !may_retire(sender, admitter_of(checked.admitted_account), checked.notice.card)) return false;
   const auto patient = name_to_retire(step, checked.notice);
-  if (!patient || !retire_name(step, *patient, {move.successor, sender, move.is_own, checked.successor_account})) return;
-  if (step.get(replaced_patients, *patient)) return;
+  if (!patient) return false;
+  // Otherwise a hospital could take over another one's retirement, and then withdraw it. One that the journal has repeated has no account.
+  if (const auto known = retirement_of(step, *patient); known && known->account && known->by != sender) return false;
+  if (!retire_name(step, *patient, {move.successor, sender, move.is_own, checked.successor_account})) return false;
+  if (step.get(replaced_patients, *patient)) return false;
   raise_notification(step, sender, *patient, NotificationKind::order, now);
   if (step.has_under(visits, encode(*patient))) queue_ending(step, NameRetired{*patient, move.successor});
+  return true;
 }
 
 bool retire_name(WriteSet& step, const Identity& patient, Retirement retirement) {

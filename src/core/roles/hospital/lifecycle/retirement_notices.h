@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/patients/retired_names.h"
+#include "core/roles/hospital/state/plain_handlers.h"
 
 namespace caduceus::roles {
 
@@ -22,8 +23,10 @@ struct CheckedNotice {
   Identity admitted_account{};
   Identity successor_account{};
 };
-// Ignores what the sender has no right to say. REQUIRES: the sender is a member.
-void take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice& checked, const AdmitterOf& admitter_of, Time now);
+// Withdraws the retirement that a return notice names, if the sender or a hospital that it has succeeded announced it.
+void take_return(WriteSet& step, const Identity& sender, const NameMove& move, const MayRecover& may_recover);
+// Returns whether the notice retires a name anew. Ignores what the sender has no right to say. REQUIRES: the sender is a member.
+bool take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice& checked, const AdmitterOf& admitter_of, Time now);
 
 // Returns whether that is news. It does not repeat what the front desk has overruled.
 bool retire_name(WriteSet& step, const Identity& patient, Retirement retirement);

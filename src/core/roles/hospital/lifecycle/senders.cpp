@@ -24,9 +24,8 @@ Checked<void> check_keys(const WriteSet& step, const RequestRow& row, const Iden
     const bool is_retiring = retired && retired->is_own && !step.get(replaced_patients, caller);
     if (!is_retiring || !row.names(sender::retiring_keys)) return reject(Reject::name_replaced);
   }
-  const auto acting = step.get(representations, caller);
-  if (!acting || !acting->has_ended(now) || row.names(sender::former_representative)) return {};
-  return acting->ends_at_majority && row.names(sender::former_parent) ? Checked<void>() : reject(Reject::representation_ended);
+  if (!row.names(sender::former_representative) && has_representation_ended(step, caller, now)) return reject(Reject::representation_ended);
+  return {};
 }
 
 Checked<void> check_recipient(const WriteSet& step, const Identity& depositor, const Identity& recipient, Time now) {

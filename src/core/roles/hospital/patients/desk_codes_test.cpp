@@ -105,13 +105,13 @@ TEST_F(FrontDeskRulesTest, AFormerRepresentativeNeedsANewAppointment) {
   EXPECT_FALSE(has_representation_ended(view, linked, now));
 }
 
-TEST_F(FrontDeskRulesTest, NewKeysLeaveARepresentationBehindOnlyAtMajorityOrAtTheDesk) {
+TEST_F(FrontDeskRulesTest, NewKeysLeaveARepresentationBehindOnlyAtTheDesk) {
   const Time end = mother.until.value(), just_before(end.value() - 1);
   decide(mother);
   EXPECT_FALSE(has_representation_ended(view, linked, just_before));
   EXPECT_TRUE(has_representation_ended(view, linked, end));
   EXPECT_TRUE(is_passed_on(false, just_before) && is_passed_on(true, just_before));
-  EXPECT_FALSE(is_passed_on(false, end) || is_passed_on(true, end));
+  EXPECT_TRUE(is_passed_on(false, end) && !is_passed_on(true, end));
   decide({});
   EXPECT_TRUE(is_passed_on(false, end) && !is_passed_on(true, now));
   decide(carer);

@@ -65,7 +65,7 @@ void adopt_representation(WriteSet& step, const Identity& hospital, const Signed
 
 void pass_representation_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto held = step.get(representations, before), own = step.get(representations, successor);
-  if (!held || (held->has_ended(now) && (is_desks_order || held->ends_at_majority))) return;
+  if (!held || (held->has_ended(now) && is_desks_order)) return;
   if (!own || own->decided < held->decided || held->has_ended(now)) step.put(representations, successor, *held);
 }
 

@@ -22,7 +22,7 @@ void end_representation(WriteSet& step, const Identity& hospital, const Identity
 // REQUIRES: the statement was verified.
 void adopt_representation(WriteSet& step, const Identity& hospital, const SignedRepresentation& statement);
 
-// Passes a representation on to new keys. One that has ended is left behind at majority, and by the front desk's order.
+// Passes a representation on to new keys. One that has ended is left behind only by the front desk's order.
 void pass_representation_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);
 
 }  // namespace caduceus::roles

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/retirement_notices.h"
 #include "core/roles/hospital/lifecycle/senders.h"
+#include "core/roles/hospital/patients/retirement_alarms.h"
 #include "core/roles/hospital/patients/succession_limits.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/restore/endings_journal.h"
@@ -24,7 +25,16 @@ namespace {
 struct RetiredNamesTest : testing::Test, HospitalTables {
   static Identity named(const std::string& text) { return {Role::patient, {text}, 1}; }
   void hear(const Identity& sender, const RetirementNotice& notice) {
-    step([&](WriteSet& writes) { take_retirement(writes, sender, {notice, notice.admitted, notice.move.successor}, admitter_of, now); });
+    step([&](WriteSet& writes) {
+      take_return(writes, sender, notice.move, may_recover);
+      take_retirement(writes, sender, {notice, notice.admitted, notice.move.successor}, admitter_of, now);
+    });
+  }
+  template <class Request>
+  Checked<AnswerTo<Request>> ask(const Identity& caller, const Request& request) {
+    Checked<AnswerTo<Request>> answer;
+    step([&](WriteSet& writes) { answer = handle({writes, here, caller, now, rng, {.may_recover = may_recover}}, request); });
+    return answer;
   }
   void retire() { hear(home, {{old, fresh}, old}); }
   [[nodiscard]] bool is_served(const Identity& who) const { return check_keys(read(), *row_of<Collect>, who, now).has_value(); }
@@ -57,6 +67,10 @@ struct RetiredNamesTest : testing::Test, HospitalTables {
   const Identity here = hospital.signing.identity, home{Role::hospital, {"home"}, 1}, other{Role::hospital, {"other"}, 1};
   std::map<Identity, std::optional<Identity>> admitters{{old, home}};
   const AdmitterOf admitter_of = [this](const Identity& account) { return admitters[account]; };
+  std::optional<Identity> successor_of_home;
+  const MayRecover may_recover = [this](const Identity& keeper, const Identity& gone) {
+    return gone == home && keeper == successor_of_home;
+  };
 };
 
 TEST_F(RetiredNamesTest, OnlyTheAdmittingHospitalRetiresAName) {
@@ -124,6 +138,70 @@ TEST_F(RetiredNamesTest, ItsSenderOrTheOwnFrontDeskUndoesARetirement) {
   step([&](WriteSet& writes) { record_move(writes, {old, old}, now); });
   retire();
   EXPECT_TRUE(is_served(old));
+}
+
+TEST_F(RetiredNamesTest, OnlyTheNamedSuccessorListsAndWithdrawsAThiefsRetirements) {
+  hear(home, {{old, thief, true}, old});
+  const auto has_slot = [](const Identity& /*account*/) { return true; };
+  EXPECT_EQ(ended_access_of(read(), old, has_slot).hospital, home) << "the notice only claims the patient's own order";
+  EXPECT_EQ(ask(other, ListRetirements{home}).error(), Reject::caller_other);
+  EXPECT_EQ(ask(here, WithdrawRetirements{home, {{old}}}).error(), Reject::caller_other);
+  successor_of_home = other;
+  EXPECT_EQ(ask(other, ListRetirements{home}).value().rows.items.at(0).successor, thief);
+  hear(other, {{old, old, false, true}, old});
+  EXPECT_TRUE(is_served(old));
+  EXPECT_FALSE(ended_access_of(read(), old, has_slot).card);
+}
+
+TEST_F(RetiredNamesTest, NoSuccessorWithdrawsThePatientsOwnOrder) {
+  move_by(own(fresh, old));
+  hear(home, {{old, thief}, old});
+  EXPECT_FALSE(ended_access_of(read(), old, [](const Identity& /*account*/) { return true; }).hospital);
+  successor_of_home = here;
+  const auto listed = ask(here, ListRetirements{home}).value().rows.items;
+  ASSERT_EQ(listed.size(), 1U);
+  EXPECT_EQ(std::pair(listed[0].name, listed[0].earlier.items), std::pair(fresh, std::vector{old}));
+  const std::uint64_t before = newest_move(read());
+  EXPECT_EQ(ask(here, WithdrawRetirements{home, {{old, fresh}}}).value().items, std::vector{old});
+  for (const RetirementNotice& one : notices_after(read(), here, before, admitter_of).notices.items) hear(here, one);
+  hear(here, {{old, old, false, true}, old});
+  EXPECT_TRUE(is_served(fresh));
+  EXPECT_FALSE(is_served(old));
+}
+
+TEST_F(RetiredNamesTest, NoHospitalTakesOverAnothersRetirement) {
+  admitters[fresh] = other;
+  move_by(own(fresh, old));
+  hear(other, {{fresh, named("third")}, fresh});
+  hear(home, {{old, thief}, old});
+  hear(home, {{fresh, fresh, false, true}, fresh});
+  EXPECT_FALSE(is_served(fresh));
+}
+
+TEST_F(RetiredNamesTest, AnAlarmNeedsMoreNamesThanIsUsualForThatHospital) {
+  Time today = now;
+  const auto alarms_in_a_day = [&](const Identity& sender, std::uint64_t names) {
+    int alarms = 0;
+    today = today + day_length;
+    step([&](WriteSet& writes) {
+      for (std::uint64_t i = 0; i < names; ++i) alarms += count_retirement(writes, sender, today) ? 1 : 0;
+    });
+    return alarms;
+  };
+  for (int day = 0; day < 14; ++day) EXPECT_EQ(alarms_in_a_day(other, alarming_retirements - 1), 0);
+  EXPECT_EQ(alarms_in_a_day(other, 2 * alarming_retirements), 0);
+  EXPECT_EQ(alarms_in_a_day(home, 100), 1);
+  EXPECT_EQ(retirement_alarms(read(), today + (2 * day_length)).items.at(0).names, 100U);
+  EXPECT_TRUE(retirement_alarms(read(), today + (3 * day_length)).items.empty());
+}
+
+TEST_F(RetiredNamesTest, AParentsOrderLapsesWhenTheChildComesOfAge) {
+  step([&](WriteSet& writes) {
+    writes.put(representations, old, {here, now, {}, now + 1000, true});
+    order_readmission(writes, here, own(fresh, old), {rng.bytes<32>(), rng.bytes<32>(), 300}, now);
+  });
+  EXPECT_EQ(others_before(read(), fresh, now), std::vector{old});
+  EXPECT_TRUE(others_before(read(), fresh, now + 1000).empty());
 }
 
 TEST_F(RetiredNamesTest, CardAndLookupEndOnceNewOnesWork) {

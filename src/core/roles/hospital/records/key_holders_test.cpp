@@ -45,6 +45,11 @@ struct KeyHoldersTest : testing::Test, CatalogueTables {
     put_readmission(step, before, {patient, {std::string(reason)}, now + day, {}});
     bring_waiting_records(step, hospital, patient, now);
   }
+  // Release 0.3.0 let a parent's keys be replaced after majority, and left the representation behind.
+  void take_over_as_in_release_3() {
+    step.erase(representations, patient);
+    set_key_holder(step, patient, KeyHolder::taken_over, now);
+  }
   void use_code(bool is_for_entry, const std::optional<Appointment>& appointment = {}) {
     const Identity newcomer = stranger();
     const KeepDeskCode order{
@@ -61,11 +66,10 @@ TEST_F(KeyHoldersTest, TheListFollowsNewKeysUntilAReadmissionThoughNothingIsHeld
   now = now + (2 * year);
   EXPECT_EQ(to_see(), Patients{patient});
   EXPECT_FALSE(confirm_keys(step, patient, now)) << "these are the parent's keys";
-  for (int change = 0; change < 2; ++change) {
-    new_keys(own_order);
-    EXPECT_TRUE(hold_news_of(step, patient).is_unconfirmed);
-    EXPECT_EQ(to_see(), Patients{patient});
-  }
+  take_over_as_in_release_3();
+  new_keys(own_order);
+  EXPECT_TRUE(hold_news_of(step, patient).is_unconfirmed);
+  EXPECT_EQ(to_see(), Patients{patient});
   new_keys("passport");
   new_keys(own_order);
   EXPECT_EQ(to_see(), Patients{});
@@ -76,7 +80,7 @@ TEST_F(KeyHoldersTest, OnlyACodeForTheEntryDisclosesToKeysThatTookOver) {
   const auto secret = write(result("Pregnancy test", label()));
   now = now + (2 * year);
   const auto unexplained = write(result("Biopsy", "'meta':{'security':[{'code':'R'},{'code':'NOPAT'}]},"));
-  new_keys(own_order);
+  take_over_as_in_release_3();
   use_code(false);
   EXPECT_TRUE(is_held(step, secret)) << "one clerk can make a first invitation";
   use_code(true);

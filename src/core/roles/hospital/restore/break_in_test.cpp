@@ -133,6 +133,30 @@ TEST_F(BreakIn, AnErasureCountsByItsBlockAndNotByItsOwnTime) {
   EXPECT_TRUE(judged(GrantRevoked{ann, {}}, now).withholds(pending));
 }
 
+TEST_F(BreakIn, ARetirementIsWithdrawnOnlyIfTheTrustedStateLacksItsMove) {
+  const Identity renewed{Role::patient, {"renewed"}, 1}, stolen{Role::patient, {"stolen"}, 1};
+  const auto returns = [&](const NoticedRetirement& retired) {
+    LaterEndings endings = judged(GrantRevoked{ann, {}}, now, EndingVerdict::rejected);
+    endings.doubt(retired);
+    return endings.returning() == std::vector{retired.name};
+  };
+  EXPECT_TRUE(returns({ann, other}));
+  EXPECT_TRUE(returns({stolen, other, {{ann}}}));
+  backup.put(replaced_patients, ann, renewed);
+  EXPECT_FALSE(returns({ann, renewed}));
+  EXPECT_FALSE(returns({ann, other})) << "the thief has redirected an honest retirement";
+  EXPECT_FALSE(returns({stolen, renewed, {{ann}}}));
+  EXPECT_TRUE(returns({renewed, other, {{ann}}}));
+  EXPECT_TRUE(judged(NameReplaced{ann, other}, now, EndingVerdict::rejected).returning().empty());
+}
+
+TEST_F(BreakIn, AMoveAndItsRetirementAreOneChange) {
+  LaterEndings endings = judged(NameReplaced{ann, other}, now);
+  endings.doubt({ann, other});
+  EXPECT_EQ(endings.open().size(), 1U);
+  EXPECT_TRUE(endings.returning().empty());
+}
+
 TEST_F(BreakIn, ALaterChangeToAPatientWithholdsAndAppliesOnlyIfAccepted) {
   const std::vector<Ending> changes{ChoiceMade{ann, {{5}, true, now}}, RepresentationEnded{ann, now}, NameReplaced{ann, other}};
   const auto described = [&] { return encode(handed_patient(backup, old.identity, ann, false, now)); };

@@ -20,8 +20,10 @@ void LaterEndings::review(const sup::EncryptedEnding& entry, std::optional<Time>
   if (!ending) return;
   if (const auto* const one = std::get_if<RecordErased>(&*ending); one != nullptr && !unerased_record(tables_, one->htxm))
     destroyed_.insert(one->htxm);
-  if (const auto* const one = std::get_if<NameReplaced>(&*ending); one != nullptr && !is_accepted(*ending, *committed))
+  if (const auto* const one = std::get_if<NameReplaced>(&*ending); one != nullptr && !is_accepted(*ending, *committed)) {
     moved_to_.insert({one->before, one->successor, present_name(tables_, one->successor)});
+    moved_later_.insert(one->before);
+  }
 }
 
 void LaterEndings::finish() {
@@ -39,13 +41,43 @@ void LaterEndings::finish() {
   }
 }
 
+Identity LaterEndings::trusted_name(Identity patient) const {
+  for (auto next = tables_.get(replaced_patients, patient); next && !moved_later_.contains(patient);
+       next = tables_.get(replaced_patients, patient))
+    patient = *std::move(next);
+  return patient;
+}
+
+// A phone's thief may have replaced the keys first. The front desk's move of the earlier name has then retired the thief's name.
+void LaterEndings::doubt(const NoticedRetirement& retired) {
+  const std::vector<Identity>& earlier = retired.earlier.items;
+  const auto went_elsewhere = [&](const Identity& one) {
+    const Identity present = trusted_name(one);
+    return present != retired.name && std::ranges::count(earlier, present) == 0;
+  };
+  if (trusted_name(retired.name) != retired.name || std::ranges::any_of(earlier, went_elsewhere)) {
+    not_rejected_.insert(retired.name);
+  } else {
+    static_cast<void>(is_accepted(NameReplaced{retired.name, retired.successor}, Time(0)));
+  }
+}
+
+std::vector<Identity> LaterEndings::returning() const {
+  std::vector<Identity> all;
+  std::ranges::copy_if(rejected_, std::back_inserter(all),
+                       [&](const Identity& one) { return !not_rejected_.contains(one) && trusted_name(one) == one; });
+  return all;
+}
+
 bool LaterEndings::withholds(const Identity& holder) const {
   return moved_to_.contains(holder) || open_.contains(holder) || open_.contains(present_name(tables_, holder));
 }
 
 bool LaterEndings::is_accepted(const Subject& subject, const Change& change) {
   const EndingVerdict verdict = decide_(change);
-  if (verdict == EndingVerdict::open) open_.emplace(subject, change);
+  if (verdict == EndingVerdict::open && opened_.insert(change.id).second) open_.emplace(subject, change);
+  if (change.kind == DoubtedChange::new_keys)
+    (verdict == EndingVerdict::rejected ? rejected_ : not_rejected_).insert(std::get<Identity>(subject));
   return verdict == EndingVerdict::accepted;
 }
 

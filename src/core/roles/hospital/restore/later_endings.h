@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/roles/hospital/restore/endings_journal.h"
+#include "core/roles/messages/restore.h"
 
 namespace caduceus::roles {
 
@@ -35,6 +36,8 @@ class LaterEndings {
   [[nodiscard]] std::uint64_t next_position() const { return position_in_journal(tables_).read; }
   // Follows the last entry. An erasure that was pending in the backup needs a decision, too.
   void finish();
+  // Judges a retirement that a member has by the old hospital's notice, as a later move. REQUIRES: finish() was called.
+  void doubt(const NoticedRetirement& retired);
 
   [[nodiscard]] bool is_erased(const TransactionHash& htxm) const { return erased_.contains(htxm); }
   [[nodiscard]] bool withholds(const TransactionHash& htxm) const { return open_.contains(htxm); }
@@ -42,10 +45,13 @@ class LaterEndings {
   [[nodiscard]] const std::multimap<Subject, Change>& open() const { return open_; }
   // Returns the records that the backup lacks because of an erasure after the trusted block.
   [[nodiscard]] const std::set<TransactionHash>& destroyed() const { return destroyed_; }
+  // Returns the names whose moves were all rejected, and that the trusted state has not moved. Their retirements are to be withdrawn.
+  [[nodiscard]] std::vector<Identity> returning() const;
 
  private:
   [[nodiscard]] bool is_accepted(const Subject& subject, const Change& change);
   [[nodiscard]] bool is_accepted(const Ending& ending, Time time);
+  [[nodiscard]] Identity trusted_name(Identity patient) const;
 
   WriteSet& tables_;
   const EndingsJournal& journal_;
@@ -54,6 +60,9 @@ class LaterEndings {
   std::multimap<Subject, Change> open_;
   std::set<TransactionHash> erased_, destroyed_;
   std::set<Identity> moved_to_;
+  std::set<Identity> moved_later_;  // The backup has these names' moves, although they came after the trusted block.
+  std::set<Identity> rejected_, not_rejected_;  // The names that have a move with such a verdict.
+  std::set<Bytes32> opened_;  // the ids in `open_`
 };
 
 }  // namespace caduceus::roles

@@ -1,5 +1,8 @@
 #include "core/roles/hospital/state/name_changes.h"
 
+#include "core/roles/hospital/state/endings.h"
+#include "core/roles/messages/lifecycle.h"
+
 namespace caduceus::roles {
 namespace {
 
@@ -14,6 +17,11 @@ std::vector<std::pair<Identity, Identity>> unindexed_readmissions(const WriteSet
     return true;
   });
   return keys;
+}
+
+// An order that a representative's keys gave ends with the representation. One that the journal repeats was carried out before.
+bool has_lapsed(const WriteSet& step, const Identity& before, const Readmission& order, Time now) {
+  return order.reason.value == own_order && has_representation_ended(step, before, now) && !step.get(ended_agreements, before);
 }
 
 }  // namespace
@@ -42,7 +50,7 @@ std::vector<Identity> others_before(const WriteSet& step, const Identity& patien
   for (const auto& [successor, before] : keys) {
     if (successor != patient || before == patient) continue;
     const auto order = step.get(readmissions, before);
-    if (order && order->patient == patient && order->until > now) found.push_back(before);
+    if (order && order->patient == patient && order->until > now && !has_lapsed(step, before, *order, now)) found.push_back(before);
   }
   return found;
 }

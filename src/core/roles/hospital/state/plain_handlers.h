@@ -13,6 +13,9 @@
 
 namespace caduceus::roles {
 
+// Says whether SUP names `keeper` as the successor of a hospital that was broken into.
+using MayRecover = std::function<bool(const Identity& keeper, const Identity& hospital)>;
+
 // Reads SUP's committed state, as sup::SupState does.
 struct SupFacts {
   using Visit = std::function<bool(const TransactionHash&, const sup::EmergencyRecord&)>;
@@ -21,6 +24,7 @@ struct SupFacts {
   std::function<std::optional<sup::EmergencyRecord>(const TransactionHash&)> emergency{};
   std::function<bool(const Identity&)> has_account{};
   std::function<void(const TransactionHash& first, const std::function<bool(const DisputeTerms&)>&)> for_each_dispute{};
+  MayRecover may_recover{};
 };
 
 // Has all that a plain handler may depend on.
