@@ -8,7 +8,7 @@ install(FILES packaging/systemd/caduceus-backup@.service packaging/systemd/caduc
         DESTINATION lib/systemd/system)
 install(FILES packaging/hospital.conf DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
 install(DIRECTORY packaging/monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
-install(DIRECTORY ${CMAKE_BINARY_DIR}/src/http/pages/gateway DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
+install(DIRECTORY ${CMAKE_BINARY_DIR}/src/servers/http/pages/gateway DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
 install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus.conf)
 file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md CHANGELOG.md docs/*)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
