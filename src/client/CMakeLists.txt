@@ -42,7 +42,7 @@ caduceus_library(scan_client
 
 caduceus_library(patient_client
   HEADERS patient/access_logs.h
-          patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
+          patient/access_report.h patient/continuing_access.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h patient/leaving.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/author_logs.h patient/opaque_logs.h patient/earlier_keys.h patient/consent_upkeep.h patient/following.h patient/record_readings.h patient/record_pages.h patient/round_memory.h patient/sharing_offers.h
@@ -53,7 +53,7 @@ caduceus_library(patient_client
           patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h patient/index_medicines.h patient/index_order.h patient/slot_holders.h
   SOURCES patient/access_logs.cpp
-          patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
+          patient/access_report.cpp patient/continuing_access.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp patient/export_archive.cpp patient/export_archive.h
           patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp patient/leaving.cpp
@@ -93,7 +93,7 @@ caduceus_library(doctor_client
           doctor/hospital_watch.cpp doctor/catalogue_client.cpp doctor/chart_coverage.cpp doctor/chart_refresh.cpp
           doctor/care_team.cpp doctor/older_hospital_client.cpp
           doctor/doctor_renewals.cpp doctor/stored_copies.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
-          doctor/grant_givers.cpp
+          doctor/grant_givers.cpp doctor/patient_link.cpp
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
@@ -102,6 +102,7 @@ caduceus_library(hospital_client
           hospital/hospital_directory.h hospital/feed_counts.h hospital/own_node.h
           hospital/audit_lists.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h hospital/standing_commands.h
           hospital/paged_search.h hospital/staff_log_queue.h hospital/staff_logging.h hospital/log_lines.h hospital/staff_accounts.h hospital/pilot_limits.h hospital/portal_note.h
+          hospital/tls_note.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/order_client.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/succession_vote.h hospital/record_transfer.h hospital/record_recovery.h hospital/trusted_state.h hospital/peer_progress.h
@@ -116,6 +117,7 @@ caduceus_library(hospital_client
           hospital/hospital_rules.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp hospital/desk_dispatch.cpp hospital/staff_accounts.cpp hospital/pilot_limits.cpp hospital/portal_note.cpp
+          hospital/tls_note.cpp
           hospital/order_client.cpp hospital/order_commands.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp hospital/waiting_records.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/succession_vote.cpp hospital/record_transfer.cpp hospital/record_recovery.cpp hospital/trusted_state.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp

@@ -95,9 +95,9 @@ caduceus_test(store
 
 # Asio and OpenSSL are seen by sources only.
 caduceus_library(net
-  HEADERS net/callers.h net/certificate.h net/client.h net/loopback.h net/tls_switchboard.h net/tls_transport.h net/transport.h
+  HEADERS net/callers.h net/certificate.h net/client.h net/loopback.h net/tls_counts.h net/tls_switchboard.h net/tls_transport.h net/transport.h
   SOURCES net/address.cpp net/callers.cpp net/certificate.cpp net/certificate_name.cpp net/client.cpp net/frame.cpp net/loopback.cpp
-          net/tls_arrivals.cpp net/tls_connection.cpp net/tls_session.cpp net/tls_transport.cpp
+          net/tls_arrivals.cpp net/tls_connection.cpp net/tls_counts.cpp net/tls_session.cpp net/tls_transport.cpp
   USES door version
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto)
 

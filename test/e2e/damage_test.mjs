@@ -99,7 +99,7 @@ async function hospitalIsOff() {
   ]);
   assert.match(out, /^Allergies\n.*Penicillin.*unconfirmed.*\nMedicines\n.*Digoxin.*unconfirmed/m);
   const open = ['emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin, ...english];
-  assert.match((await net.attemptOf('dr-chen', 'doctor', ...open)).err, /Call a doctor at another member hospital/);
+  assert.match((await net.attemptOf('dr-chen', 'doctor', ...open)).err, /call a doctor at another member hospital/);
 }
 
 async function damageWithoutBackup() {

@@ -247,7 +247,7 @@ async function afterRevocation(person) {
 async function whenItCannotBeDelivered(person) {
   await assert.rejects(
     net.of(doctor, 'doctor', 'note', '--patient', net.path('pat-b', 'card'), '--text', 'Seen.'),
-    /ask the patient to add Harbour/,
+    /the patient has not added Harbour/,
   );
   await net.daemon('h4').stop();
   await person.press('Add an allergy');

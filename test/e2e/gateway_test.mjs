@@ -16,6 +16,7 @@ import { sized } from '../../tools/devnet/size.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Phone } from './gateway/phone.mjs';
 import { loadWalletCode, Wallet } from './gateway/wallet.mjs';
+import { agreedGroup, hasHybridGroup, hybridGroup } from './key_exchange.mjs';
 
 const addresses = { proxy: '127.0.0.2', room: '127.0.0.3', greedy: '127.0.0.4', home: '127.0.0.5', liar: '127.0.0.6' };
 const walletCount = Number(process.argv[3] ?? sized(4, 12));
@@ -75,7 +76,7 @@ async function startNginx() {
     ['/etc/nginx', net.dir],
     ['/usr/share/caduceus', net.dir],
   ];
-  cpSync(`${net.build}/src/http/pages/gateway`, net.path('gateway'), { recursive: true });
+  cpSync(`${net.build}/src/servers/http/pages/gateway`, net.path('gateway'), { recursive: true });
   let config = readFileSync(new URL('../../packaging/nginx.conf', import.meta.url), 'utf8');
   for (const [from, to] of changes) {
     assert.ok(config.includes(from), `the example lacks ${from}`);
@@ -88,6 +89,11 @@ async function startNginx() {
     assert.equal(nginx.exitCode, null, 'nginx did not start');
     return new Phone(proxy, addresses.home).ask('/').catch(() => false);
   });
+}
+
+async function agreeOnBestGroup() {
+  const offered = hasHybridGroup ? [hybridGroup, 'X25519'] : ['X25519'];
+  for (const server of [proxy, gateway]) assert.equal(await agreedGroup(at(server), offered.join(':')), offered[0]);
 }
 
 // Returns the files that the service worker keeps.
@@ -255,6 +261,7 @@ try {
   await net.up();
   await startGateway();
   await startNginx();
+  await step('nginx and the gateway agree on the hybrid group where OpenSSL has it', agreeOnBestGroup);
   await step('downloads resume, with and without compression', resumeDownloads);
   await step('limits apply to the client that the trusted proxy names', limitEachClient);
   await step('the staff portal believes only the trusted proxy', signInByProxy);

@@ -123,7 +123,8 @@ async function checkMetrics() {
 
   const text = await scrape();
   assert.deepEqual(seriesIn(text), seriesIn(before), 'patients and records add no series');
-  const labels = /^(h[1-4]|ok|refused|unavailable|member|fhir|lab..1|written|repeated|not_member|unresolved|smtp:[/\d.:]+|sent|failed)$/;
+  const labels =
+    /^(h[1-4]|hybrid|classical|ok|refused|unavailable|member|fhir|lab..1|written|repeated|not_member|unresolved|smtp:[/\d.:]+|sent|failed)$/;
   for (const [, value] of text.matchAll(/(?<!version)="([^"]*)"/g)) assert.match(value, labels);
   const linted = await run('promtool', ['check', 'metrics'], { input: text });
   assert.equal(linted.status, 0, linted.err);

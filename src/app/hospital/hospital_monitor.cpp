@@ -14,6 +14,7 @@
 #include "client/hospital/lost_periods.h"
 #include "core/base/version.h"
 #include "core/door/x509.h"
+#include "host/net/tls_counts.h"
 #include "host/runtime/guarded_clock.h"
 #include "host/runtime/system.h"
 #include "servers/http/listen_address.h"
@@ -46,6 +47,14 @@ void add_process_metrics(MetricsText& out, Time started) {
   long pages = 0, resident = 0;
   if (std::ifstream("/proc/self/statm") >> pages >> resident) {
     out.add("process_resident_memory_bytes", "Resident memory.", resident * ::sysconf(_SC_PAGESIZE));
+  }
+}
+
+void add_tls_metrics(MetricsText& out) {
+  const TlsCounts counts = tls_counts();
+  for (const auto& [exchange, count] : {std::pair("hybrid", counts.hybrid), std::pair("classical", counts.classical)}) {
+    out.add("caduceus_tls_connections_total", "TLS connections since the start; hybrid is the post-quantum group X25519MLKEM768.", count,
+            metric_label("key_exchange", exchange));
   }
 }
 
@@ -164,6 +173,7 @@ Result<HttpPlace> metrics_place(const std::string& text) {
 HospitalMonitor::HospitalMonitor(Setup setup)
     : service_([of = std::move(setup), started = wall_clock()](MetricsText& out) {
         add_machine_metrics(out, of);
+        add_tls_metrics(out);
         add_process_metrics(out, started);
       }) {}
 

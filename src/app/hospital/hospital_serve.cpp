@@ -30,6 +30,7 @@
 #include "client/hospital/hospital_invite.h"
 #include "client/hospital/hospital_status.h"
 #include "client/hospital/staff_accounts.h"
+#include "client/hospital/tls_note.h"
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
@@ -370,6 +371,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY(const roles::Endpoints endpoints, own_endpoints(self, ports, wallet_link));
   TRY_VOID(note_pruning(options));
+  const std::jthread tls_note = keep_tls_note(folder.path());
   TRY_VOID(keep_rules(*record_store, secrets, config));
   TRY_VOID(import_lost_periods(folder.path(), *record_store, secrets));
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets, options.threads));

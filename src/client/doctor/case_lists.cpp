@@ -95,6 +95,7 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   for (const roles::CaseHospital& one : hospitals) {
     const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
     if (const auto gap = gap_of_new_keys(one, right, rights)) add(one.hospital, "no_answer", *gap);
+    if (roles::agent::is_ended_by_new_keyslot(right, rights)) add(one.hospital, "no_answer", emergency_ended);
     if (one.state == roles::ListState::answered) add(one.hospital, "answered", one.is_all ? none : too_many, one.as_of, right.newer);
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", not_listed);
     add(one.hospital, "no_answer", not_listed);

@@ -69,7 +69,7 @@ Result<std::vector<roles::RecordResponse>> ask_endorser(RecordsClient& client, c
   auto answers = client.exchange_all(hospital, std::move(requests));
   if (answers) return answers;
   return failure(
-      "Your hospital must confirm emergency access, and cannot be reached. Call a doctor at another member hospital: they can open the records with the code on the patient's card. ({0})",
+      "Your hospital must confirm emergency access, and cannot be reached. If you have a standby licence at a partner hospital, sign in there and open the records. Otherwise call a doctor at another member hospital: they can open the records with the code on the patient's card. ({0})",
       {answers.error()});
 }
 

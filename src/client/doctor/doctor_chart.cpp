@@ -268,13 +268,28 @@ void view_as_emergency(roles::agent::ChartBasis& basis, const TransactionHash& h
   }
 }
 
-clinical::Coverage coverage_with_case(const DoctorSession& session, const roles::agent::ChartBasis& basis, Language language,
-                                      const HospitalNames& name) {
+// Returns the chart's emergency. Without one in force, and without consent, it returns the newest that has ended early.
+std::optional<roles::EmergencyCase> case_of_chart(const roles::WriteSet& view, const Identity& patient,
+                                                  const roles::agent::ChartBasis& basis) {
+  if (basis.emergency) return view.get(roles::doctor_cases, *basis.emergency);
+  const bool has_consent = std::ranges::any_of(basis.hospitals, [](const auto& one) { return one.second.is_granted; });
+  if (!basis.lacks_gone || has_consent) return std::nullopt;
+  std::optional<roles::EmergencyCase> newest;
+  for (roles::EmergencyCase& one : roles::open_cases(view)) {
+    if (one.patient == patient && (!newest || newest->terms.ts3 < one.terms.ts3)) newest = std::move(one);
+  }
+  return newest;
+}
+
+clinical::Coverage coverage_with_case(const DoctorSession& session, const Identity& patient, const roles::agent::ChartBasis& basis,
+                                      Language language, const HospitalNames& name) {
   clinical::Coverage coverage = coverage_of(basis, language, name, session.now());
-  const auto opened = basis.emergency ? session.step().get(roles::doctor_cases, *basis.emergency) : std::nullopt;
+  const auto opened = case_of_chart(session.step(), patient, basis);
   if (!opened) return coverage;
-  for (HospitalStanding& one : standings_of(session.step(), *opened, language, &session))
-    coverage.findings.push_back(std::move(one.finding));
+  for (HospitalStanding& one : standings_of(session.step(), *opened, language, &session)) {
+    if (basis.emergency || one.finding.reason == clinical::SourceReason::emergency_ended)
+      coverage.findings.push_back(std::move(one.finding));
+  }
   return coverage;
 }
 
@@ -348,7 +363,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
   if (emergency) view_as_emergency(basis, *emergency);
   std::vector<ReadableRecord> records = readable_records(view, terms, basis);
   if (std::ranges::any_of(records, &ReadableRecord::is_urgently_missing)) basis.waiting.is_urgent = true;
-  clinical::Coverage coverage = coverage_with_case(session, basis, language, name_in_language);
+  clinical::Coverage coverage = coverage_with_case(session, patient, basis, language, name_in_language);
   std::string key =
       std::to_string(static_cast<int>(language)) + " " + std::to_string(basis.version) + (basis.waiting.is_urgent ? "!" : " ");
   if (const auto label = view.get(roles::patient_labels, patient); label && !label->is_from_records) key += label->name.value;

@@ -117,6 +117,11 @@ roles::RefusedDelivery meaning_of_response(const roles::RecordResponse& response
   return refusal == nullptr ? roles::RefusedDelivery::waits : roles::meaning_of(*refusal);
 }
 
+bool is_refused_as_unlinked(const roles::RecordResponse& response) {
+  const auto* const refusal = std::get_if<Refusal>(&response);
+  return refusal != nullptr && refusal->reason.value == name(Reject::visit_unknown);
+}
+
 }  // namespace
 
 Result<RecordFile> RecordFile::open(const DoctorSession& session, const std::filesystem::path& path, std::optional<std::uint64_t> size) {
@@ -176,6 +181,15 @@ void drop_unsent(DoctorSession& session) {
   for (const auto& path : over) std::filesystem::remove_all(path, error);
 }
 
+Result<bool> ask_if_linked(DoctorSession& session, const Identity& patient) {
+  const RecordsClient::Sparing sparing(session.hospitals());  // Pages ask by themselves, and a chart may be waiting.
+  return session.hospitals().ask(session.self().hospital(), roles::AskLinked{patient});
+}
+
+std::string not_linked_in_words(const DoctorSession& session) {
+  return session.say(Phrase::form_not_linked, {session.display_name(session.self().hospital())});
+}
+
 Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery pending, Delivery which) {
   const auto is_kept = [&](const Failure& why) { return session.fail(Phrase::signed_and_kept, {session.say(why)}); };
   const Identity& hospital = session.self().hospital();
@@ -192,6 +206,8 @@ Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery 
     }
     const roles::RefusedDelivery meaning = meaning_of_response(*response);
     const Failure why = RecordsClient::unexpected(hospital, *response).value();
+    if (is_refused_as_unlinked(*response))
+      return is_over(session, pending, not_linked_in_words(session) + " (" + std::string(name(Reject::visit_unknown)) + ")");
     if (meaning == roles::RefusedDelivery::is_over) return is_over(session, pending, session.say(why));
     if (meaning == roles::RefusedDelivery::wants_bytes && !is_uploaded) {
       if (const auto lost = lost_file(session, pending)) return is_over(session, pending, session.say(Phrase::bytes_are_gone, {*lost}));

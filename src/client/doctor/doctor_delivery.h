@@ -42,6 +42,12 @@ void drop_unsent(DoctorSession& session);
 // Whether the hospital was asked for this delivery before. If so it may have the records, or a part of their bytes.
 enum class Delivery : std::uint8_t { first, again };
 
+// Asks the doctor's hospital whether the patient has added it, without which it stores nothing.
+// Failure: the hospital does not answer, or is of release 0.3.0 and does not know the request.
+[[nodiscard]] Result<bool> ask_if_linked(DoctorSession& session, const Identity& patient);
+// Says that the patient has not, and where to record instead. The patient may be unconscious, so the advice does not depend on them.
+[[nodiscard]] std::string not_linked_in_words(const DoctorSession& session);
+
 // Delivers what was signed, and remembers the records' places. Errors: it is kept, and a later operation sends it; or
 // the hospital will never take it, and nothing of it is in the chart. The message says which.
 [[nodiscard]] Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery pending, Delivery which);

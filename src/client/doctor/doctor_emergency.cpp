@@ -165,8 +165,17 @@ CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& ope
   return lists;
 }
 
+// Returns what to do if a change of the patient's card or fingerprints has ended the emergency.
+std::optional<std::string> advice_after_end(const DoctorSession& session, std::span<const HospitalStanding> standings) {
+  const auto has_ended = [](const HospitalStanding& one) { return one.finding.reason == clinical::SourceReason::emergency_ended; };
+  if (std::ranges::none_of(standings, has_ended)) return std::nullopt;
+  return clinical::Formatter(session.language()).say(clinical::advice_for(clinical::SourceAction::unlock_again));
+}
+
 void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, const CaseLists& lists, Report& report) {
-  for (const HospitalStanding& one : standings_of(session.step(), opened, session.language())) report.say(one.text);
+  const std::vector<HospitalStanding> standings = standings_of(session.step(), opened, session.language());
+  for (const HospitalStanding& one : standings) report.say(one.text);
+  if (const auto advice = advice_after_end(session, standings)) report.say(*advice);
   if (lists.unlisted > 0) report.say(session.say(Phrase::chart_waiting, {std::to_string(lists.unlisted)}));
   if (!lists.ended.empty()) report.say(session.say(Phrase::entries_ended, {std::to_string(lists.ended.size())}));
   for (const CaseEntryRow& entry : lists.entries) {
@@ -317,9 +326,11 @@ bool has(std::string_view text, std::string_view part) {
 // An empty result must not pass for "no such record" while a list is missing.
 tl::unexpected<Failure> nothing_found(const DoctorSession& session, const roles::EmergencyCase& opened, const std::string& finding) {
   std::string gaps;
-  for (const HospitalStanding& one : standings_of(session.step(), opened, session.language())) {
+  const std::vector<HospitalStanding> standings = standings_of(session.step(), opened, session.language());
+  for (const HospitalStanding& one : standings) {
     if (one.finding.reason != clinical::SourceReason::none) gaps += one.text + " ";
   }
+  if (const auto advice = advice_after_end(session, standings)) return failure(gaps + *advice);
   if (const auto unlisted = lists_of(session, opened, {}).unlisted)
     gaps += session.say(Phrase::chart_waiting, {std::to_string(unlisted)}) + " ";
   if (gaps.empty()) return failure(finding);

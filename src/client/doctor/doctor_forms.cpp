@@ -2,6 +2,7 @@
 #include "client/doctor/chart_refresh.h"
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
+#include "client/doctor/renamed_patients.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/form_record.h"
 #include "core/clinical/names.h"
@@ -116,7 +117,8 @@ Result<std::string> form_time(const DoctorSession& session, const std::string& g
 Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput& input, const std::string& title,
                                         const std::function<std::string(const fhir::FormContext&)>& make) {
   TRY(const std::string time, form_time(session, input.time));
-  TRY(const roles::Card card, input.patient.read(session));
+  TRY(const roles::Card given, card_to_write_for(session, input.patient));
+  const roles::Card card = present_card(session.step(), given);
   const Identity& patient = card.patient.identity;
   Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
   std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
@@ -141,8 +143,7 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   TRY_VOID(open_chart(session, chart, sources, false));
   auto written = write_records(session, chart, sources.records, Repeats::left_out);
   if (!written) {
-    if (written.error().message.find(name(Reject::visit_unknown)) != std::string::npos)
-      return session.fail(Phrase::form_not_linked, {session.display_name(session.self().hospital())});
+    if (written.error().message.find(name(Reject::visit_unknown)) != std::string::npos) return failure(not_linked_in_words(session));
     // What is signed and waits for the hospital must not be typed again.
     TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
     if (planned.front().before) written = write_records(session, chart, sources.records, Repeats::left_out);

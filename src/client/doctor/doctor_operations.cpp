@@ -10,6 +10,7 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_writing(table);
   add_corrections(table);
   add_holds(table);
+  add_patient_link(table);
   add_asking(table);
   add_doctor_grants(table);
   add_fetching(table);

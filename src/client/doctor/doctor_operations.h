@@ -11,6 +11,7 @@ namespace caduceus {
 
 void add_case_numbers(std::vector<Operation<DoctorSession>>& table);
 void add_holds(std::vector<Operation<DoctorSession>>& table);
+void add_patient_link(std::vector<Operation<DoctorSession>>& table);
 void add_doctor_status(std::vector<Operation<DoctorSession>>& table);  // status, sync
 void add_asking(std::vector<Operation<DoctorSession>>& table);
 void add_doctor_grants(std::vector<Operation<DoctorSession>>& table);

@@ -9,8 +9,10 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/renamed_patients.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/person.h"
 #include "core/crypto/answer.h"
 #include "core/med/state.h"
+#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_names.h"
 
@@ -174,6 +176,19 @@ void release_moved_numbers(DoctorSession& session, const Identity& patient, std:
   }
 }
 
+// Returns the patient of an open emergency whom the input names by id or by name.
+std::optional<Identity> emergency_patient_in(const DoctorSession& session, const CardInput& input) {
+  const roles::WriteSet view = session.step();
+  const auto identity = input.given_identity(session);
+  for (const roles::EmergencyCase& one : roles::open_cases(view)) {
+    const auto shown = roles::shown_name(view, one.patient);
+    const bool has_name = shown && !input.known.empty() && clinical::is_same_name(*shown, input.known);
+    const bool has_card = view.get(roles::doctor_patients, one.patient).has_value();
+    if (!has_card && (has_name || (identity && *identity == one.patient))) return one.patient;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Result<ReservedSlot> take_slot(DoctorSession& session) {
@@ -204,8 +219,17 @@ void ChartInput::declare(const Command& command) {
   command.add_flag("--yes", is_sure, "Write the records even if they appear to belong to another patient");
 }
 
+Result<roles::Card> card_to_write_for(DoctorSession& session, const CardInput& input) {
+  auto card = input.given_card(session);
+  const auto patient = card ? std::nullopt : emergency_patient_in(session, input);
+  if (!patient) return card;
+  if (!ask_if_linked(session, *patient).value_or(true)) return failure(not_linked_in_words(session));
+  return failure(
+      "nothing was written, because signing needs the check-in code from the patient's app, and an emergency access does not bring it. Record this in your hospital's own system");
+}
+
 Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const std::optional<TransactionHash>& replaced) {
-  TRY(const roles::Card scanned, input.patient.given_card(session));
+  TRY(const roles::Card scanned, card_to_write_for(session, input.patient));
   const std::string given = one_line(input.patient_name);
   if (given.size() > 256) return session.fail(Phrase::text_too_long, {"--patient-name", "256"});
   // take_slot() will ask both chains.

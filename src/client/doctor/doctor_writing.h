@@ -95,6 +95,9 @@ struct Chart {
 
   [[nodiscard]] const Identity& patient() const { return known.identity; }
 };
+// Returns the card that the input names, as CardInput::given_card() does. An emergency brings no card, so for a patient whom only an
+// emergency has identified, the failure says where to record instead.
+[[nodiscard]] Result<roles::Card> card_to_write_for(DoctorSession& session, const CardInput& input);
 // Reads the card, and gathers what is known of its owner; a record that is about to be replaced does not count. Nothing
 // is written. Errors: the card is refused.
 [[nodiscard]] Result<Chart> find_chart(DoctorSession& session, const ChartInput& input,

@@ -161,6 +161,10 @@ class CaseReader {
   void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const ReceivedRecords& received) {
     const roles::agent::RightKey right = right_at(group.hospital);
     if ((received.answer && !received.is_cut) || received.is_refused_as_gone()) answered_.insert(right);
+    // A new keyslot ends the emergency at every hospital, which only their catalogues can confirm.
+    if (received.is_refused_as(Reject::emergency_marks)) {
+      for (const roles::agent::Right& one : roles::agent::rights_of_case(step, opened_)) answered_.insert(one.key);
+    }
     if (!received.answer) return;
     roles::agent::note_read(step, right, received.files(), received.missed_places(), session_.now());
     roles::note_access(
@@ -302,22 +306,39 @@ Result<OpenedVault> unlock_vault(DoctorSession& session, const WantedVault& want
   return open_by_helpers(session, wanted, known);
 }
 
+struct UnlockedIndex {
+  roles::EmergencyCase opened;
+  IndexReader index;
+};
+
+// Unlocks this keyslot, and reads the first page of its index.
+Result<UnlockedIndex> unlock_index(DoctorSession& session, const WantedVault& wanted, const KnownVault& known, MatchingReport& report) {
+  TRY(OpenedVault vault, unlock_vault(session, wanted, known, report));
+  IndexReader index(session, std::move(vault.key), vault.opened.account, known.entries);
+  TRY_VOID(index.read_first(vault.opened));
+  // The wallet deletes the entries of a replaced keyslot, so its index would look like that of a patient without records.
+  if (index.named_slot().value_or(known.slot.slot) != known.slot.slot)
+    return failure("the patient changed their emergency card or fingerprints during this unlock: open the records again");
+  return UnlockedIndex{std::move(vault.opened), std::move(index)};
+}
+
+// A change of the patient's locks may become final in the middle of an unlock, which then starts over with the new keyslot.
+Result<UnlockedIndex> unlock_present_index(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+  // Nothing is committed for a patient who has no index that could be opened.
+  TRY(const KnownVault known, find_vault(session, wanted.patient));
+  auto unlocked = unlock_index(session, wanted, known, report);
+  if (unlocked) return unlocked;
+  const auto newer = find_vault(session, wanted.patient);
+  if (!newer || newer->slot.slot == known.slot.slot) return unlocked;
+  return unlock_index(session, wanted, *newer, report);
+}
+
 }  // namespace
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
-  // Nothing is committed for a patient who has no index that could be opened.
-  TRY(KnownVault known, find_vault(session, wanted.patient));
-  auto vault = unlock_vault(session, wanted, known, report);
-  if (!vault) {
-    // Hospitals refuse a keyslot as soon as a change of the patient's locks is final, which may be in the middle of an unlock.
-    auto newer = find_vault(session, wanted.patient);
-    if (!newer || newer->slot.slot == known.slot.slot) return tl::unexpected(vault.error());
-    known = *std::move(newer);
-    TRY(vault, unlock_vault(session, wanted, known, report));
-  }
-  roles::EmergencyCase opened = std::move(vault->opened);
-  IndexReader index(session, std::move(vault->key), opened.account, known.entries);
-  TRY_VOID(index.read_first(opened));
+  TRY(UnlockedIndex unlocked, unlock_present_index(session, wanted, report));
+  roles::EmergencyCase opened = std::move(unlocked.opened);
+  IndexReader& index = unlocked.index;
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
   roles::agent::add_emergency(change, opened, index.seems_whole());

@@ -67,7 +67,9 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
   keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_record_key(account_)));
   TRY(auto values, session_.med().states(keys));
   // The wallet may have changed the index during the unlock.
-  if (const auto record = decode<med::IndexRecord>(values.back().value_or(Bytes())); record && first == 0) count_ = record->entries;
+  const auto record = decode<med::IndexRecord>(values.back().value_or(Bytes()));
+  if (record && first == 0) count_ = record->entries;
+  if (record && record->slot) named_slot_ = record->slot->slot;
   values.pop_back();
   std::vector<IndexEntry> records;
   for (std::size_t i = 0; i < values.size(); ++i) {

@@ -19,6 +19,8 @@ class IndexReader {
   // Returns the records of the next ids. Gaps are entries that the patient deleted.
   [[nodiscard]] Result<std::vector<IndexEntry>> read_next();
 
+  // Returns H(keyslot) as MED had it at the last read.
+  [[nodiscard]] const std::optional<Bytes32>& named_slot() const { return named_slot_; }
   [[nodiscard]] bool has_found_all() const { return found_ >= count_; }
   [[nodiscard]] bool is_at_end() const;
   // Says whether it is unlikely that further ids have records.
@@ -37,6 +39,7 @@ class IndexReader {
   std::uint32_t found_ = 0;
   std::uint32_t next_ = 0;
   std::size_t last_found_ = 0;
+  std::optional<Bytes32> named_slot_;
 };
 
 // The rest of the index names what a hospital does not list, or has lost. If there is a rest, the session keeps the reader, and the

@@ -17,6 +17,7 @@
 #include "client/hospital/portal_note.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
+#include "client/hospital/tls_note.h"
 #include "client/network/med_stall.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
@@ -154,6 +155,10 @@ struct JournalRow {
   std::string state, destination;  // off, up or down
   CADUCEUS_KEYS(JournalRow, state, destination);
 };
+struct TlsConnectionsRow {
+  std::uint64_t hybrid = 0, classical = 0;  // since the node started
+  CADUCEUS_KEYS(TlsConnectionsRow, hybrid, classical);
+};
 struct HospitalStatus {
   std::string identity;
   Flattened<HospitalNodeFigures> node;
@@ -168,8 +173,9 @@ struct HospitalStatus {
   std::vector<std::string> warnings;
   std::optional<std::string> licence_warning;  // the one among the warnings that says the same as ending_licences
   std::optional<std::vector<ContradictionRow>> contradictions;
+  Omittable<TlsConnectionsRow> tls_connections;
   CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, journal, last_backup, certificate_expires, next_licence,
-                next_licence_expires, ending_licences, warnings, licence_warning, contradictions);
+                next_licence_expires, ending_licences, warnings, licence_warning, contradictions, tls_connections);
 };
 
 // Adds who contradicted himself. In JSON it is null when that is unknown: the other figures are of use nevertheless.
@@ -213,6 +219,15 @@ void add_licence_ends(const Desk& desk, const HospitalState& state, Reported<Hos
   report.output.next_licence = to_string(licence->doctor);
   report.output.next_licence_expires = licence->expires;
   report.say(desk.say(Phrase::next_licence), plain_name(licence->doctor)).say(desk.say(Phrase::next_licence_ends), licence->expires);
+}
+
+// This is a count and no warning, because every connection is classical where OpenSSL is older than 3.5.
+void add_tls_connections(const Desk& desk, Reported<HospitalStatus>& report) {
+  const auto counts = read_tls_note(desk.folder().path());
+  if (!counts) return;
+  report.output.tls_connections = TlsConnectionsRow{counts->hybrid, counts->classical};
+  report.say(desk.say(Failure("{0} of {1} TLS connections since the node started had no post-quantum key exchange.",
+                              {std::to_string(counts->classical), std::to_string(counts->classical + counts->hybrid)})));
 }
 
 std::optional<std::string> med_warning(const Desk& desk, const HospitalState& state) {
@@ -306,6 +321,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   if (config.journal) report.say(desk.say(Failure("Journal")), config.journal->name());
   if (output.last_backup) report.say(desk.say(Phrase::newest_backup), output.last_backup);
   add_licence_ends(desk, state, report);
+  add_tls_connections(desk, report);
   if (const auto kept = note_of_node(desk, pruning_note)) report.say(desk.say(Failure("Pruning is on: {0}", {*kept})));
   for (const std::string& one : warnings) report.say("! " + one);
   add_contradictions(desk, contradictions_by(desk, node.sup), report);

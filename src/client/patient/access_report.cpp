@@ -2,6 +2,7 @@
 #include "client/patient/access_report.h"
 
 #include "client/patient/access_logs.h"
+#include "client/patient/continuing_access.h"
 #include "client/patient/devices.h"
 #include "client/patient/earlier_keys.h"
 #include "client/patient/emergency_setup.h"
@@ -137,7 +138,9 @@ struct PatientEmergencyRow {
   std::optional<std::string> htxu;  // by which the whole is disputed; null if SUP has none of it
   bool is_seen = false;
   std::vector<PatientAccessRow> accesses{};  // the oldest first
-  CADUCEUS_KEYS(PatientEmergencyRow, htxu, is_seen, accesses);
+  Omittable<ContinuingAccess> continues{};
+  Omittable<std::string> hospital_to_add{};  // the doctor's, if it can store nothing for the patient
+  CADUCEUS_KEYS(PatientEmergencyRow, htxu, is_seen, accesses, continues, hospital_to_add);
 };
 
 struct PatientAccessesOutput {
@@ -187,14 +190,33 @@ PatientAccessRow access_row(Language language, const WriteSet& step, const pat::
 std::vector<PatientEmergencyRow> emergency_rows(Language language, const WriteSet& step, const Askers& askers,
                                                 std::span<const pat::Access> all) {
   std::vector<PatientEmergencyRow> rows;
-  for (const pat::EmergencyGroup& group : pat::emergency_groups(all)) {
+  const std::vector<pat::EmergencyGroup> groups = pat::emergency_groups(all);
+  for (const pat::EmergencyGroup& group : groups) {
     PatientEmergencyRow& row = rows.emplace_back();
     if (const auto request = group.main_request()) row.htxu = to_hex(*request);
     row.is_seen = group.is_seen(step);
+    if (const auto continuing = continuing_access(step, group, groups)) row.continues = *continuing;
+    if (const auto hospital = pat::hospital_to_add(step, group)) row.hospital_to_add = short_name(*hospital);
     for (const pat::Access& access : group.accesses) row.accesses.push_back(access_row(language, step, access, askers.of(access)));
   }
   std::ranges::reverse(rows);
   return rows;
+}
+
+// Says what the patient can do about the newest disputed emergency that continues, and about those that they have not seen.
+void say_emergency_offers(const Wallet& wallet, std::span<const PatientEmergencyRow> rows, Report& report) {
+  const auto disputed = std::ranges::find_if(
+      rows, [](const PatientEmergencyRow& one) { return one.continues && std::ranges::any_of(one.accesses, &PatientAccessRow::disputed); });
+  if (disputed != rows.end()) say_continuing_access(wallet, wallet.step(), *disputed->continues, report);
+  std::set<std::string> hospitals;
+  for (const PatientEmergencyRow& one : rows) {
+    if (one.hospital_to_add && !one.is_seen) hospitals.insert(*one.hospital_to_add);
+  }
+  for (const std::string& hospital : hospitals) {
+    report.say(wallet.say(Failure(
+        "Doctors of {0} cannot add to your records, not even about this emergency. To allow that, run: caduceus patient visit --hospital {0}",
+        {hospital})));
+  }
 }
 
 // People get the published names, too. The account stays, since a name can be changed afterwards.
@@ -262,6 +284,7 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
                                       reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
+  if (!input.is_saved) say_emergency_offers(wallet, report.output.emergencies, report);
   report.output.link_uses = say_link_uses(wallet, report);
   if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !is_parents) report.output.opaque_entries = opaque;
   report.say(

@@ -39,6 +39,16 @@ struct LockChange {
     return change;
   }
 
+  // Takes out the lock that lock_key() names so.
+  Result<void> remove(const std::string& key) {
+    const std::vector<threshold::LockName> names = locks.names();
+    const auto found = std::ranges::find(names, trimmed_id(key), lock_key);
+    if (found == names.end()) return wallet.fail(Phrase::no_such_lock, {one_line(key), ShownValue(output_json(lock_keys(names))).text()});
+    if (found->kind == threshold::ScanKind::card) pat::cancel_cards(step, locks);
+    locks.remove(*found);
+    return {};
+  }
+
   // A lost card ends before the slow part of the change begins.
   Result<void> cancel_first() {
     roles::WriteSet first = wallet.step();
@@ -90,6 +100,7 @@ struct EmergencyCardInput {
   bool is_new = false;
   bool is_renewed = false;
   bool is_offline = false;
+  std::vector<std::string> removed;
   std::filesystem::path out;
   ReplaceOption replace;
   WaitOption wait;
@@ -99,6 +110,7 @@ struct EmergencyCardInput {
     const auto renew =
         command.add_flag("--renew", is_renewed, "Create a new card; the old one works until the new one does").excludes(anew);
     command.add_flag("--offline", is_offline, "Only show the card, if there is one").excludes(anew).excludes(renew);
+    command.add_option("--remove", removed, "Remove this finger or scan in the same change, such as right-index").needs(renew);
     command.add_option("--out", out, "Write the code to this file instead of showing it").makes_file();
     replace.declare(command);
     wait.declare(command);
@@ -123,6 +135,7 @@ Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const Emerg
     };
     if (!replaces_card && std::ranges::any_of(change.locks.names(), is_valid_card)) return wallet.fail(Phrase::card_is_elsewhere);
     if (!input.is_renewed) pat::cancel_cards(change.step, change.locks);
+    for (const std::string& lock : input.removed) TRY_VOID(change.remove(lock));
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());
     if (input.is_new) wallet.tell(wallet.say(Phrase::no_card_meanwhile));
@@ -176,12 +189,7 @@ struct RemoveLockInput {
 
 Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
   TRY(LockChange change, LockChange::begin(wallet, {}));
-  const std::vector<threshold::LockName> names = change.locks.names();
-  const auto found = std::ranges::find(names, trimmed_id(input.lock), lock_key);
-  if (found == names.end())
-    return wallet.fail(Phrase::no_such_lock, {one_line(input.lock), ShownValue(output_json(lock_keys(names))).text()});
-  if (found->kind == threshold::ScanKind::card) pat::cancel_cards(change.step, change.locks);
-  change.locks.remove(*found);
+  TRY_VOID(change.remove(input.lock));
   TRY_VOID(change.finish());
   return activate(wallet, input.wait);
 }

@@ -1,5 +1,6 @@
 // caduceus patient dispute: what she says against an emergency request (docs/protocol.md §7).
 #include "client/operation/operation.h"
+#include "client/patient/continuing_access.h"
 #include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -24,7 +25,8 @@ struct PatientDisputeOutput {
   std::string dispute;
   std::uint64_t height = 0;
   bool told = false;
-  CADUCEUS_KEYS(PatientDisputeOutput, dispute, height, told);
+  Omittable<ContinuingAccess> continues{};
+  CADUCEUS_KEYS(PatientDisputeOutput, dispute, height, told, continues);
 };
 
 // Finds a request that she knows of by its hash, or the beginning of that.
@@ -37,6 +39,14 @@ Result<TransactionHash> find_request(const Wallet& wallet, const std::string& te
   const auto chosen = choose_id(text, known);
   if (!chosen) return wallet.refused(Phrase::not_disputed, Reject::dispute_request);
   return *chosen;
+}
+
+std::optional<ContinuingAccess> continuing_access_of(const roles::WriteSet& step, const TransactionHash& htxu) {
+  const std::vector<pat::EmergencyGroup> all = pat::emergency_groups(pat::accesses_of(step));
+  const auto group = std::ranges::find_if(all, [&](const pat::EmergencyGroup& one) {
+    return std::ranges::any_of(one.accesses, [&](const pat::Access& access) { return access.htxu == htxu; });
+  });
+  return group == all.end() ? std::nullopt : continuing_access(step, *group, all);
 }
 
 Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInput& input) {
@@ -61,6 +71,10 @@ Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInpu
   report.say(wallet.say(Phrase::dispute), report.output.dispute)
       .say(wallet.say(Phrase::height), report.output.height)
       .say(wallet.say(Phrase::told), wallet.say(told ? Phrase::yes : Phrase::no));
+  if (const auto continuing = continuing_access_of(wallet.step(), htxu)) {
+    report.output.continues = *continuing;
+    say_continuing_access(wallet, wallet.step(), *continuing, report);
+  }
   if (!told) report.troubles.push_back(wallet.say(told.error()));
   return report;
 }

@@ -22,6 +22,8 @@ constexpr auto reason_rules = [] {
       {no_consent, Do::none, "Without consent you see only what you wrote."_t},
       {old_card, Do::ask_hospital,
        "This is an old card or entry: the patient has new keys at {0}, and all records there are missing. Use a newer card or another lookup result."_t},
+      {emergency_ended, Do::unlock_again,
+       "This emergency access no longer works at {0}, so records there are missing. An access ends when the patient changes their emergency card or fingerprints."_t},
       {not_listed, Do::retry, "{0} has not listed its records, so any of them may be missing."_t},
       {earlier_keys, Do::ask_hospital, "{0} may have records under the patient's earlier keys, which are missing here."_t},
       {consent_paused, Do::ask_hospital,
@@ -74,18 +76,6 @@ static_assert([] {
 
 const ReasonRule& rule_of(SourceReason reason) { return reason_rules.at(static_cast<std::size_t>(reason)); }
 
-Wording advice_for(SourceAction action) {
-  switch (action) {
-    case SourceAction::retry: return "Try again in a moment. If it is urgent, phone the hospital."_t;
-    case SourceAction::ask_consent: return "Ask the patient to share their records."_t;
-    case SourceAction::ask_patient: return "Ask the patient what you need to know."_t;
-    case SourceAction::ask_hospital: return "Ask the hospital before you rely on this."_t;
-    case SourceAction::open_records: return "Open these records to read them."_t;
-    case SourceAction::none: break;
-  }
-  return {};
-}
-
 // Returns "2026-03-03 12:00:00 UTC", which the web apps show in the reader's zone.
 std::string utc_text(Seconds moment) {
   const auto two_digits = [](Seconds number) { return std::to_string(100 + number).substr(1); };
@@ -99,17 +89,19 @@ void drop_consequences(std::vector<SourceFinding>& findings) {
   using enum SourceReason;
   std::set<std::string> silent, unlisted;
   for (const SourceFinding& one : findings) {
-    if (one.reason == not_listed || one.reason == not_answering) silent.insert(one.hospital);
-    if (one.reason == not_listed) unlisted.insert(one.hospital);
+    const bool is_unlisted = one.reason == not_listed || one.reason == emergency_ended;
+    if (is_unlisted || one.reason == not_answering) silent.insert(one.hospital);
+    if (is_unlisted) unlisted.insert(one.hospital);
   }
   const bool is_loading = std::ranges::count(findings, urgent_loading, &SourceFinding::reason) > 0;
+  const bool has_emergency_ended = std::ranges::count(findings, emergency_ended, &SourceFinding::reason) > 0;
   // The count for the whole chart includes the records that each hospital has listed.
   const auto total = std::ranges::find_if(findings, [](const SourceFinding& one) { return one.reason == loading && one.hospital.empty(); });
   for (SourceFinding& one : findings) {
     if (one.reason == loading && total != findings.end()) one.detail = total->detail;
   }
   std::erase_if(findings, [&](const SourceFinding& one) {
-    if (one.reason == loading && is_loading) return true;
+    if ((one.reason == loading && is_loading) || (one.reason == no_longer_shared && has_emergency_ended)) return true;
     return (one.reason == unavailable && unlisted.contains(one.hospital)) || (one.reason == unchecked && silent.contains(one.hospital));
   });
 }
@@ -179,6 +171,20 @@ std::string Coverage::key() const {
 SourceState state_of(SourceReason reason) {
   if (reason >= SourceReason::feed_idle) return SourceState::current;
   return reason >= SourceReason::not_answering ? SourceState::until : SourceState::partial;
+}
+
+Wording advice_for(SourceAction action) {
+  switch (action) {
+    case SourceAction::retry: return "Try again in a moment. If it is urgent, phone the hospital."_t;
+    case SourceAction::ask_consent: return "Ask the patient to share their records."_t;
+    case SourceAction::ask_patient: return "Ask the patient what you need to know."_t;
+    case SourceAction::ask_hospital: return "Ask the hospital before you rely on this."_t;
+    case SourceAction::open_records: return "Open these records to read them."_t;
+    case SourceAction::unlock_again:
+      return "Open the records again with the patient's current card or a fingerprint, or ask the patient for consent."_t;
+    case SourceAction::none: break;
+  }
+  return {};
 }
 
 std::string sentence_of(const Formatter& format, const SourceFinding& finding) {

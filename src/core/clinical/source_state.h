@@ -23,6 +23,7 @@ enum class SourceReason : std::uint8_t {
   // partial
   no_consent,
   old_card,
+  emergency_ended,
   not_listed,
   earlier_keys,
   consent_paused,
@@ -67,7 +68,7 @@ enum class SourceReason : std::uint8_t {
 };
 
 // What the reader of a warning can do about it.
-enum class SourceAction : std::uint8_t { none, retry, ask_consent, ask_patient, ask_hospital, open_records };
+enum class SourceAction : std::uint8_t { none, retry, ask_consent, ask_patient, ask_hospital, open_records, unlock_again };
 
 // One fact about the records of one hospital.
 struct SourceFinding {
@@ -109,6 +110,8 @@ struct WordedSources {
 };
 
 [[nodiscard]] SourceState state_of(SourceReason reason);
+// Returns the action as a sentence.
+[[nodiscard]] Wording advice_for(SourceAction action);
 [[nodiscard]] std::string sentence_of(const Formatter& format, const SourceFinding& finding);
 // Hospitals with the same finding share a sentence where its grammar allows, which has the earliest of their times.
 [[nodiscard]] WordedSources word_sources(const Formatter& format, std::vector<SourceFinding> findings, const Texts& remarks);

@@ -40,6 +40,15 @@ TEST(source_state, every_reason_for_missing_records_is_stated_exactly_once_in_bo
   }
 }
 
+TEST(source_state, an_ended_emergency_is_one_warning_that_says_to_unlock_again) {
+  const WordedSources all = worded({at_hospital("h1", SourceReason::emergency_ended),
+                                    at_hospital("h2", SourceReason::emergency_ended),
+                                    at_hospital("h1", SourceReason::unavailable),
+                                    {SourceReason::no_longer_shared}});
+  EXPECT_EQ(all.alert.size(), 1U);
+  EXPECT_EQ(all.action, SourceAction::unlock_again);
+}
+
 TEST(source_state, the_most_serious_reason_decides_the_state_and_the_action) {
   SourceFinding damaged = at_hospital("h1", SourceReason::damaged);
   damaged.detail = "1: Allergy";

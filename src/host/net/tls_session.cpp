@@ -12,6 +12,7 @@
 #include "core/base/shown_text.h"
 #include "core/base/version.h"
 #include "core/door/x509.h"
+#include "host/net/tls_counts.h"
 
 namespace caduceus {
 namespace {
@@ -263,7 +264,9 @@ TlsSession::Outcome TlsSession::outcome(int result) {
 
 TlsSession::Outcome TlsSession::handshake() {
   ERR_clear_error();
-  return outcome(SSL_do_handshake(session_.get()));
+  const Outcome reached = outcome(SSL_do_handshake(session_.get()));
+  if (reached == Outcome::done) count_tls_connection(session_.get());
+  return reached;
 }
 
 TlsSession::Outcome TlsSession::read(ByteSpan into, std::size_t& count) {

@@ -20,6 +20,7 @@
 
 #include "core/base/secret.h"
 #include "host/net/callers.h"
+#include "host/net/tls_counts.h"
 #include "servers/http/byte_range.h"
 #include "servers/http/http_stream.h"
 #include "servers/http/http_tls.h"
@@ -229,6 +230,7 @@ class HttpServer::Sockets {
     if (!one->stream.tls()) co_return true;
     one->stream.tcp().expires_after(limits_.header);
     const auto [error] = co_await one->stream.tls()->async_handshake(asio::ssl::stream_base::server, quietly);
+    if (!error) count_tls_connection(one->stream.tls()->native_handle());
     co_return !error;
   }
 

@@ -14,6 +14,7 @@
 #include <tuple>
 
 #include "host/formats/hl7v2_message.h"
+#include "host/net/tls_counts.h"
 #include "servers/http/http_tls.h"
 #include "servers/http/listen_address.h"
 
@@ -120,6 +121,7 @@ class SocketListener final : public Listener {
     limit(sender, handshake_time);
     sender->tls->async_handshake(asio::ssl::stream_base::server, [this, sender](const SocketError& error) {
       if (error || !sender->socket.is_open()) return close(sender, "TLS: " + error.message());
+      count_tls_connection(sender->tls->native_handle());
       strangers_.remove(sender);
       sender->common_name = client_common_name(sender->tls->native_handle());
       sender->deadline.cancel();

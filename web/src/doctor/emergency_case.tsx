@@ -109,12 +109,13 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
   const lacksLists = answered < of.hospitals.length;
   const whyEmpty = lacksLists ? "none_listed_yet" : "no_records_listed";
+  const hasEnded = chart?.sources.alert?.action === "unlock_again"; // The alert says why the chart is empty.
   const news = (
     <>
       <ReadingProgress of={of.case} text={say("asking_hospitals")} />
       <Troubles of={{ error }} />
       {isPinRefused && <Notice tone="bad">{say("pin_refused")}</Notice>}
-      {chart?.read === 0 && chart.waiting + unread === 0 && !isBusy && (
+      {chart?.read === 0 && chart.waiting + unread === 0 && !isBusy && !hasEnded && (
         <Notice>{say(hasSome || of.entries.length > 0 ? "no_summary" : whyEmpty)}</Notice>
       )}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
@@ -146,7 +147,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const access = (
     <>
       <p>
-        {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
+        {!hasEnded && say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
       <HandOver id={of.case} />
       <CaseNumber id={of.case} />

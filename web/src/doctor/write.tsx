@@ -12,6 +12,7 @@ import { say as sayLater, tell as tellLater } from "../words/doctor_later.ts";
 import { whoIs } from "./card.tsx";
 import { RecordTitle, usePatient } from "./names.tsx";
 import { call } from "./operations.ts";
+import { WritingLimit } from "./writing_limit.tsx";
 
 export interface ChosenFile {
   file: File;
@@ -97,6 +98,7 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
   if (written) return <Done title={title} patient={patient} records={written} />;
   return (
     <Card title={title}>
+      <WritingLimit key={patient} patient={patient} />
       <p class="quiet">{say(corrects ? "correct_why" : "write_why")}</p>
       <FileField key={attempt} label={say("files")} hint={sayLater("files_hint")} multiple={!corrects} onFiles={add} />
       {chosen.isBusy && <Progress text={chosen.progress} part={chosen.part} />}

@@ -8,6 +8,7 @@ import { Button, Card, Details, Dialog, Form, Notice, TextField } from "../parts
 import { isFinger } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { Concerns, isAlarm, sentenceOf } from "./accesses.tsx";
+import { AddEmergencyHospital, ContinuingNotice, whyItContinues } from "./after_emergency.tsx";
 import { joinPages, withoutRepeated } from "./looks.ts";
 import { type Access, call, type Dispute, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
@@ -62,7 +63,7 @@ export function useAdviceAfterUse() {
 const reasons = ["reason_1", "reason_2", "reason_3", "reason_4", "reason_5", "reason_6", "reason_7", "reason_8", "reason_9"] as const;
 
 export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
-  const { accesses, disputes, whole, isWaiting, htxu } = emergency;
+  const { accesses, disputes, whole, isWaiting, htxu, continues } = emergency;
   const [isReporting, setReporting] = useState(false);
   const answers = disputes.filter((one) => one.is_reply_new).map((one) => one.htxu);
   const markSeen = () => call("seen", { emergencies: emergency.ids, ...(answers.length > 0 && { answers }) });
@@ -109,10 +110,12 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
         </ol>
         {whole.records.length > 0 && <NamedRecords names={whole.records} />}
       </Details>
+      <AddEmergencyHospital hospital={emergency.hospital_to_add} />
+      {continues && disputes.length > 0 && <ContinuingNotice of={continues} />}
       {disputes.map((one) => (
         <DisputeView key={one.dispute} of={one} />
       ))}
-      {isReporting && <ReportDialog onClose={() => setReporting(false)} onSend={report} />}
+      {isReporting && <ReportDialog continues={continues} onClose={() => setReporting(false)} onSend={report} />}
     </Card>
   );
 }
@@ -137,11 +140,22 @@ function DisputeView({ of: { reply, words, hospital: id, is_reply_new: isNew } }
   );
 }
 
-function ReportDialog({ onClose, onSend }: { onClose: () => void; onSend: (words: string) => Promise<void> }) {
+interface ReportInput {
+  continues: Emergency["continues"];
+  onClose: () => void;
+  onSend: (words: string) => Promise<void>;
+}
+
+function ReportDialog({ continues, onClose, onSend }: ReportInput) {
   const [words, setWords] = useState("");
   return (
     <Dialog title={say("dispute_title")} onClose={onClose}>
       <p>{say("dispute_why")}</p>
+      {continues && (
+        <Notice title={say("access_continues")}>
+          {whyItContinues(continues)} {say(continues.is_ending ? "access_is_ending" : "end_after_report")}
+        </Notice>
+      )}
       <Form send={say("send_dispute")} onSend={() => onSend(words)}>
         <TextField label={say("your_words")} value={words} onValue={setWords} rows={4} mostBytes={4096} required />
       </Form>

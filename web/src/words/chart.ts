@@ -125,7 +125,13 @@ export const { say, tell, table } = wordsOf({
   draft_saved: ["Draft saved.", "草稿已保存。"],
   draft_not_saved: ["The draft is not saved yet. Keep this page open.", "草稿尚未保存，请勿关闭此页面。"],
   needs_card: [
-    "Signing needs the card from the patient's app; the emergency card is not enough. Your draft is kept until then.",
-    "签名需要患者应用中的就诊码，急救卡不能用于书写病历。草稿会为您保留。",
+    "Signing needs the card from the patient's app; the emergency card is not enough. Your draft is kept until then. If the patient cannot show it, record this in your hospital's own system.",
+    "签名需要患者应用中的就诊码，急救卡不能用于书写病历。草稿会为您保留。如果患者无法出示，请记录在本院自己的系统中。",
   ],
+  cannot_store: ["Nothing can be stored here", "这里无法保存任何内容"],
+  cannot_store_why: [
+    "The patient has not added {hospital}. Record this in your hospital's own system. You can sign here once the patient has added the hospital in their app.",
+    "患者尚未添加{hospital}。请记录在本院自己的系统中。等患者在其应用中添加该院后，您才能在这里签名。",
+  ],
+  unlock_again: ["Open the records again", "重新打开病历"],
 });

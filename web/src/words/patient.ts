@@ -136,6 +136,17 @@ export const { say, tell, table } = wordsOf({
   you_said: ["You said: {words}", "您说：{words}"],
   hospital_said: ["{hospital} answered: {words}", "{hospital}答复：{words}"],
   no_reply: ["{hospital} has not answered yet.", "{hospital}尚未答复。"],
+  access_continues: ["This access is still open", "此次访问仍在继续"],
+  access_continues_why: ["Reporting it does not end it. Until {time} at the latest, the doctor and any colleague who takes over can read your records, including new ones.", "提出异议不会终止访问。最迟到{time}为止，该医生以及接手的同事仍可查看您的病历，包括新增的病历。"],
+  end_after_report: ["After you send this, you can end it with a new emergency card.", "发送后，您可以生成新的急救卡来终止访问。"],
+  end_access: ["End the access with a new card", "生成新卡并终止访问"],
+  end_access_why: ["Every emergency access that is open now ends in a few minutes, also for doctors who are treating you. An old card then stops working, so print or save the new one.", "几分钟后，目前所有的紧急访问都将终止，正在为您诊治的医生也不例外。届时旧卡失效，请打印或保存新卡。"],
+  remove_used_locks: ["Also stop accepting my {locks} in emergencies", "急救时不再接受我的{locks}"],
+  remove_used_locks_why: ["The doctor could have kept a copy, and open your records again with it. You can add another finger later.", "医生可能留有副本，并用它再次打开您的病历。您以后可以另录一枚指纹。"],
+  access_is_ending: ["It ends as soon as your change is active.", "您的更改生效后，访问即告终止。"],
+  add_emergency_hospital_why: ["{hospital} is not one of your hospitals, so its doctors cannot add what they found to your records. If you add it, you still choose what to share.", "您尚未添加{hospital}，该院医生无法把诊治情况写入您的病历。添加后，授权给谁仍由您决定。"],
+  add_emergency_hospital: ["Add {hospital}", "添加{hospital}"],
+  emergency_hospital_added: ["You have added {hospital}. Ask its doctors to add what they found, such as a new allergy.", "已添加{hospital}。请让该院医生补写诊治情况，例如新发现的过敏。"],
 
   // Records.
   no_such_record: ["This record is not here", "这里没有这份病历"],

@@ -31,6 +31,12 @@ std::vector<Right> rights_of_case(const WriteSet& view, const EmergencyCase& ope
   return rights;
 }
 
+bool is_ended_by_new_keyslot(const Right& right, std::span<const Right> all) {
+  if (!right.listing.refusal || right.listing.refusal->reason.value != name(Reject::emergency_marks)) return false;
+  const auto is_accepted = [](const Right& one) { return one.listing.is_shown && one.listing.contact != Contact::failed; };
+  return right.has_ended || std::ranges::none_of(all, is_accepted);
+}
+
 LoadOrder guessed_order(const IndexEntry& entry) {
   clinical::Texts keywords;
   for (const auto& one : entry.keywords.items) keywords.push_back(one.value);

@@ -17,6 +17,9 @@ struct CaseRecord {
 
 [[nodiscard]] RightKey key_of(const EmergencyCase& opened, const Identity& hospital);
 [[nodiscard]] std::vector<Right> rights_of_case(const WriteSet& view, const EmergencyCase& opened);
+// Says whether a hospital refuses an emergency as it does after a change of the keyslot (R20). A hospital that has never accepted the
+// emergency may only be behind on MED, so its refusal counts only while no other accepts. `all` are the emergency's rights.
+[[nodiscard]] bool is_ended_by_new_keyslot(const Right& right, std::span<const Right> all);
 // Guesses by the keywords, and takes newer records first.
 [[nodiscard]] LoadOrder guessed_order(const IndexEntry& entry);
 

@@ -322,6 +322,16 @@ TEST_F(ReaderRows, an_emergency_that_a_hospital_never_accepted_ends_with_all_tha
   EXPECT_TRUE(right(silent).has_ended);
 }
 
+TEST_F(ReaderRows, refused_marks_mean_a_new_keyslot_unless_another_hospital_still_accepts) {
+  const RightKey key = open_emergency({1}, now);
+  Right other = right(key);
+  EXPECT_FALSE(is_ended_by_new_keyslot(right(key), std::vector{right(key)}));
+  take(key, Refusal::of(Reject::emergency_marks));
+  EXPECT_TRUE(is_ended_by_new_keyslot(right(key), std::vector{right(key), other}));
+  other.listing = Listing{.contact = Contact::complete, .is_shown = true};
+  EXPECT_FALSE(is_ended_by_new_keyslot(right(key), std::vector{right(key), other})) << "it may be behind on MED";
+}
+
 TEST_F(ReaderRows, marks_and_tags_reach_their_entries_and_survive_a_restore) {
   const RightKey key = give_and_read({1, 2, 3}, 1);
   CatalogueItem marked = item(1);

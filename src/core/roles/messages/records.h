@@ -267,6 +267,13 @@ struct ListedHold {
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.place, self.htxm, self.written, self.title, self.mark); }
 };
 
+// Says whether a patient is linked to this hospital, which stores a doctor's records only then.
+struct AskLinked {
+  Identity patient{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient); }
+};
+
 // Lists one patient's held records, or else the caller's own that have a deadline. The nearest deadline comes first.
 struct AskHolds {
   static constexpr std::size_t most = 4096;

@@ -61,6 +61,7 @@
   X(AskOwnPage,           RawBytes,                       linked_patient,                nothing,               15, consent, 8) \
   X(AskReading,           SealedReading,                  linked_patient,                nothing,               15, consent, 6) \
   X(AskHolds,             ListedHolds,                    own_doctor,                    nothing,               15, consent, 11) \
+  X(AskLinked,            bool,                           own_doctor,                    nothing,               15, consent, 44) \
   X(ReleaseHold,          HoldMark,                       own_doctor,                    nothing,               15, consent, 12) \
   X(ListWaiting,          ConsolePage<WaitingRecord>,     administrator,                 nothing,               15, console, 20) \
   X(AddDocument,          DocumentProgress,               linked_patient,                journal,               15, none, 61) \

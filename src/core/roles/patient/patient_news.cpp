@@ -3,11 +3,32 @@
 #include <algorithm>
 
 #include "core/roles/desk_notice.h"
+#include "core/roles/emergency_right.h"
 #include "core/roles/patient/late_records.h"
 #include "core/roles/patient/lost_records.h"
+#include "core/roles/patient/own_standings.h"
+#include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_locks.h"
 
 namespace caduceus::roles::patient {
+namespace {
+
+bool is_unlock(const Access& access) { return access.emergency == EmergencyKind::open && !access.is_lookup; }
+
+// Returns the time of the last unlock. While no log has shown one, it was at the latest when the first record was read.
+std::optional<Time> last_unlock_of(const WriteSet& step, const EmergencyGroup& group) {
+  std::optional<Time> last;
+  for (const Access& one : group.accesses) {
+    if (one.is_lookup || (last && !is_unlock(one))) continue;
+    // A hospital that was down logs an unlock late.
+    const auto found = step.get(found_emergencies, one.htxu.value());
+    last = std::max(last.value_or(Time(0)), found ? found->record.committed.time : one.time);
+  }
+  return last;
+}
+
+}  // namespace
 
 bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now) {
   // A notice may be the only sign of what staff have done, however long the app was closed.
@@ -34,8 +55,7 @@ std::vector<HeldRecord> unseen_releases(const WriteSet& step, Time now) {
 }
 
 std::optional<TransactionHash> EmergencyGroup::main_request() const {
-  auto found = std::ranges::find_if(
-      accesses, [](const Access& one) { return one.is_on_sup && one.emergency == EmergencyKind::open && !one.is_lookup; });
+  auto found = std::ranges::find_if(accesses, [](const Access& one) { return one.is_on_sup && is_unlock(one); });
   if (found == accesses.end()) found = std::ranges::find_if(accesses, &Access::is_on_sup);
   return found == accesses.end() ? std::nullopt : found->htxu;
 }
@@ -69,6 +89,40 @@ std::vector<EmergencyGroup> emergency_groups(std::span<const Access> accesses) {
     all[group->second].accesses.push_back(one);
   }
   return all;
+}
+
+std::optional<ContinuingEmergency> continuing_emergency(const WriteSet& step, const EmergencyGroup& group, Time now) {
+  const auto unlocked = last_unlock_of(step, group);
+  if (!unlocked || now >= *unlocked + emergency_right_life) return std::nullopt;
+  // A wallet without a keyslot knows only emergencies under earlier keys.
+  const auto vault = vault_of(step);
+  const bool is_replaced = setup_of(step).changed > *unlocked;
+  if (!vault || (is_replaced && vault->is_on_med)) return std::nullopt;
+  return ContinuingEmergency{*unlocked + emergency_right_life, is_replaced};
+}
+
+std::vector<threshold::LockName> exposed_locks(const WriteSet& step, std::span<const EmergencyGroup> groups, Time now) {
+  std::vector<threshold::LockName> tried;
+  for (const EmergencyGroup& group : groups) {
+    if (!continuing_emergency(step, group, now)) continue;
+    for (const Access& one : group.accesses) {
+      if (is_unlock(one) && one.is_in_log) tried.push_back(one.lock);
+    }
+  }
+  std::vector<threshold::LockName> locks = own_locks(step);
+  std::erase_if(
+      locks, [&](const threshold::LockName& one) { return one.kind == threshold::ScanKind::card || std::ranges::count(tried, one) == 0; });
+  return locks;
+}
+
+std::optional<Identity> hospital_to_add(const WriteSet& step, const EmergencyGroup& group) {
+  const auto request = group.main_request();
+  const auto found = request ? step.get(found_emergencies, *request) : std::nullopt;
+  if (!found || !last_unlock_of(step, group) || std::ranges::any_of(group.accesses, &Access::is_disputed)) return std::nullopt;
+  const Identity& hospital = found->record.terms.hospital;
+  const bool is_ruled_out = step.get(departures, hospital) || standing_at(step, hospital).standing.state() != LeaveState::none;
+  if (is_linked(step, hospital) || is_ruled_out || is_account_closed(step)) return std::nullopt;
+  return hospital;
 }
 
 }  // namespace caduceus::roles::patient

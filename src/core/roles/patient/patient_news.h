@@ -1,4 +1,5 @@
-// Decides what is new to the patient, and which accesses make up one emergency (docs/protocol.md §7, "Review").
+// Decides what is new to the patient, which accesses make up one emergency, and what the patient can do about it (docs/protocol.md §7,
+// "Review").
 #pragma once
 
 #include "core/roles/patient/patient_access_list.h"
@@ -34,5 +35,18 @@ struct EmergencyGroup {
 };
 // Returns the oldest first. REQUIRES: the accesses are in the order of their times.
 [[nodiscard]] std::vector<EmergencyGroup> emergency_groups(std::span<const Access> accesses);
+
+// An emergency access that its doctor, or a colleague to whom it is handed over, can still use. Only a new keyslot ends it sooner (R20).
+struct ContinuingEmergency {
+  Time until;  // at the latest
+  bool is_ending = false;  // The patient has made a new keyslot, which is not final yet.
+};
+[[nodiscard]] std::optional<ContinuingEmergency> continuing_emergency(const WriteSet& step, const EmergencyGroup& group, Time now);
+// Returns the fingers and scans at which a continuing emergency was unlocked. A new keyslot would carry them over, so a doctor with a copy
+// could unlock it again. All emergencies count, because a hand-over does not say which one it came from.
+[[nodiscard]] std::vector<threshold::LockName> exposed_locks(const WriteSet& step, std::span<const EmergencyGroup> groups, Time now);
+
+// Returns the hospital that endorsed an undisputed emergency, if the patient can still add it. Until then its doctors can store nothing.
+[[nodiscard]] std::optional<Identity> hospital_to_add(const WriteSet& step, const EmergencyGroup& group);
 
 }  // namespace caduceus::roles::patient

@@ -181,6 +181,11 @@ Checked<std::vector<roles::UploadedRecord>> RecordDeliveries::uploads_of(const I
   return uploads;
 }
 
+void RecordDeliveries::on(const RecordCall& call, const roles::AskLinked& ask) {
+  const bool is_linked = context_.visit_of(roles::file_name_of(context_.step(), ask.patient)).has_value();
+  context_.answer(call, roles::response_with(is_linked));
+}
+
 void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
   // A record for an earlier name goes where that name's records went, unless it arrived before they did.
   if (!roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))

@@ -15,6 +15,7 @@ class RecordDeliveries {
 
   void on(RecordCall call, roles::Upload upload);
   void on(RecordCall call, roles::Deliver delivery);
+  void on(const RecordCall& call, const roles::AskLinked& ask);
 
   using UploadId = std::pair<Identity, ByteArray<16>>;  // the doctor's
   struct Arriving {

@@ -6,10 +6,10 @@ import { Button, Choice, Dialog, Form, Icon, Notice, TextField, Tick } from "../
 import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { say as sayDoctor } from "../../words/doctor.ts";
-import { CardButtons } from "../card.tsx";
 import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
 import { call } from "../operations.ts";
+import { WritingLimit } from "../writing_limit.tsx";
 import { closeForm, type Draft, editDraft, type Fields, type FormName, openForm, saveDrafts, usePanel } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
 
@@ -101,14 +101,7 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
           <Icon name="close" />
         </button>
       </div>
-      {!isKnown && (
-        <Notice>
-          <p>{say("needs_card")}</p>
-          <div class="actions">
-            <CardButtons />
-          </div>
-        </Notice>
-      )}
+      <WritingLimit key={`${patient} ${form}`} patient={patient} />
       <Form
         key={`${form} ${draft.fields.entry}`}
         send={say("sign")}

@@ -101,6 +101,12 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
 
 // An emergency has its own button to ask the hospitals again, which may need the doctor's PIN.
 function AlertButton({ action, scope }: { action: ChartAlert["action"]; scope: Scope }) {
+  if (action === "unlock_again")
+    return (
+      <a class="button no-print" href={addressOf("emergency")}>
+        {say("unlock_again")}
+      </a>
+    );
   if ("case" in scope.input) return null;
   if (action === "retry") return <Button onPress={() => call("refresh", { known: scope.patient })}>{say("try_again")}</Button>;
   if (action !== "ask_consent") return null;
