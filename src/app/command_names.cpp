@@ -32,7 +32,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"doctor", "Patients and consent", "patients meet ask grants fetch"},
     {"doctor", "Reading records", "chart results timeline show refresh"},
     {"doctor", "Writing records", "note allergy prescribe stop resolve check write written correct withdraw held release"},
-    {"doctor", "Emergency access", "emergency pin"},
+    {"doctor", "Emergency access", "emergency pin linked"},
     {"doctor", "Connecting other systems", "token"},
     {"doctor", "Backup and recovery", "backup restore change-passphrase"},
     {"hospital", "Running the node", "found init serve status profile privacy-notice publish-privacy-notice identifiers accept-clock"},
