@@ -101,7 +101,7 @@ wallet_unit(linked client
   client/patient/ access_report emergency_choices emergency_index emergency_setup index_medicines index_order slot_holders patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     author_logs opaque_logs earlier_keys consent_upkeep following granting record_readings shared_list sharing_offers staff_activity
-    error_reports own_documents record_pages
+    error_reports long_bundle own_documents record_pages
     patient_status patient_summary patient_sync unwitnessed_choices patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words

@@ -55,6 +55,7 @@ caduceus_library(patient_client
   SOURCES patient/access_logs.cpp
           patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp patient/export_archive.cpp patient/export_archive.h
+          patient/long_bundle.cpp patient/long_bundle.h
           patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp patient/leaving.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp

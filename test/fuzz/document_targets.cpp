@@ -64,7 +64,7 @@ FUZZ_TARGET(export_files) {
   const auto files = decode<roles::patient::ExportFiles>(input);
   accepted = files && roles::patient::pick_files(files->items);
   if (!accepted) return;
-  for (const auto& part : roles::patient::parts_of_export(files->items).value_or(std::vector<roles::patient::ExportPart>())) {
+  for (const auto& part : roles::patient::parts_of_export(files->items)) {
     const auto packed = packed_part(files->items, part);
     if (packed && formats::examine_export(*packed))
       CHECK(formats::current_reading(std::string(as_text(*packed))).starts_with(clinical::patient_reading_beginning));

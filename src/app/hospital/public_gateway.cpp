@@ -9,6 +9,7 @@
 #include "client/network/node_client.h"
 #include "host/runtime/endpoints_file.h"
 #include "host/runtime/epoch_files.h"
+#include "host/runtime/runtime.h"
 #include "servers/explorer/rate_limits.h"
 #include "servers/http/listen_address.h"
 

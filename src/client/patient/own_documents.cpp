@@ -1,10 +1,12 @@
 // caduceus patient document add, withdraw (docs/protocol.md §5, "Documents from the patient").
 #include "client/patient/export_archive.h"
+#include "client/patient/long_bundle.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
 #include "client/patient/record_readings.h"
+#include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/dates.h"
 #include "core/clinical/names.h"
@@ -76,7 +78,9 @@ Result<ChosenFiles> read_chosen_files(const Wallet& wallet, const std::filesyste
   const ByteView bytes = whole.expose();
   if (as_text(bytes).starts_with(pat::unpacked_beginning)) {
     auto files = decode<pat::ExportFiles>(bytes.subspan(pat::unpacked_beginning.size()));
-    if (!files) return wallet.refused(Phrase::document_not_added, Reject::document_damaged);
+    if (!files)
+      return wallet.refused(Phrase::document_not_added,
+                            files.error() == Reject::too_long ? Reject::document_archive : Reject::document_damaged);
     return ChosenFiles{std::move(files->items)};
   }
   ChosenFiles chosen{{}, false};
@@ -139,9 +143,10 @@ class DocumentSender {
     TRY(auto progress, announce(document));
     if (!progress.record) {
       TRY_VOID(upload({document.upload(), salt.expose(), document.size, progress.bytes, {}}, *bytes));
-      TRY(progress, announce(document));
+      TRY(progress, is_export ? await_reading(document) : announce(document));
       added_.is_new = true;
     }
+    added_.is_new = added_.is_new || progress.findings.value.has_value();  // An earlier attempt had sent it.
     if (!progress.record) return wallet_.fail(Phrase::document_unreachable, {hospital_name()});
     has_export_ = has_export_ || is_export;
     if (progress.findings.value) findings_.push_back(*progress.findings.value);
@@ -152,6 +157,7 @@ class DocumentSender {
   [[nodiscard]] bool concerns_one_part() const {
     return clinical::is_among(reason_, {name(Reject::document_damaged), name(Reject::document_size), name(Reject::document_archive)});
   }
+  [[nodiscard]] std::string reason_in_words() const { return in_words(wallet_.language(), Refusal{{reason_}, {}}); }
   void warn(std::string text) { added_.warnings.push_back(std::move(text)); }
 
   Reported<AddedDocument> finish() && {
@@ -188,6 +194,17 @@ class DocumentSender {
 
   Result<roles::DocumentProgress> announce(const roles::AddDocument& document) {
     return ask_about_document(wallet_, hospital_, document, &reason_);
+  }
+
+  // A hospital that has all bytes, and no record yet, is still reading. It takes ten seconds to say so.
+  Result<roles::DocumentProgress> await_reading(const roles::AddDocument& document) {
+    constexpr unsigned most_questions = 90;
+    for (unsigned asked = 0; asked < most_questions; ++asked) {
+      if (asked > 0 || begun_ == parts_) wallet_.tell(wallet_.say(Phrase::export_being_read, {hospital_name()}));
+      TRY(auto progress, announce(document));
+      if (progress.record || progress.bytes < document.size) return progress;
+    }
+    return wallet_.fail(Phrase::export_read_slowly, {hospital_name()});
   }
 
   // Sends the bytes from `next.offset` on.
@@ -231,52 +248,88 @@ class DocumentSender {
   bool has_export_ = false;
 };
 
-void warn_of_skipped_files(const Wallet& wallet, std::span<const pat::ExportFile> files, std::span<const pat::ExportPart> parts,
-                           DocumentSender& sender) {
+Reject why_nothing_is_added(const ChosenFiles& chosen) {
+  if (!chosen.is_archive) return Reject::document_type;
+  const auto had_no_room = [&](std::size_t i) { return chosen.files[i].bytes.value.empty(); };
+  return std::ranges::any_of(pat::wanted_files(chosen.files), had_no_room) ? Reject::document_archive : Reject::document_empty;
+}
+
+// Names the first few, and shows that there are more.
+std::string some_file_names(const Wallet& wallet, clinical::Texts names) {
   constexpr std::size_t most_names = 12, longest_name = 60;
-  std::vector<bool> is_taken(files.size());
+  if (names.size() > most_names) {
+    names.resize(most_names);
+    names.emplace_back("…");
+  }
+  for (std::string& one : names) one = shown_text(one, longest_name);
+  return clinical::Formatter(wallet.language()).list(names);
+}
+
+// Names the files that are in no part which is sent: apart those that are not clinical, and those for which there was no room.
+void warn_of_skipped_files(const Wallet& wallet, const ChosenFiles& chosen, std::span<const pat::ExportPart> parts, TopicCounts topics,
+                           DocumentSender& sender) {
+  enum class Use : std::uint8_t { none, no_room, sent };
+  std::vector<Use> uses(chosen.files.size());
+  for (const std::size_t i : pat::wanted_files(chosen.files)) {
+    if (chosen.files[i].bytes.value.empty()) uses[i] = Use::no_room;
+  }
   for (const pat::ExportPart& part : parts) {
-    for (const std::size_t i : part.files) is_taken[i] = true;
+    for (const std::size_t i : part.files) uses[i] = std::max(uses[i], part.is_left_out ? Use::no_room : Use::sent);
   }
-  clinical::Texts names;
-  std::size_t count = 0;
-  for (std::size_t i = 0; i < files.size(); ++i) {
-    if (!is_taken[i] && count++ <= most_names) names.push_back(count > most_names ? "…" : shown_text(base_name(files[i]), longest_name));
+  clinical::Texts skipped, too_many;
+  for (std::size_t i = 0; i < uses.size(); ++i) {
+    if (uses[i] == Use::none) skipped.push_back(base_name(chosen.files[i]));
+    if (uses[i] != Use::no_room) continue;
+    const clinical::Section topic = pat::topic_of_resource(pat::named_type(chosen.files[i]));
+    if (topic == clinical::Section::other || !chosen.files[i].path.value.ends_with(".json")) {
+      too_many.push_back(base_name(chosen.files[i]));
+    } else {
+      ++topics[topic];
+    }
   }
-  if (count > 0)
-    sender.warn(wallet.say(Phrase::export_skipped, {std::to_string(count), clinical::Formatter(wallet.language()).list(names)}));
+  const clinical::Formatter format(wallet.language());
+  clinical::Texts left_out;
+  for (const auto& [topic, count] : topics)
+    left_out.push_back(wallet.say(Phrase::export_counted, {format.say(heading_of(topic).title), std::to_string(count)}));
+  if (!too_many.empty())
+    left_out.push_back(wallet.say(Phrase::export_counted_files, {std::to_string(too_many.size()), some_file_names(wallet, too_many)}));
+  if (!left_out.empty()) sender.warn(wallet.say(Phrase::export_too_large, {format.list(left_out)}));
+  if (!skipped.empty()) sender.warn(wallet.say(Phrase::export_skipped, {std::to_string(skipped.size()), some_file_names(wallet, skipped)}));
 }
 
 Result<Reported<AddedDocument>> add_own_document(Wallet& wallet, const AddDocumentInput& input) {
   constexpr std::size_t longest_title = 180, longest_name = 70;
   TRY(const std::string title, document_title(wallet, input));
   TRY(const Identity hospital, wallet.hospital(input.hospital));
-  TRY(const ChosenFiles chosen, read_chosen_files(wallet, input.file));
-  const auto parts = pat::parts_of_export(chosen.files);
-  if (!parts) return wallet.refused(Phrase::document_not_added, parts.error());
-  if (parts->empty()) return wallet.refused(Phrase::document_not_added, chosen.is_archive ? Reject::document_empty : Reject::document_type);
+  TRY(ChosenFiles chosen, read_chosen_files(wallet, input.file));
+  TopicCounts left_out;
+  for (pat::ExportFile& file : chosen.files) shorten_long_bundle(file, left_out);
+  const std::vector<pat::ExportPart> all = pat::parts_of_export(chosen.files);
+  std::vector<pat::ExportPart> parts = all;
+  std::erase_if(parts, [](const pat::ExportPart& one) { return one.is_left_out; });
+  if (parts.empty()) return wallet.refused(Phrase::document_not_added, why_nothing_is_added(chosen));
 
   const clinical::Formatter format(wallet.language());
-  DocumentSender sender(wallet, hospital, input.choices, parts->size());
+  DocumentSender sender(wallet, hospital, input.choices, parts.size());
   clinical::Texts stored;
-  for (const pat::ExportPart& part : *parts) {
+  for (const pat::ExportPart& part : parts) {
     const std::string what =
         shown_text(part.topic ? format.say(heading_of(*part.topic).title) : base_name(chosen.files[part.files.front()]), longest_name);
     const auto sent =
-        sender.send(packed_part(chosen.files, part), parts->size() == 1 ? title : format.labelled(shown_text(title, longest_title), what));
+        sender.send(packed_part(chosen.files, part), parts.size() == 1 ? title : format.labelled(shown_text(title, longest_title), what));
     if (sent) {
       stored.push_back(what);
       continue;
     }
-    if (stored.empty() && (!sender.concerns_one_part() || &part == &parts->back())) return tl::unexpected(sent.error());
+    if (stored.empty() && (!sender.concerns_one_part() || &part == &parts.back())) return tl::unexpected(sent.error());
     if (!sender.concerns_one_part()) {
       const AddedDocument added = std::move(sender).finish().output;
       return wallet.fail(Phrase::export_interrupted,
                          {clinical::excerpt(format.list(stored)), what, clinical::joined(added.warnings, " "), wallet.say(sent.error())});
     }
-    sender.warn(wallet.say(Phrase::export_part_refused, {what}));
+    sender.warn(wallet.say(Phrase::export_part_refused, {what, sender.reason_in_words()}));
   }
-  warn_of_skipped_files(wallet, chosen.files, *parts, sender);
+  warn_of_skipped_files(wallet, chosen, all, std::move(left_out), sender);
   return std::move(sender).finish();
 }
 

@@ -1,8 +1,10 @@
 // Tests what becomes of a patient's file, from the device to the chart.
 #include "client/patient/export_archive.h"
+#include "client/patient/long_bundle.h"
 #include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/photo_metadata.h"
 #include "core/roles/patient_document.h"
+#include "host/fhir/bundle.h"
 #include "host/formats/current_reading.h"
 #include "host/formats/patient_export.h"
 #include "test/documents/file_charts.h"
@@ -22,7 +24,7 @@ ExportFile file_with(const std::string& text, const std::string& path = "a.json"
   return {{path}, text.size(), {Bytes(text.begin(), text.end())}};
 }
 Texts stored_parts(const Files& files) {
-  const auto parts = roles::patient::parts_of_export(files).value();
+  const auto parts = roles::patient::parts_of_export(files);
   Texts all;
   all.reserve(parts.size());
   for (const auto& part : parts) all.emplace_back(as_text(packed_part(files, part).value()));
@@ -83,10 +85,61 @@ TEST(own_documents, only_the_picked_files_count_towards_the_limit) {
   EXPECT_EQ(pick_files(files).error(), Reject::document_empty);
   files.push_back({{"apple_health_export/clinical-records/a.json"}, most_export_bytes});
   EXPECT_THAT(pick_files(files).value(), ElementsAre(2U));
-  files.push_back({{"b.json"}, 1});
+  ++files.back().size;
   EXPECT_EQ(pick_files(files).error(), Reject::document_archive);
-  EXPECT_EQ(pick_files(Files(most_picked_files + 1, file_with("{}"))).error(), Reject::document_archive);
-  EXPECT_EQ(parts_of_export(Files(most_export_parts + 1, file_with("%PDF-"))).error(), Reject::document_archive);
+}
+
+TEST(own_documents, an_export_beyond_each_limit_keeps_its_allergy_wherever_that_is) {
+  using namespace roles::patient;
+  const ExportFile allergy =
+      file_with(clinical::allergy("'patient':{'reference':'Patient/a'},'code':{'text':'Wasp venom'}"), "AllergyIntolerance-1.json");
+  Files many(most_picked_files + 5, file_with("{}", "Observation-1.json"));
+  many.push_back(allergy);
+  const auto picked = pick_files(many).value();
+  EXPECT_EQ(picked.size(), most_picked_files);
+  EXPECT_EQ(picked.back(), many.size() - 1);
+  EXPECT_THAT(pick_files(Files{{{"scan.pdf"}, most_export_bytes}, {{"summary.xml"}, 9}, allergy}).value(), ElementsAre(1U, 2U));
+
+  Files documents(most_export_parts, file_with("<ClinicalDocument/>", "visit.xml"));
+  documents.push_back(allergy);
+  const auto parts = parts_of_export(documents);
+  EXPECT_EQ(std::ranges::count(parts, true, &ExportPart::is_left_out), 1);
+  EXPECT_TRUE(parts.back().topic == clinical::Section::allergies && !parts.back().is_left_out);
+}
+
+// Has results of 2001 and then one of 2026, and last an allergy.
+std::string long_export(std::size_t results, bool is_bundle) {
+  const auto item = [&](const std::string& resource) { return is_bundle ? R"({"resource":)" + resource + "}," : resource + "\n"; };
+  const std::string old = item(R"({"resourceType":"Observation","issued":"2001"})");
+  std::string text;
+  for (std::size_t i = 1; i < results; ++i) text += old;
+  text += item(R"({"resourceType":"Observation","issued":"2026"})") + item(clinical::allergy("'code':{'text':'Wasp venom'}"));
+  text.pop_back();
+  return is_bundle ? R"({"resourceType":"Bundle","type":"collection","meta":{"security":[{"code":"R"}]},"entry":[)" + text + "]}" : text;
+}
+
+TEST(own_documents, a_bundle_that_no_record_can_hold_keeps_its_labels_its_allergy_and_its_newest_results) {
+  for (const bool is_bundle : {true, false}) {
+    ExportFile file = file_with(long_export(fhir::most_entries, is_bundle));
+    TopicCounts left_out;
+    shorten_long_bundle(file, left_out);
+    const std::string kept(as_text(file.bytes.value));
+    EXPECT_THAT(kept, testing::AllOf(testing::HasSubstr("Wasp venom"), testing::HasSubstr("2026")));
+    EXPECT_EQ(kept.find("security") != std::string::npos, is_bundle);
+    const clinical::Value parsed = clinical::Value::parse(kept);
+    const std::size_t items = (is_bundle ? parsed["entry"] : parsed).list().size();
+    EXPECT_EQ(left_out, (TopicCounts{{clinical::Section::results, fhir::most_entries + 1 - items}}));
+  }
+}
+
+TEST(own_documents, a_bundle_that_fits_stays_as_it_is_and_one_that_does_not_is_never_called_damaged) {
+  const std::string fitting = long_export(fhir::most_entries - 3, true);
+  ExportFile file = file_with(fitting);
+  TopicCounts left_out;
+  shorten_long_bundle(file, left_out);
+  EXPECT_TRUE(left_out.empty() && as_text(file.bytes.value) == fitting);
+  const std::string unshortened = stored_parts({file_with(long_export(fhir::most_entries, true))}).at(0);  // as earlier wallets send it
+  EXPECT_EQ(formats::examine_export(as_bytes(unshortened)).error(), Reject::document_archive);
 }
 
 TEST(own_documents, a_download_brings_back_no_withdrawn_record) {

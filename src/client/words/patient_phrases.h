@@ -125,7 +125,7 @@
   X(records_confirmed, "of these confirmed on the chain")                                                                                                                          \
   X(record_confirmed, "confirmed on the chain")                                                                                                                                    \
   X(record_in_block, "on the chain, confirmed soon")                                                                                                                               \
-  X(record_on_its_way, "on its way to the chain: about 20 s")                                                                                                                      \
+  X(record_on_its_way, "on its way to the chain, which can take a few minutes")                                                                                                    \
   X(record_late, "not on the chain: ask {0} why")                                                                                                                                  \
   X(record_replaced_by, "replaced by {0}")                                                                                                                                         \
   X(record_withdrawn, "withdrawn by the doctor")                                                                                                                                   \

@@ -26,7 +26,12 @@
   X(document_known, "{0} already has this document. It keeps its first title and date.")                                       \
   X(export_added, "{0} has stored the records, marked as provided by you.")                                                    \
   X(export_skipped, "Files left out ({0}): {1}. If one is a medical photo or letter, add it by itself.")                       \
-  X(export_part_refused, "Not added, because it is unreadable or too large: {0}. Add it as a PDF instead.")                    \
+  X(export_part_refused, "Not added: {0}, because {1}.")                                                                       \
+  X(export_too_large, "The export is too large to add whole, so what matters most was added. Left out: {0}.")                  \
+  X(export_counted, "{0} ({1})")                                                                                               \
+  X(export_counted_files, "other files ({0}): {1}")                                                                            \
+  X(export_being_read, "{0} is still reading your records. This can take a few minutes.")                                      \
+  X(export_read_slowly, "{0} is still reading your records. Add the same file again later: nothing is done twice.")            \
   X(export_partly_read, "Some of it is only text, or could not be read. Check your allergies and medicines.")                  \
   X(export_not_hidden, "These records can be read in an emergency, and may repeat what you have hidden.")                      \
   X(export_interrupted,                                                                                                        \

@@ -137,8 +137,16 @@ FactFinder::FactFinder(std::vector<AnalysedRecord> records, Seconds now) : recor
   }
 }
 
+std::vector<std::size_t> FactFinder::upcoming() {
+  if (is_done()) return {};
+  if (!undescribed_.empty()) {
+    return {undescribed_.end() - static_cast<std::ptrdiff_t>(std::min(undescribed_.size(), records_per_step)), undescribed_.end()};
+  }
+  if (candidates_.empty()) find_candidates(rounds_.back().back());
+  return candidates_;
+}
+
 Checked<void> FactFinder::advance(const Read& read) {
-  constexpr std::size_t records_per_step = 16;
   if (undescribed_.empty()) {
     TRY_VOID(find_updates(rounds_.back(), read));
     rounds_.pop_back();

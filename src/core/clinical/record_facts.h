@@ -86,10 +86,13 @@ class FactFinder {
   [[nodiscard]] bool is_done() const { return rounds_.empty(); }
   // REQUIRES: !is_done(), and no earlier error. Errors: those of `read`.
   [[nodiscard]] Checked<void> advance(const Read& read);
+  // Returns the records that the next advance() describes or may compare.
+  [[nodiscard]] std::vector<std::size_t> upcoming();
   [[nodiscard]] const std::vector<AnalysedRecord>& records() const { return records_; }
 
  private:
   using Indexes = std::vector<std::size_t>;
+  static constexpr std::size_t records_per_step = 16;
 
   [[nodiscard]] RecordFacts& facts(std::size_t i) { return *records_[i].facts; }
   [[nodiscard]] std::uint64_t sequence(std::size_t i) const { return records_[i].source.sequence; }

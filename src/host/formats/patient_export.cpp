@@ -32,13 +32,24 @@ void add_people_in_references(const clinical::Resources& record, std::vector<cli
   for (const std::string& one : names) people.emplace_back().names.push_back(one);
 }
 
+// The readers keep a file unread that no record could hold, and say why.
+bool has_too_long_file(ByteView part) {
+  Expansion expansion;
+  const auto reading = read_payload({part}, {}, expansion);
+  const auto is_too_long = [](const fhir::Emr& record) {
+    const auto says = [&](std::string_view words) { return record.advice.find(words) != std::string::npos; };
+    return says(name(Reject::fhir_resources)) || says("than one record can hold");
+  };
+  return reading && std::ranges::any_of(reading->imported.records, is_too_long);
+}
+
 }  // namespace
 
 Checked<ExportContents> examine_export(ByteView part) {
   TRY(Enclosed found, enclosed_in_export(part));
   const std::string reading = current_reading(std::string(as_text(part)));
   const clinical::RecordEntries read = clinical::record_entries(reading, Language::english, 0);
-  if (!read.is_from_patient) return reject(Reject::document_damaged);
+  if (!read.is_from_patient) return reject(has_too_long_file(part) ? Reject::document_archive : Reject::document_damaged);
   if (std::ranges::all_of(found.people, [](const clinical::Person& one) { return one.names.empty(); }))
     add_people_in_references(clinical::Resources(reading), found.people);
   return ExportContents{std::move(found.people), clinical::keywords_of(read.entries), found.unread};

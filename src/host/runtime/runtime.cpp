@@ -1,5 +1,8 @@
 #include "host/runtime/runtime.h"
 
+#include <sys/resource.h>
+#include <unistd.h>
+
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -8,6 +11,11 @@
 #include "host/runtime/system.h"
 
 namespace caduceus {
+
+void lower_priority() {
+  constexpr int niceness = 10;
+  (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);  // fails where the priority is lower yet
+}
 
 WorkerPool::WorkerPool(boost::asio::io_context& loop, std::size_t threads) : loop_(loop), lives_(std::make_shared<bool>(true)) {
   for (std::size_t i = 0; i < threads; ++i) threads_.emplace_back([this, i] { work(i); });
@@ -113,6 +121,13 @@ AsioRuntime::AsioRuntime(boost::asio::io_context& loop, store::Store& store, std
   pool_.emplace(loop, threads);
 }
 
+void AsioRuntime::work_slowly(SlowLane lane, Job job) {
+  slow_lanes_.try_emplace(lane, loop_, std::size_t{1}).first->second.run([slow = std::move(job)](std::size_t worker) {
+    lower_priority();
+    return slow(worker);
+  });
+}
+
 void AsioRuntime::after(std::chrono::milliseconds pause, Then then) {
   auto call = [then = std::move(then), lives = lives_] {
     if (*lives) then();
@@ -127,6 +142,7 @@ void AsioRuntime::after(std::chrono::milliseconds pause, Then then) {
 void AsioRuntime::stop() {
   *lives_ = false;
   pool_.reset();
+  slow_lanes_.clear();
   disk_.reset();
 }
 

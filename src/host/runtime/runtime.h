@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -23,6 +24,12 @@ class io_context;
 }
 
 namespace caduceus {
+
+// Leaves the calling thread, and the threads that it starts, a tenth of the usual share of a busy processor.
+void lower_priority();
+
+// Names a worker of low priority for jobs that take seconds. Each kind of job has its own, so that none waits for another kind.
+enum class SlowLane : std::uint8_t { uploads, readings, analyses };
 
 // REQUIRES: all but now() and random() is called on the loop.
 class Runtime {
@@ -41,6 +48,8 @@ class Runtime {
   [[nodiscard]] virtual std::size_t workers() const = 0;
   // Runs a job. Jobs begin in the order of these calls.
   virtual void work(Job job) = 0;
+  // Runs a job without holding up those of work(). The job must not use its `worker`.
+  virtual void work_slowly(SlowLane /*lane*/, Job job) { work(std::move(job)); }
   // Writes a batch to the service's store. Calls `then` when the batch is on disk, and all before it.
   virtual void write(const store::Batch& batch, Then then) = 0;
   // Calls `then` once, after the pause; without a pause, in a later turn of the loop.
@@ -122,6 +131,7 @@ class AsioRuntime final : public Runtime {
 
   [[nodiscard]] std::size_t workers() const override { return threads_; }
   void work(Job job) override { pool_->run(std::move(job)); }
+  void work_slowly(SlowLane lane, Job job) override;
   // A write that fails halts the process (system.h).
   void write(const store::Batch& batch, Then then) override { disk_->write(batch, std::move(then)); }
   void after(std::chrono::milliseconds pause, Then then) override;
@@ -135,6 +145,7 @@ class AsioRuntime final : public Runtime {
   SystemRandom random_;
   std::optional<DiskWriter> disk_;
   std::optional<WorkerPool> pool_;
+  std::map<SlowLane, WorkerPool> slow_lanes_;  // each starts with its first job
   std::shared_ptr<bool> lives_ = std::make_shared<bool>(true);
 };
 

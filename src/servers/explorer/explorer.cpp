@@ -9,6 +9,7 @@
 
 #include "client/operation/report.h"
 #include "host/net/callers.h"
+#include "host/runtime/runtime.h"
 #include "host/runtime/system.h"
 #include "servers/explorer/rate_limits.h"
 #include "servers/http/page_responses.h"

@@ -7,6 +7,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
 #include "host/net/callers.h"
+#include "host/runtime/runtime.h"
 #include "servers/http/page_responses.h"
 
 namespace caduceus {

@@ -1,9 +1,6 @@
-// Limits what strangers take: how often one address may ask, and how much of the processor that the hospital's own work
-// needs. The table of addresses has a fixed size, so that strangers cannot make it grow.
+// Limits what strangers take: how often one address may ask. The table of addresses has a fixed size, so that strangers
+// cannot make it grow.
 #pragma once
-
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <chrono>
 #include <string_view>
@@ -38,11 +35,5 @@ class RateLimits {
   Bytes32 secret_;
   std::vector<Bucket> buckets_;
 };
-
-// Leaves the calling thread, and the threads that it starts, a tenth of the usual share of a busy processor.
-inline void lower_priority() {
-  constexpr int niceness = 10;
-  (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);  // fails where the priority is lower yet
-}
 
 }  // namespace caduceus

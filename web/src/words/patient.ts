@@ -155,8 +155,8 @@ export const { say, tell, table } = wordsOf({
   step_block: ["Its fingerprint is in the public register", "其指纹已写入公开登记册"],
   step_anchored: ["All hospitals have confirmed the register", "所有医院已确认该登记册"],
   proof_waits: [
-    "Not yet protected. This usually takes less than a minute; if it still says so tomorrow, ask {hospital}.",
-    "尚未受保护。通常不到一分钟即可完成；若明天仍是如此，请询问{hospital}。",
+    "Not yet protected. This usually takes a few minutes; if it still says so tomorrow, ask {hospital}.",
+    "尚未受保护。通常几分钟内即可完成；若明天仍是如此，请询问{hospital}。",
   ],
   proof_soon: ["Almost. The hospitals confirm it within some minutes.", "即将完成，各医院会在几分钟内确认。"],
   proof_done: ["No. Whoever changed it now would be found out, the hospital included.", "不会。现在任何人修改它都会被发现，包括医院自己。"],

@@ -1,6 +1,7 @@
 #include "core/roles/patient/export_parts.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -43,17 +44,6 @@ bool looks_clinical(std::string_view bytes) {
   std::erase_if(text, [](unsigned char c) { return c <= ' ' || c >= 0x80; });
   if (text.starts_with('<')) return has_text(text, "ClinicalDocument");
   return (text.starts_with('{') || text.starts_with('[')) && (has_text(text, "\"resourceType\"") || has_text(bytes, "\"resourceType\""));
-}
-
-clinical::Section topic_of_resource(const std::string& type) {
-  using clinical::Section;
-  if (type == "AllergyIntolerance") return Section::allergies;
-  if (type.starts_with("Medication")) return Section::medicines;
-  if (type == "Condition") return Section::problems;
-  if (type == "Immunization") return Section::immunizations;
-  if (type == "Procedure") return Section::procedures;
-  if (type == "DocumentReference") return Section::documents;
-  return clinical::is_among(type, {"Observation", "DiagnosticReport", "Specimen"}) ? Section::results : Section::other;
 }
 
 // The hospital refuses a part in FHIR DSTU2, which must not take R4 resources along.
@@ -156,36 +146,95 @@ class ResourceParts {
 
 bool is_photo_or_pdf(const ExportFile& file) { return document_type_of(file.bytes.value).value_or(export_media_type) != export_media_type; }
 
-// A file may be in many parts.
-Checked<void> check_part_sizes(std::span<const ExportFile> files, std::span<const ExportPart> parts) {
+unsigned rank_of_topic(clinical::Section topic) {
+  using enum clinical::Section;
+  constexpr std::array order{allergies, medicines, problems, other, immunizations, procedures, results, documents};
+  return 1 + static_cast<unsigned>(std::ranges::find(order, topic) - order.begin());
+}
+
+// A file whose name says nothing may be a whole summary, and XDM's metadata has the confidentiality of its documents.
+unsigned rank_of_file(const ExportFile& file) {
+  const std::string name = clinical::lower_case(base_name(file));
+  if (name == "metadata.xml") return 0;
+  return name.ends_with(".pdf") ? rank_of_topic(clinical::Section::documents) : rank_of_resource(named_type(file));
+}
+
+struct Wish {
+  unsigned rank = 0;
+  std::size_t index = 0;
   std::uint64_t bytes = 0;
-  for (const ExportPart& part : parts) {
-    for (const std::size_t i : part.files) bytes += files[i].bytes.value.size();
+};
+
+// Returns the indexes of what fits, ascending.
+std::vector<std::size_t> most_important(std::vector<Wish> wishes, std::size_t most, std::uint64_t room) {
+  std::ranges::sort(wishes, {}, [](const Wish& one) { return std::pair(one.rank, one.index); });
+  std::vector<std::size_t> kept;
+  for (const Wish& one : wishes) {
+    if (kept.size() == most || one.bytes > room) continue;
+    room -= one.bytes;
+    kept.push_back(one.index);
   }
-  if (parts.size() > most_export_parts || bytes > 2 * most_export_bytes) return reject(Reject::document_archive);
-  return {};
+  std::ranges::sort(kept);
+  return kept;
+}
+
+// A file may be in many parts.
+void leave_out_excess(std::span<const ExportFile> files, std::span<ExportPart> parts) {
+  std::vector<Wish> wishes;
+  for (ExportPart& part : parts) {
+    Wish wish{part.topic ? rank_of_topic(*part.topic) : rank_of_file(files[part.files.front()]), wishes.size()};
+    for (const std::size_t i : part.files) wish.bytes += files[i].bytes.value.size();
+    wishes.push_back(wish);
+    part.is_left_out = true;
+  }
+  for (const std::size_t i : most_important(std::move(wishes), most_export_parts, 2 * most_export_bytes)) parts[i].is_left_out = false;
 }
 
 }  // namespace
 
 std::string base_name(const ExportFile& file) { return one_line(file.path.value.substr(folder_of_file(file).size())); }
 
-Checked<std::vector<std::size_t>> pick_files(std::span<const ExportFile> files) {
+clinical::Section topic_of_resource(std::string_view type) {
+  using clinical::Section;
+  if (type == "AllergyIntolerance") return Section::allergies;
+  if (type.starts_with("Medication")) return Section::medicines;
+  if (type == "Condition") return Section::problems;
+  if (type == "Immunization") return Section::immunizations;
+  if (type == "Procedure") return Section::procedures;
+  if (type == "DocumentReference") return Section::documents;
+  return clinical::is_among(type, {"Observation", "DiagnosticReport", "Specimen"}) ? Section::results : Section::other;
+}
+
+// The first types say whose the others are, or warn as an allergy does.
+unsigned rank_of_resource(std::string_view type) {
+  return clinical::is_among(type, {"Patient", "Composition", "Flag"}) ? 0 : rank_of_topic(topic_of_resource(type));
+}
+
+std::string named_type(const ExportFile& file) {
+  const std::string name = base_name(file);
+  return name.substr(0, name.find_first_of("-_. 0123456789"));
+}
+
+std::vector<std::size_t> wanted_files(std::span<const ExportFile> files) {
   const bool is_apple = std::ranges::any_of(files, is_from_apple);
   const bool is_download = std::ranges::count(files, "access-history.json", base_name) > 0;
-  std::vector<std::size_t> picked;
-  std::uint64_t room = most_export_bytes;
+  std::vector<std::size_t> wanted;
   for (std::size_t i = 0; i < files.size(); ++i) {
-    if (!is_wanted_file(files[i], is_apple) || (is_download && !is_wanted_from_download(files[i]))) continue;
-    if (files[i].size > room || picked.size() == most_picked_files) return reject(Reject::document_archive);
-    room -= files[i].size;
-    picked.push_back(i);
+    if (is_wanted_file(files[i], is_apple) && (!is_download || is_wanted_from_download(files[i]))) wanted.push_back(i);
   }
-  if (picked.empty()) return reject(Reject::document_empty);
+  return wanted;
+}
+
+Checked<std::vector<std::size_t>> pick_files(std::span<const ExportFile> files) {
+  std::vector<Wish> wishes;
+  for (const std::size_t i : wanted_files(files)) wishes.push_back({rank_of_file(files[i]), i, files[i].size});
+  if (wishes.empty()) return reject(Reject::document_empty);
+  std::vector<std::size_t> picked = most_important(std::move(wishes), most_picked_files, most_export_bytes);
+  if (picked.empty()) return reject(Reject::document_archive);
   return picked;
 }
 
-Checked<std::vector<ExportPart>> parts_of_export(std::span<const ExportFile> files) {
+std::vector<ExportPart> parts_of_export(std::span<const ExportFile> files) {
   std::map<std::string, std::size_t> metadata;  // IHE XDM keeps the confidentiality codes of a folder's documents apart.
   ResourceParts resources(files);
   std::vector<ExportPart> all;
@@ -205,7 +254,7 @@ Checked<std::vector<ExportPart>> parts_of_export(std::span<const ExportFile> fil
   for (std::size_t i = 0; i < files.size(); ++i) {
     if (is_photo_or_pdf(files[i])) all.emplace_back().files.push_back(i);
   }
-  TRY_VOID(check_part_sizes(files, all));
+  leave_out_excess(files, all);
   return all;
 }
 

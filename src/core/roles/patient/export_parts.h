@@ -21,16 +21,26 @@ using ExportFiles = List<ExportFile, 200'000>;
 // A web page unpacks an archive itself, and hands over these bytes, followed by its ExportFiles.
 inline constexpr std::string_view unpacked_beginning = "caduceus unpacked\n";
 
-// Returns the indexes of the files to unpack, by their paths and sizes alone. Errors: Reject::document_empty, document_archive.
+[[nodiscard]] clinical::Section topic_of_resource(std::string_view type);
+// Says how much a type of resource matters in an export that is too large. The lowest numbers are kept first.
+[[nodiscard]] unsigned rank_of_resource(std::string_view type);
+// Returns the type of resource with which a file's name begins, as in Apple's and in bulk exports, or else any other text.
+[[nodiscard]] std::string named_type(const ExportFile& file);
+
+// Returns the indexes of the clinical files, by their paths and sizes alone.
+[[nodiscard]] std::vector<std::size_t> wanted_files(std::span<const ExportFile> files);
+// Returns those of them that are to be unpacked: within the limits, the ones that matter most.
+// Errors: Reject::document_empty; document_archive, if not even one fits.
 [[nodiscard]] Checked<std::vector<std::size_t>> pick_files(std::span<const ExportFile> files);
 
 struct ExportPart {
   std::vector<std::size_t> files{};
   std::optional<clinical::Section> topic{};  // of single FHIR resources; any other part is named after its first file
+  bool is_left_out = false;                  // The limits leave no room for it beside the parts that matter more.
 };
 // Returns first the parts that can say whose they are. A file that is no photo, PDF, FHIR or CDA is in none. The same files
-// give the same parts. Errors: Reject::document_archive.
-[[nodiscard]] Checked<std::vector<ExportPart>> parts_of_export(std::span<const ExportFile> files);
+// give the same parts.
+[[nodiscard]] std::vector<ExportPart> parts_of_export(std::span<const ExportFile> files);
 
 // Returns a part as it is stored: a PDF as it is, a photo without its metadata, and anything else in a ZIP archive.
 // Errors: Reject::document_damaged, document_size.

@@ -18,7 +18,7 @@ void RecordAnalyses::run(const Identity& patient, std::chrono::milliseconds long
 }
 
 void RecordAnalyses::begin_next() {
-  const std::size_t running = waiting_.size() - awaited_.size() - background_.size();
+  const std::size_t running = waiting_.size() - awaited_.size() - background_.size() - std::min(slow_, most_slow);
   std::deque<Identity>& queue = awaited_.empty() && running == 0 ? background_ : awaited_;
   if (queue.empty() || running >= most_at_once) return;
   const Identity patient = std::move(queue.front());
@@ -31,16 +31,27 @@ void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<role
     TRY(RecordBody body, context_.read_whole(record.body, record.htxm, {}));
     return std::move(body.emr);
   };
-  context_.work([analysis, read](RecordContext::Worker& /*own*/) { return analysis->advance(read, formats::current_reading).has_value(); },
-                [this, patient, analysis](bool has_advanced) {
-                  if (!has_advanced) return end(patient, false);
-                  if (!analysis->is_done()) return advance(patient, analysis);
-                  roles::WriteSet step = context_.step();
-                  analysis->keep(step);
-                  step.put(roles::changed_files, patient, Byte{1});
-                  context_.write(step, [] {});
-                  end(patient, true);
-                });
+  const auto piece = [analysis, read] { return analysis->advance(read, formats::current_reading).has_value(); };
+  if (!analysis->reads_export_next()) {
+    return context_.work([piece](RecordContext::Worker& /*own*/) { return piece(); },
+                         [this, patient, analysis](bool has_advanced) { advanced(patient, analysis, has_advanced); });
+  }
+  ++slow_;
+  context_.work_slowly(SlowLane::analyses, piece, [this, patient, analysis](bool has_advanced) {
+    --slow_;
+    advanced(patient, analysis, has_advanced);
+  });
+  begin_next();  // Other patients' files do not wait for this one.
+}
+
+void RecordAnalyses::advanced(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis, bool has_advanced) {
+  if (!has_advanced) return end(patient, false);
+  if (!analysis->is_done()) return advance(patient, analysis);
+  roles::WriteSet step = context_.step();
+  analysis->keep(step);
+  step.put(roles::changed_files, patient, Byte{1});
+  context_.write(step, [] {});
+  end(patient, true);
 }
 
 void RecordAnalyses::end(const Identity& patient, bool has_succeeded) {

@@ -1,5 +1,5 @@
 // Has workers read a patient's records for the facts by which grants cover them (core/roles/hospital/records/file_analysis.h). It works
-// piece by piece, so that other requests pass between the pieces.
+// piece by piece, so that other requests pass between the pieces. A piece that reads a patient's long export goes to a worker of its own.
 #pragma once
 
 #include <deque>
@@ -26,15 +26,17 @@ class RecordAnalyses {
   void run(const Identity& patient, std::chrono::milliseconds longest, Then then);
 
  private:
-  static constexpr std::size_t most_at_once = 2;  // bounds the memory
+  static constexpr std::size_t most_at_once = 2, most_slow = 4;  // bound the memory
 
   void begin_next();
   void advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis);
+  void advanced(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis, bool has_advanced);
   void end(const Identity& patient, bool has_succeeded);
 
   RecordContext& context_;
   std::map<Identity, std::vector<Then>> waiting_;  // has each patient who is queued or under way
   std::deque<Identity> awaited_, background_;  // are queued
+  std::size_t slow_ = 0;  // analyses whose piece is with the worker of low priority
 };
 
 }  // namespace caduceus

@@ -115,19 +115,22 @@ Checked<void> RecordPages::on(const RecordCall& call, const roles::AskReading& a
   if (record.second.size > SealedReading::most_text) return reject(Reject::too_long);
   if (!reading_budget_.take(to_string(call.caller), record.second.size, context_.now())) return reject(Reject::hospital_busy);
   roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record.first, ask.place}}, context_.now());
-  context_.commit_then(
-      call, step,
-      [this, link = call.link, ask, htxm = record.first, body = record.second.body](Rng& random) -> Checked<roles::RecordResponse> {
-        TRY(const RecordBody whole, context_.read_whole(body, htxm, {}));
-        const std::string_view stored = as_text(whole.emr.expose());
-        const std::string text = formats::current_reading(std::string(stored));
-        SealedReading reading{clinical::derivation_version};
-        if (text != stored && text.size() <= SealedReading::most_text) {
-          const SecretKey key = roles::own_record_key(link->agreement.keys(), {ask.place, ask.nonce});
-          reading.sealed.value = seal(key, as_bytes(SealedReading::associated), as_bytes(text), random);
-        }
-        return roles::response_with(reading);
-      });
+  const auto read = [this, link = call.link, ask, htxm = record.first, body = record.second.body]() -> Checked<SealedReading> {
+    TRY(const RecordBody whole, context_.read_whole(body, htxm, {}));
+    const std::string_view stored = as_text(whole.emr.expose());
+    const std::string text = formats::current_reading(std::string(stored));
+    SealedReading reading{clinical::derivation_version};
+    if (text != stored && text.size() <= SealedReading::most_text) {
+      const SecretKey key = roles::own_record_key(link->agreement.keys(), {ask.place, ask.nonce});
+      reading.sealed.value = seal(key, as_bytes(SealedReading::associated), as_bytes(text), context_.random());
+    }
+    return reading;
+  };
+  context_.write(step, [this, call, read] {
+    context_.work_slowly(SlowLane::readings, read, [this, call](const Checked<SealedReading>& reading) {
+      reading ? context_.answer(call, roles::response_with(*reading)) : context_.refuse(call, reading.error());
+    });
+  });
   return {};
 }
 

@@ -17,10 +17,13 @@ void PatientSubmissions::on(const RecordCall& call, const roles::AddDocument& do
   if (!admit(call)) return;
   signers_.with_signer(roles::RecordOrigin::patient, [this, call, document](const Checked<Identity>& signer) {
     if (!signer) return context_.refuse(call, signer.error());
-    const roles::BatchParties parties{call.caller, *signer, context_.self()};
-    context_.run_exclusive(call, about_patient(call.caller), [this, parties, document](const RecordCall& mine) {
-      if (const auto added = add(mine, parties, document); !added) context_.refuse(mine, added.error());
-    });
+    add_in_turn(call, {call.caller, *signer, context_.self()}, document);
+  });
+}
+
+void PatientSubmissions::add_in_turn(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document) {
+  context_.run_exclusive(call, about_patient(call.caller), [this, parties, document](const RecordCall& mine) {
+    if (const auto added = add(mine, parties, document); !added) context_.refuse(mine, added.error());
   });
 }
 
@@ -43,31 +46,48 @@ Checked<void> PatientSubmissions::add(const RecordCall& call, const roles::Batch
   }
   if (upload->document_type != roles::export_media_type) return take(call, parties, document, {});
   if (upload->whole->hash != document.hash) return reject(Reject::record_hash);
-  if (!export_budget_.take(to_string(call.caller), std::max(upload->size, least_export_cost), context_.now()))
-    return reject(Reject::hospital_busy);
-  // All exports share one turn, so that they take neither the workers nor the patient's turn from an emergency.
-  context_.run_exclusive(
-      context_.end_turn(call), encode(sha256(as_bytes("exports"))),
-      [this, parties, document, body = upload->whole->body](const RecordCall& mine) { examine(mine, parties, document, body); });
-  return {};
+  const Bytes32 body = upload->whole->body;
+  if (!examinations_.contains(body)) {
+    if (!export_budget_.take(to_string(call.caller), std::max(upload->size, least_export_cost), context_.now()))
+      return reject(Reject::hospital_busy);
+    examine(body);
+  }
+  if (!examinations_.at(body).contents) {
+    await(context_.end_turn(call), parties, document, body);  // An emergency may need the patient's turn meanwhile.
+    return {};
+  }
+  const Checked<formats::ExportContents> contents = *std::move(examinations_.extract(body).mapped().contents);
+  const Checked<void> taken = contents ? take(call, parties, document, *contents) : reject(contents.error());
+  if (!taken) uploads_.discard(id);
+  return taken;
 }
 
-void PatientSubmissions::examine(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
-                                 const Bytes32& body) {
-  context_.work(
-      [this, body](RecordContext::Worker& /*own*/) -> Checked<formats::ExportContents> {
+void PatientSubmissions::examine(const Bytes32& body) {
+  static constexpr std::chrono::hours kept_for{1};  // as long as an upload that nobody takes
+  examinations_.try_emplace(body);
+  context_.work_slowly(
+      SlowLane::uploads,
+      [this, body]() -> Checked<formats::ExportContents> {
         TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
         return formats::examine_export(whole.emr.expose());
       },
-      [this, call, parties, document](const Checked<formats::ExportContents>& contents) {
-        context_.run_exclusive(context_.end_turn(call), about_patient(call.caller),
-                               [this, parties, document, contents](const RecordCall& mine) {
-                                 const Checked<void> taken = contents ? take(mine, parties, document, *contents) : reject(contents.error());
-                                 if (taken) return;
-                                 uploads_.discard({parties.patient, document.upload()});
-                                 context_.refuse(mine, taken.error());
-                               });
+      [this, body](Checked<formats::ExportContents> contents) {
+        Examination& examination = examinations_[body];
+        examination.contents = std::move(contents);
+        context_.after(kept_for, [this, body] { examinations_.erase(body); });
+        for (const auto& then : std::exchange(examination.waiting, {})) then(true);
       });
+}
+
+void PatientSubmissions::await(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
+                               const Bytes32& body) {
+  static constexpr std::chrono::seconds patience{10};  // Wallets wait for 15 s.
+  const auto once = [this, call, parties, document, is_over = std::make_shared<bool>(false)](bool is_read) {
+    if (std::exchange(*is_over, true)) return;
+    is_read ? add_in_turn(call, parties, document) : context_.answer(call, roles::DocumentProgress{document.size});
+  };
+  examinations_.at(body).waiting.emplace_back(once);
+  context_.after(patience, [once] { once(false); });
 }
 
 Checked<void> PatientSubmissions::take(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,

@@ -20,11 +20,20 @@ class PatientSubmissions {
   void on(const RecordCall& call, const roles::ReportError& report);
 
  private:
+  // What has been found in an export stays until its wallet asks again.
+  struct Examination {
+    std::optional<Checked<formats::ExportContents>> contents;
+    std::vector<std::function<void(bool is_read)>> waiting;
+  };
+
   // Refuses the call, and returns false, if the hospital has gone, or the records wait for new keys.
   [[nodiscard]] bool admit(const RecordCall& call);
+  void add_in_turn(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document);
   // Says how many bytes are here, or has the document examined and stored once all are. REQUIRES: the patient's turn.
   [[nodiscard]] Checked<void> add(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document);
-  void examine(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document, const Bytes32& body);
+  void examine(const Bytes32& body);
+  // Repeats add() once the export has been read, or answers before the wallet gives up that all its bytes are here.
+  void await(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document, const Bytes32& body);
   [[nodiscard]] Checked<void> take(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
                                    const formats::ExportContents& contents);
   void answer(const RecordCall& call, const roles::WriteSet& step, const roles::DocumentProgress& progress);
@@ -38,6 +47,7 @@ class PatientSubmissions {
   RecordLetters& letters_;
   RecordErasures& erasures_;
   DailyBudget export_budget_{daily_export_bytes, remembered_patients};
+  std::map<Bytes32, Examination> examinations_;  // by the upload's body
 };
 
 }  // namespace caduceus

@@ -245,6 +245,17 @@ class RecordContext {
       };
     });
   }
+  // Does the same on a worker of low priority, for what may take seconds. `compute` gets no argument.
+  template <class Compute, class Then>
+  void work_slowly(SlowLane lane, Compute compute, Then then) {
+    runtime_.work_slowly(
+        lane, [this, compute = Shared(std::move(compute)), then = Shared(std::move(then))](std::size_t /*worker*/) -> Runtime::Then {
+          return [this, then, found = Shared((*compute)())] {
+            if (after_job_) after_job_();
+            (*then)(std::move(*found));
+          };
+        });
+  }
   // Has this called on the loop before the `then` of every job.
   void after_each_job(std::function<void()> hook) { after_job_ = std::move(hook); }
   // What is about one thing comes one after the other; the turn ends with the answer.

@@ -51,9 +51,12 @@ FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const
     : patient_(patient), now_(now), file_(step, hospital, patient, PatientFile::Facts::whole) {}
 
 Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading& reading) {
-  if (!finder_) finder_.emplace(to_analyse(file_), static_cast<clinical::Seconds>(now_.value() / 1000));
-  if (finder_->is_done()) return {};
-  return finder_->advance([&](std::size_t i) -> Checked<SecretBytes> {
+  if (!finder_) {
+    finder_.emplace(to_analyse(file_), static_cast<clinical::Seconds>(now_.value() / 1000));
+    look_ahead();
+    if (finder_->is_done() || reads_export_next_) return {};
+  }
+  const auto read_as_chart = [&](std::size_t i) -> Checked<SecretBytes> {
     const FileRecord& record = file_.records()[i];
     const clinical::AnalysedRecord& one = finder_->records()[i];
     const bool is_read = !record.is_erased && record.medium != Medium::picture && record.size <= most_analysed_bytes;
@@ -65,7 +68,22 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
     if (bytes && !one.facts) described_.insert(i);
     if (!bytes || bytes->size() == 0) return bytes;
     return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
-  });
+  };
+  TRY_VOID(finder_->advance(read_as_chart));
+  look_ahead();
+  return {};
+}
+
+// A short export, such as a list of allergies, takes no longer than a clinician's record, and should not queue behind long ones.
+void FileAnalysis::look_ahead() {
+  constexpr std::uint64_t most_quick_bytes = 32U << 10U;
+  std::uint64_t bytes = 0;
+  for (const std::size_t i : finder_->upcoming()) {
+    const FileRecord& record = file_.records()[i];
+    if (!record.is_erased && record.medium == Medium::other && origin_of(record.terms.doctor) == RecordOrigin::patient)
+      bytes += record.size;
+  }
+  reads_export_next_ = bytes > most_quick_bytes;
 }
 
 void FileAnalysis::keep(WriteSet& step) const {

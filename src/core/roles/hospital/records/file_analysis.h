@@ -22,16 +22,21 @@ class FileAnalysis {
   [[nodiscard]] bool is_done() const { return finder_ && finder_->is_done(); }
   // Does a short piece of the work, on any thread. REQUIRES: !is_done(), and no earlier error. Errors: hospital_busy.
   [[nodiscard]] Checked<void> advance(const ReadRecord& read, const CurrentReading& reading);
+  // Says whether the next piece may read a patient's export, and so take seconds.
+  [[nodiscard]] bool reads_export_next() const { return reads_export_next_; }
   // Stores the new facts, except of records that were erased or moved meanwhile. REQUIRES: is_done().
   void keep(WriteSet& step) const;
 
  private:
+  void look_ahead();
+
   Identity patient_;
   Time now_;
   PatientFile file_;
   std::optional<clinical::FactFinder> finder_;  // made by the first piece
   std::set<std::size_t> described_;  // the records that had no facts
   std::set<std::size_t> damaged_;
+  bool reads_export_next_ = false;
 };
 
 // Does a whole analysis at once, of the records as they are stored, and completes the outline. Errors: hospital_busy.
