@@ -83,6 +83,13 @@ groups:
         annotations:
           summary: Less than 10 GiB of disk space is free.
           description: Add space. Below 1 GiB the node refuses records and messages.
+      - alert: CaduceusBackupDiskFilling
+        expr: caduceus_backup_free_bytes < 10 * 2^30 or predict_linear(caduceus_backup_free_bytes[1d], 14 * 86400) < 0
+        for: 90m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of the backup or journal has less than 10 GiB free, or will be full within two weeks.
+          description: Add space, or delete old copies on it. When it is full, new records wait at their senders.
       - alert: CaduceusDiskFilling
         expr: predict_linear(caduceus_disk_free_bytes[1d], 14 * 86400) < 0
         for: 6h

@@ -19,6 +19,7 @@ caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/address_announcer.h hospital/public_gateway.h hospital/public_profiles.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
           hospital/scrub_setup.h hospital/storage_watch.h hospital/command_logging.h hospital/listener_check.h hospital/node_journal.h
+          hospital/backup_journal.h hospital/backup_reserve.h hospital/restore_directory.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
           hospital/restored_erasures.h hospital/backup_reader.h hospital/portal_backup.h hospital/restored_records.h
@@ -33,6 +34,7 @@ caduceus_library(commands
           hospital/restored_erasures.cpp hospital/backup_reader.cpp hospital/portal_backup.cpp hospital/restored_records.cpp
           hospital/loss_notes.cpp
           hospital/hospital_import.cpp hospital/scrub_setup.cpp hospital/storage_watch.cpp hospital/hospital_recover.cpp hospital/command_logging.cpp hospital/hospital_follow.cpp hospital/listener_check.cpp hospital/node_journal.cpp
+          hospital/backup_journal.cpp hospital/backup_reserve.cpp hospital/restore_directory.cpp
           hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
           hospital/account_commands.cpp node/service_notifier.cpp node/verify_wallet.cpp
           consortium/authority_server.cpp consortium/new_genesis.cpp hospital/founder_authority.cpp hospital/hospital_found.cpp

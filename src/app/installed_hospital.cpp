@@ -53,9 +53,18 @@ Result<void> ServiceUser::give_folder(const std::filesystem::path& folder) const
   constexpr mode_t readable_by_all = 0755;
   const std::filesystem::path above = folder.parent_path();
   if (::mkdir(above.c_str(), readable_by_all) == 0) ::chmod(above.c_str(), readable_by_all);
-  TRY_VOID(make_folder(folder));
+  const auto make_and_use = [&]() -> Result<void> {
+    TRY_VOID(make_folder(folder));
+    if (::faccessat(AT_FDCWD, folder.c_str(), R_OK | W_OK | X_OK, AT_EACCESS) != 0) return system_failure("cannot open", folder);
+    return {};
+  };
+  // The user comes first, because an NFS server treats root as nobody.
+  if (attempt(make_and_use)) return {};
+  const bool is_new = ::mkdir(folder.c_str(), S_IRWXU) == 0;
   std::ignore = ::lchown(folder.c_str(), user_, group_);  // a disk without owners has them from its mount
-  return {};
+  Result<void> given = attempt(make_and_use);
+  if (!given && is_new) ::rmdir(folder.c_str());
+  return given;
 }
 
 Result<void> ServiceUser::attempt(const std::function<Result<void>()>& work) const {
@@ -83,6 +92,9 @@ Result<std::vector<std::string>> with_installed_hospital(const Command& program,
   const auto hospital = directory != options.end() && directory->is_required ? only_installed_hospital() : std::nullopt;
   if (!hospital) return words;
   TRY(const ServiceUser user, ServiceUser::find());
+  // A fresh volume that is mounted for a restore is still root's.
+  if (std::error_code ignored; is_directory(hospital->data(), ignored) && !exists(hospital->data() / "hospital.json", ignored))
+    TRY_VOID(user.give_folder(hospital->data()));
   words.push_back("--dir=" + hospital->data().string());
   if (std::ranges::count(options, "passphrase-fd", &OptionDescription::key) > 0 && !has("--passphrase-fd") && !has("--passphrase-file")) {
     const int descriptor = ::open(hospital->passphrase().c_str(), O_RDONLY | O_CLOEXEC);  // open until the process ends

@@ -23,6 +23,7 @@ class ServiceUser {
   [[nodiscard]] static Result<ServiceUser> find();
 
   // Makes a folder for this user, and the one above it for all to read. A folder that is there is given to the user.
+  // Failure: the user cannot write there afterwards.
   [[nodiscard]] Result<void> give_folder(const std::filesystem::path& folder) const;
   // Does the work with this user's rights only, and is root again afterwards.
   [[nodiscard]] Result<void> attempt(const std::function<Result<void>()>& work) const;

@@ -172,6 +172,7 @@ caduceus_library(records
           hospital/emergency/record_vault.h
           hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h
           hospital/restore/checkpoints.h hospital/restore/file_mirror.h hospital/restore/handovers.h hospital/restore/journal_replay.h
+          hospital/restore/journal_upkeep.h
           hospital/restore/mirrored_files.h hospital/restore/progress_reporter.h
           hospital/record_server.h hospital/request_gate.h
   SOURCES hospital/state/blob_changes.cpp hospital/state/blob_guard.cpp hospital/state/callers.cpp hospital/state/endings.cpp
@@ -193,6 +194,7 @@ caduceus_library(records
           hospital/emergency/record_vault.cpp
           hospital/lifecycle/orders.cpp hospital/lifecycle/readmissions.cpp hospital/lifecycle/standings.cpp
           hospital/restore/checkpoints.cpp hospital/restore/file_mirror.cpp hospital/restore/handovers.cpp
+          hospital/restore/journal_upkeep.cpp
           hospital/restore/journal_replay.cpp hospital/restore/mirrored_files.cpp hospital/restore/progress_reporter.cpp
           hospital/record_server.cpp hospital/request_gate.cpp
   USES hospital_roles notify runtime
@@ -201,7 +203,7 @@ caduceus_library(records
 caduceus_test(records CHEAP_ARGON2
   SOURCES hospital/patients/backup_keeper_test.cpp hospital/members/enrolment_front_test.cpp hospital/consent/record_access_test.cpp hospital/audit/record_admin_test.cpp
           hospital/consent/record_answers_test.cpp hospital/emergency/record_backings_test.cpp hospital/records/record_deliveries_test.cpp
-          hospital/consent/catalogues_test.cpp hospital/state/journal_test.cpp hospital/request_gate_test.cpp
+          hospital/consent/catalogues_test.cpp hospital/state/journal_test.cpp hospital/restore/journal_upkeep_test.cpp hospital/request_gate_test.cpp
           hospital/state/callers_test.cpp hospital/records/choices_test.cpp hospital/state/endings_test.cpp hospital/records/renewals_test.cpp
           hospital/restore/mirrored_files_test.cpp
           hospital/records/record_publisher_test.cpp hospital/record_server_test.cpp hospital/records/blob_repair_test.cpp hospital/state/record_store_test.cpp hospital/records/record_streams_test.cpp

@@ -10,13 +10,12 @@ import { openPhone, Tab } from './wallet/town.mjs';
 const net = new Devnet(forTest('integration'));
 net.origin = `http://127.0.0.1:${net.port + 48}`;
 const guide = readFileSync(new URL('../../docs/integration.md', import.meta.url), 'utf8')
-  .replace(/\b(7090|2575|8080)\b/g, (port) => net.port + { 7090: 46, 2575: 47, 8080: 48 }[port])
-  .replace('gateway-url = https://h1.example', `gateway-url = ${net.origin}`)
+  .replace(/\b(7090|2575)\b/g, (port) => net.port + { 7090: 46, 2575: 47 }[port])
   .replace('/srv/export', 'export');
 const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]);
 
 async function runNextBlock() {
-  const setUp = 'cd "$1"; DIR=h1; as() { "$0" "$@" --passphrase-fd 3 3<passphrase; }; export no_proxy=127.0.0.1';
+  const setUp = 'cd "$1"; caduceus() { "$0" "$@" --dir h1 --passphrase-fd 3 3<passphrase; }; export no_proxy=127.0.0.1';
   const { status, out, err } = await run('bash', ['-eo', 'pipefail', '-c', `${setUp}\n${blocks.shift()}`, net.program, net.dir]);
   assert.equal(status, 0, out + err);
   return out;
@@ -43,7 +42,8 @@ async function seeTheSourcesUnderResults(tab, test) {
 }
 
 await runAndReset(net, async () => {
-  writeFileSync(net.path('h1.conf'), /^```ini\n([^`]*)/m.exec(guide)[1]);
+  const gateway = `gateway = 127.0.0.1:${net.port + 48}\ngateway-url = ${net.origin}\n`; // as `found` sets it
+  writeFileSync(net.path('h1.conf'), gateway + /^```ini\n([^`]*)/m.exec(guide)[1]);
   net.serveOptions.h1 = ['--config', net.path('h1.conf')];
   await net.up();
   await runNextBlock();

@@ -75,6 +75,7 @@ async function main() {
     rm -r /var/lib/caduceus /etc/caduceus /root/caduceus.sh /run/units; chown -R 4242 /srv/caduceus-backup/h2
     install -d -m 0700 /etc/caduceus; umask 077; echo '${paper.trim()}' >/etc/caduceus/h2.passphrase`);
   await on('h2', blocks[0].script);
+  await on('h2', 'cp /usr/share/caduceus/hospital.conf /etc/caduceus/h2.conf');
   await follow('lost');
   const waiting = await status('h2');
   expect(waiting.votes_again > 0 && waiting.publishes_again > 0 && waiting.patients === before.patients, JSON.stringify(waiting));

@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/records/history.h"
 #include "host/hospital/restore/journal_replay.h"
+#include "host/hospital/restore/journal_upkeep.h"
 #include "test/node/access_world.h"
 #include "test/temporary_folder.h"
 
@@ -28,6 +29,7 @@ struct Destination final : store::BlobStore {
   [[nodiscard]] Result<void> call() const { return ++calls > last_call ? failure("down") : Result<void>(); }
   Result<std::unique_ptr<store::BlobWriter>> create(const store::BlobId& id) override {
     TRY_VOID(call());
+    if (capacity != SIZE_MAX && objects() >= capacity) return failure("full");
     return files->create(id);
   }
   [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open(const store::BlobId& id) const override {
@@ -45,12 +47,18 @@ struct Destination final : store::BlobStore {
     return is_created;
   }
   Result<bool> creates_atomically() override { return is_atomic; }
+  [[nodiscard]] std::size_t objects() const {
+    std::size_t count = 0;
+    CHECK(files->for_each([&](const store::BlobId& /*id*/) { return ++count > 0; }));
+    return count;
+  }
 
   TemporaryFolder folder;
   std::unique_ptr<BlobStore> files = store::open_file_blob_store(folder.path()).value();
   JournalEntries entries{*files, SecretKey(Bytes32{1})};
   mutable std::uint64_t calls = 0;
   std::uint64_t last_call = UINT64_MAX;
+  std::size_t capacity = SIZE_MAX;  // in objects
   bool is_atomic = true;
   std::function<void()> before_reply;
 };

@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/records/hospital_publishing.h"
 #include "host/hospital/restore/journal_replay.h"
+#include "host/hospital/restore/journal_upkeep.h"
 #include "test/sim/roles_cluster.h"
 
 namespace caduceus::sim {

@@ -219,8 +219,19 @@ Result<bool> BlobBackup::copy_from(const store::BlobStore& source, const store::
   return true;
 }
 
+bool BlobBackup::link(const store::Store& checkpoint, const store::BlobId& id) const {
+  if (sources_.linkable.empty()) return false;
+  const fs::path to = backup_ / blob_path(id), from = sources_.linkable / to.parent_path().filename() / to.filename();
+  std::error_code error;
+  if (!fs::exists(from, error) || !make_folder(to.parent_path())) return false;
+  fs::create_hard_link(from, to, error);
+  if (is_authentic(checkpoint, id, to)) return true;  // An attempt that failed may have made the link.
+  if (!error) fs::remove(to, error);
+  return false;
+}
+
 Result<void> BlobBackup::copy(const store::Store& checkpoint, const store::BlobId& id) {
-  bool is_copied = false;
+  bool is_copied = link(checkpoint, id);
   for (auto source = sources_.stores.begin(); !is_copied && source != sources_.stores.end();) {
     TRY(is_copied, copy_from(**source, checkpoint, id));
     // A service that is down is not waited for again.

@@ -24,6 +24,7 @@ using VisitListed = std::function<Result<void>(const store::BlobId& id, const By
 struct BlobSources {
   SecretKey record_key;
   std::vector<const store::BlobStore*> stores{};
+  std::filesystem::path linkable{};  // a directory of blobs that the backup may share by hard links, which take no room
 
   // Says whether the reader, which may be null, has the bytes that `records` expects.
   [[nodiscard]] bool is_authentic(const store::Store& records, const store::BlobId& id, std::unique_ptr<store::BlobReader> blob) const;
@@ -53,6 +54,8 @@ class BlobBackup {
   Result<void> copy(const store::Store& checkpoint, const store::BlobId& id);
   // Returns false if the source has no good copy. Failure: the backup's disk.
   Result<bool> copy_from(const store::BlobStore& source, const store::Store& checkpoint, const store::BlobId& id);
+  // Returns false if the linkable directory has no good copy, or is on another disk.
+  [[nodiscard]] bool link(const store::Store& checkpoint, const store::BlobId& id) const;
   [[nodiscard]] bool is_authentic(const store::Store& checkpoint, const store::BlobId& id, const std::filesystem::path& file) const;
   void add(const store::BlobId& id, const Bytes32& hash);
   void append(const std::string& line);

@@ -70,6 +70,18 @@ Result<void> unpack_backup(const OpenedBackup& backup, const fs::path& to) {
   return {};
 }
 
+Result<void> link_records(const fs::path& backup, const BackupManifest& manifest, const fs::path& to) {
+  for (const auto& [path, hash] : manifest.files) {
+    const fs::path inside = restored_path(manifest, path);
+    if (!inside.native().starts_with("records/")) continue;
+    TRY_VOID(make_folder((to / inside).parent_path()));
+    std::error_code error;
+    fs::create_symlink(fs::absolute(backup / path), to / inside, error);
+    if (error) return failure("cannot write {0}: {1}", {(to / inside).string(), Failure(error.message())});
+  }
+  return {};
+}
+
 Result<std::optional<DamagedBlobs>> unpack_blobs(const OpenedBackup& backup, const fs::path& to) {
   DamagedBlobs damaged;
   const auto unpack = [&](const store::BlobId& id, const Bytes32& hash) -> Result<void> {

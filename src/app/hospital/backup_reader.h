@@ -24,4 +24,8 @@ struct OpenedBackup {
 using DamagedBlobs = std::map<store::BlobId, std::string>;
 [[nodiscard]] Result<std::optional<DamagedBlobs>> unpack_blobs(const OpenedBackup& backup, const std::filesystem::path& to);
 
+// Gives the directory `to` the backup's records store as symbolic links, so that it can be read where it is.
+[[nodiscard]] Result<void> link_records(const std::filesystem::path& backup, const BackupManifest& manifest,
+                                        const std::filesystem::path& to);
+
 }  // namespace caduceus

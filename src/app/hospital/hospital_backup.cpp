@@ -1,9 +1,12 @@
 // caduceus hospital backup: what a hospital cannot get again from anybody, out of its running node, into a folder on
 // another disk. Secrets stay sealed as they are (docs/backup.md).
+#include <cerrno>
 #include <optional>
 
 #include "app/hospital/backup_blobs.h"
+#include "app/hospital/backup_journal.h"
 #include "app/hospital/backup_manifest.h"
+#include "app/hospital/backup_reserve.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/share_backup.h"
@@ -12,14 +15,12 @@
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/hospital_status.h"
-#include "client/hospital/journal_note.h"
 #include "client/hospital/lost_periods.h"
 #include "client/hospital/pilot_limits.h"
 #include "client/hospital/staff_log_queue.h"
 #include "client/network/node_client.h"
 #include "core/base/shown_text.h"
 #include "host/hospital/chain_note.h"
-#include "host/hospital/restore/journal_replay.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -33,18 +34,20 @@ namespace fs = std::filesystem;
 
 // What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
 // Other files there are not ours.
-constexpr std::array<std::string_view, 9> small_files{"member",       "member.keystore", "genesis",       "sup.json",        "med.json",
-                                                      "network.json", "hospital.json",   backup_key_file, backup_shares_file};
+constexpr std::array<std::string_view, 10> small_files{"member",           "member.keystore", "genesis",       "sup.json",
+                                                       "med.json",         "network.json",    "hospital.json", backup_key_file,
+                                                       backup_shares_file, main_backup_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
-  bool is_full = false;
+  bool is_full = false, makes_main = false;
   std::string s3_blobs;
   std::filesystem::path journal_credentials;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's data directory; its node must be running");
     command.add_option("--out", out, "The backup directory; an existing backup is updated incrementally").required();
+    command.add_flag("--make-main", makes_main, "Make this directory the main backup, which prunes the journal; any other is a copy");
     command.add_flag("--full", is_full, "Check and copy the whole database again, and replace missing or damaged files");
     command
         .add_option("--s3-blobs", s3_blobs, "Whether to copy record contents that are in S3; by default as before, and yes in a new backup")
@@ -119,26 +122,23 @@ class Backup {
 
   // Failure: the node does not run; a disk; another hospital's backup is there.
   Result<void> run() {
-    TRY_VOID(make_folder(out_));
-    if (fs::exists(out_ / "manifest")) {
-      TRY(before_, load_manifest(out_, member_, options_.spoken()));
+    TRY(config_, folder_.config(options_.spoken()));
+    main_ = options_.makes_main ? fs::path(backup_name(out_)) : BackupDisks(directory_).main_after(out_, config_.journal_directory());
+    Result<void> done = attempt();
+    if (!is_main()) return done;
+    BackupReserve reserve(directory_, out_);
+    if (!done && lacks_room(done.error())) {
+      TRY_VOID(reserve.release());
+      prune_to_earlier();
+      done = attempt();
+      if (!done && lacks_room(done.error())) {
+        done = failure(
+            "{0}. The disk of {1} is too full for a backup, and only a backup prunes the journal. Delete other files or old copies on that disk, or back up to another one with --make-main",
+            {done.error(), out_.string()});
+      }
     }
-    const Time now = wall_clock();
-    is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file) || has_new_damage();
-    manifest_.checked = is_full_ ? now : before_.checked;
-    TRY_VOID(open_sources());
-    if (!is_full_) tables_ = before_.files;
-    remove_all_but(before_);
-    // A record that is erased while its blob is being copied makes the copy of its key one too many: then it is begun
-    // again.
-    const Checkpoint checkpoint(folder_);
-    Result<bool> is_whole = false;
-    for (int attempt = 0; is_whole && !*is_whole && attempt < most_attempts; ++attempt) is_whole = copy();
-    if (is_whole.value_or(false)) is_whole = copy_chains().map([] { return true; });
-    if (is_whole && *is_whole) return finish();
-    remove_all_but(before_);
-    if (!is_whole) return tl::unexpected(is_whole.error());
-    return options_.fail(Phrase::erased_meanwhile, {std::to_string(most_attempts)});
+    if (config_.journal && (done || !before_.state.empty())) reserve.renew(room_for_next(done ? manifest_ : before_));
+    return done;
   }
 
   [[nodiscard]] const BackupManifest& manifest() const { return manifest_; }
@@ -149,12 +149,39 @@ class Backup {
   // Says what has failed without spoiling the backup of the records.
   [[nodiscard]] const std::vector<std::string>& troubles() const { return troubles_; }
   [[nodiscard]] bool is_stated() const { return is_stated_; }
-  [[nodiscard]] std::uint64_t pruned() const { return pruned_; }
+  [[nodiscard]] BackupJournal::Upkeep upkeep() const { return journal_ ? journal_->upkeep() : BackupJournal::Upkeep(); }
+  [[nodiscard]] const fs::path& main_backup() const { return main_; }
+  [[nodiscard]] bool is_main() const { return main_ == backup_name(out_); }
 
  private:
   static constexpr int most_attempts = 5;
   static constexpr std::uint64_t full_every = 7ULL * 86'400'000;  // ms; a backup's own disk decays, too
   static constexpr std::string_view cleaning_file = "cleaning";    // is there until erased blobs are deleted
+
+  Result<void> attempt() {
+    troubles_.clear();
+    left_out_.clear();
+    TRY_VOID(make_folder(out_));
+    if (fs::exists(out_ / "manifest")) {
+      TRY(before_, load_manifest(out_, member_, options_.spoken()));
+    }
+    const Time now = wall_clock();
+    is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file) || has_new_damage();
+    manifest_.checked = is_full_ ? now : before_.checked;
+    open_sources();
+    tables_ = is_full_ ? decltype(tables_)() : before_.files;
+    remove_all_but(before_);
+    // A record that is erased while its blob is being copied makes the copy of its key one too many: then it is begun
+    // again.
+    const Checkpoint checkpoint(folder_);
+    Result<bool> is_whole = false;
+    for (int tries = 0; is_whole && !*is_whole && tries < most_attempts; ++tries) is_whole = copy();
+    if (is_whole.value_or(false)) is_whole = copy_chains().map([] { return true; });
+    if (is_whole && *is_whole) return finish();
+    remove_all_but(before_);
+    if (!is_whole) return tl::unexpected(is_whole.error());
+    return options_.fail(Phrase::erased_meanwhile, {std::to_string(most_attempts)});
+  }
 
   // The node has found no sound copy of some record since this backup was verified, so the one here may be bad, too.
   [[nodiscard]] bool has_new_damage() const {
@@ -168,25 +195,23 @@ class Backup {
   }
 
   // The tables are backed up even while the blobs or the journal cannot be reached.
-  Result<void> open_sources() {
-    TRY(HospitalConfig config, folder_.config(options_.spoken()));
+  void open_sources() {
     const bool had_blobs = before_.state.empty() || before_.blobs.begun != Time(0);
-    const bool wants_blobs = !config.blobs || (options_.s3_blobs.empty() ? had_blobs : options_.s3_blobs == "yes");
-    BlobSources sources{record_key_of(member_)};
-    const auto add = [&](Result<std::unique_ptr<store::BlobStore>> opened, std::unique_ptr<store::BlobStore>& kept) {
+    const bool wants_blobs = !config_.blobs || (options_.s3_blobs.empty() ? had_blobs : options_.s3_blobs == "yes");
+    const auto keep = [&](auto opened, auto& kept) {
       if (!opened) return note(tl::unexpected(opened.error()));
       kept = *std::move(opened);
-      sources.stores.push_back(kept.get());
     };
-    if (wants_blobs) add(open_blobs(config.blobs, folder_.blobs(), store::BlobAccess::read_only), node_blobs_);
-    // A destination that the node finds down may hang.
-    if (const auto state = read_journal_note(directory_); config.journal && state && !state->outage) {
-      if (config.journal->service && !options_.journal_credentials.empty())
-        config.journal->service->credentials = options_.journal_credentials;
-      add(config.journal->open(store::BlobAccess::shared), journal_);
-    }
-    if (wants_blobs) blobs_.emplace(std::move(sources), out_, before_, is_full_);
-    return {};
+    std::optional<JournalPlace> place = config_.journal;
+    if (place && place->service && !options_.journal_credentials.empty()) place->service->credentials = options_.journal_credentials;
+    if (!journal_) keep(BackupJournal::open(folder_, member_, std::move(place), is_main()), journal_);
+    if (!wants_blobs) return;
+    if (!node_blobs_) keep(open_blobs(config_.blobs, folder_.blobs(), store::BlobAccess::read_only), node_blobs_);
+    BlobSources sources{record_key_of(member_)};
+    if (node_blobs_) sources.stores.push_back(node_blobs_.get());
+    if (journal_) sources.stores.push_back(&journal_->blobs());
+    if (journal_ && is_main()) sources.linkable = journal_->directory();
+    blobs_.emplace(std::move(sources), out_, before_, is_full_);
   }
 
   // Whether no body went meanwhile whose key is in it.
@@ -205,7 +230,7 @@ class Backup {
     TRY(const bool is_newer, has_passed(*base_, before_.blobs.position));
     if (!is_newer) {
       return failure(
-          "{0} has data that this node lacks: the node runs on an older copy of its directory. Restore from that backup, or keep it and back up to a new directory",
+          "{0} has data that this node lacks: the node runs on an older copy of its directory. Restore from that backup, or move it elsewhere and back up again",
           {out_.string()});
     }
     TRY(manifest_.blobs.position, newest_blob_change(*base_));
@@ -244,7 +269,7 @@ class Backup {
     const auto why = copied ? failure("the node made no snapshot of the chains: its log says why") : tl::unexpected(copied.error());
     TRY(const sup::Genesis genesis, folder_.genesis(options_.spoken()));
     TRY(const CommitteeChain committees, load_epochs(directory_, genesis.committees()));
-    if (had_chains && journal_ && is_only_member(committees, manifest_.hospital)) return why;
+    if (had_chains && config_.journal && is_only_member(committees, manifest_.hospital)) return why;
     keep_earlier(backup_chains);
     note(why);
     return {};
@@ -342,6 +367,8 @@ class Backup {
     TRY_VOID(sync_file_system(out_));
     const std::string text = manifest_.signed_text(member_, random);
     TRY_VOID(write_durably(out_ / "manifest", as_bytes(text), IfExists::replace));
+    const BackupDisks disks(directory_);
+    TRY_VOID(disks.make_main(main_));
     // A backup is good without SUP, which may be down or at a lower level.
     is_stated_ = node_.ask(member_.known.identity, roles::StateBackup{sha256(as_bytes(text))}).has_value();
     remove_all_but(manifest_);
@@ -349,13 +376,33 @@ class Backup {
     TRY_VOID(sync_file_system(out_));
     std::error_code ignored;
     fs::remove(out_ / cleaning_file, ignored);
-    if (journal_) note(prune());
-    return {};
+    if (!journal_ || !is_main()) return {};
+    note(journal_->follow(out_, manifest_, *base_));
+    return journal_->directory().empty() ? Result<void>() : disks.remember_journal(journal_->directory());
   }
 
-  Result<void> prune() {
-    TRY(pruned_, prune_journal(JournalEntries(*journal_, member_.table_key()), *base_));
-    return {};
+  // Only the error can tell, since a failed backup has removed what it wrote.
+  [[nodiscard]] static bool lacks_room(const Failure& why) {
+    const auto names = [&](int code) { return why.message.find(std::generic_category().message(code)) != std::string::npos; };
+    return names(ENOSPC) || names(EDQUOT) || why.message.ends_with("is the disk full?");
+  }
+
+  // Finishes the pruning that an earlier backup has left. The backup goes on without it.
+  void prune_to_earlier() {
+    if (!journal_ || before_.state.empty() || BackupDisks(directory_).main_after(out_, config_.journal_directory()) != main_) return;
+    base_.reset();
+    const Checkpoint scratch(folder_);
+    std::ignore = journal_->prune_to_earlier(out_, before_, folder_.checkpoint());
+  }
+
+  // The next backup may replace all tables and chains, and needs room for their growth. Its new blobs are links to the journal's.
+  [[nodiscard]] std::uint64_t room_for_next(const BackupManifest& manifest) const {
+    std::uint64_t bytes = 2U << 20U;
+    for (const auto& [path, sum] : manifest.files) {
+      std::error_code unknown;
+      if (const std::uint64_t size = fs::file_size(out_ / path, unknown); !unknown) bytes += size;
+    }
+    return bytes;
   }
 
   // Removes the states, lists and tables of a backup before, and of attempts that came to nothing.
@@ -387,11 +434,14 @@ class Backup {
   BackupManifest manifest_;
   bool is_full_ = false;
   std::map<std::string, Bytes32> tables_;  // the hashes of files that need no copy
-  std::unique_ptr<store::BlobStore> node_blobs_, journal_;
+  HospitalConfig config_;
+  fs::path main_;  // the main backup's directory, once this backup has been made
+  std::unique_ptr<store::BlobStore> node_blobs_;
+  std::unique_ptr<BackupJournal> journal_;
   std::unique_ptr<const store::Store> base_;  // the checkpoint
   std::optional<BlobBackup> blobs_;
   std::vector<std::string> left_out_, troubles_;
-  std::uint64_t copied_ = 0, pruned_ = 0;
+  std::uint64_t copied_ = 0;
   bool is_stated_ = false;
 };
 
@@ -411,18 +461,23 @@ Result<void> back_up_hospital(const BackupOptions& options) {
   Backup backup(options, genesis, network, member);
   TRY_VOID(backup.run());
   TRY_VOID(disks.remember(options.out, backup.manifest().time));
-  show(options.json, {{"backup", options.say(Phrase::backup_is_in), options.out.string()},
-                      {"time", options.say(Phrase::backup_made_at), backup.manifest().time},
-                      {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size() + backup.manifest().blobs.count},
-                      {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
-                      {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
-                      {"copied", options.say(Phrase::copied_bytes), backup.copied()},
-                      {"on_sup", "", backup.is_stated()},
-                      {"pruned", "", backup.pruned()},
-                      {"troubles", backup.troubles().empty() ? "" : "!", backup.troubles()},
-                      {"shares", "", has_shares},
-                      {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
-                      {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
+  show(options.json,
+       {{"backup", options.say(Phrase::backup_is_in), options.out.string()},
+        {"time", options.say(Phrase::backup_made_at), backup.manifest().time},
+        {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size() + backup.manifest().blobs.count},
+        {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
+        {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
+        {"copied", options.say(Phrase::copied_bytes), backup.copied()},
+        {"on_sup", "", backup.is_stated()},
+        {"pruned", "", backup.upkeep().pruned},
+        {"new_journal", backup.upkeep().is_renewed ? options.say(Failure("a new journal has begun")) : "", backup.upkeep().is_renewed},
+        {"is_copy", "", !backup.is_main()},
+        {"main_backup", backup.is_main() ? "" : options.say(Failure("this is a copy; the main backup is in")),
+         backup.main_backup().string()},
+        {"troubles", backup.troubles().empty() ? "" : "!", backup.troubles()},
+        {"shares", "", has_shares},
+        {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
+        {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
   TRY_VOID(shares);
   if (!backup.left_out().empty())
     return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});

@@ -59,7 +59,11 @@ void add_machine_metrics(MetricsText& out, const HospitalMonitor::Setup& setup) 
   if (const auto disk = std::filesystem::space(setup.folder, unknown); !unknown) {
     out.add("caduceus_disk_free_bytes", "Free space on the data directory's disk.", disk.available);
   }
-  const auto backup = BackupDisks(setup.folder).last();
+  const BackupDisks disks(setup.folder);
+  if (const auto space = disks.least_space(setup.journal)) {
+    out.add("caduceus_backup_free_bytes", "Free space for the main backup or the journal, whichever has less.", space->free_bytes);
+  }
+  const auto backup = disks.last();
   out.add("caduceus_last_backup_timestamp_seconds", "When the last backup was made; 0 if never.",
           backup ? unix_seconds(backup->made.value_or(Time())) : 0);
   out.add("caduceus_older_disk", "1 if the node was started on an older copy of its directory, until DIR/older-disk is deleted.",

@@ -24,6 +24,7 @@ class HospitalMonitor {
     std::string hospital;
     Bytes member_certificate;
     std::map<std::string, std::filesystem::path> certificates;  // PEM files by listener; an empty path is left out
+    std::filesystem::path journal{};                            // its directory, if it has one
   };
 
   // Listens and answers at once, so a long start is reported. Returns null if `address` is empty.

@@ -3,6 +3,7 @@
 // and says nothing on SUP before it cannot contradict itself (core/sup/rules.h, Abstention).
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/portal_backup.h"
+#include "app/hospital/restore_directory.h"
 #include "app/hospital/restored_erasures.h"
 #include "app/hospital/restored_records.h"
 #include "app/node/member_options.h"
@@ -32,7 +33,7 @@ struct HospitalRestoreOptions : MemberOptions {
   bool is_old_off = false;
   bool is_without_damaged = false;
   JournalOptions journal;
-  std::string until;
+  std::string until, stopped_at;
   bool was_journal_down = false, are_all_lost = false;
   fs::path members_from;
 
@@ -47,6 +48,9 @@ struct HospitalRestoreOptions : MemberOptions {
     command.add_option("--until", until, "Replay the journal only up to this time, such as 2026-11-30T12:00:00Z");
     command.add_flag("--journal-was-down", was_journal_down,
                      "Record a gap after the journal's last entry; a network of one cannot detect that by itself");
+    command.add_option(
+        "--stopped-at", stopped_at,
+        "Confirm when the node stopped, such as 2026-11-30T12:00:00Z; a network of one then records no gap if its journal reaches that time");
     command.add_flag("--all-hospitals-lost", are_all_lost,
                      "Use the backup's chains, because no hospital has kept its own; give this at one hospital only");
     command.add_option("--members-from", members_from,
@@ -74,7 +78,8 @@ class HospitalRestore {
   HospitalRestore(const HospitalRestoreOptions& options, const OpenedBackup& backup, const fs::path& directory, Time now, Report& report)
       : options_(options), backup_(backup), folder_(directory), now_(now), report_(report) {}
 
-  Result<void> run(ReplayOptions replay) {
+  // `stopped` is the time by which the old node is known to have stopped.
+  Result<void> run(ReplayOptions replay, Time stopped) {
     TRY_VOID(unpack_backup(backup_, folder_.path()));
     TRY(const sup::Genesis genesis, folder_.genesis(options_.spoken()));
     TRY(HospitalConfig config, folder_.config(options_.spoken()));
@@ -91,8 +96,15 @@ class HospitalRestore {
     const std::vector<std::string> lost = lost_records(step, restored.lost);
     report_.add({"lost", lost.empty() ? "" : options_.say(Phrase::lost_bodies), lost});
     TRY_VOID(restore_files(step, config.journal));
-    TRY_VOID(account_for_time(step, restored.replay, config.journal.has_value()));
     TRY(const Revived revived, chains.finish(backup_.manifest.hospital, options_.are_all_lost));
+    // Chains that come from the backup are as old as it is, so they cannot show a later state.
+    const Time last_entry = std::max(restored.replay.time, backup_.manifest.time);
+    const bool is_old = restored.replay.is_whole && revived != Revived::no && may_be_old(last_entry, stopped);
+    if (is_old)
+      warn(Failure(
+          "The journal ends on {0}, and no other hospital can confirm that the node stopped then: this may be an old copy. If you know that it stopped then, empty the data directory before you start the node, and restore again with --stopped-at and that time.",
+          {to_text(last_entry)}));
+    TRY_VOID(account_for_time(step, restored.replay, config.journal.has_value(), is_old));
     TRY_VOID(say_chains(genesis, revived, restored.replay.time));
     TRY_VOID(begin_waits(step, genesis, revived));
     TRY_VOID(tables.write(step));
@@ -136,7 +148,7 @@ class HospitalRestore {
     } else if (revived == Revived::older || !is_complete_) {
       warn(Failure(
           "The chains go back to an earlier state, and later enrolments and revocations are lost: see backup.md. If another hospital has joined since, do not start this node: restore again with --members-from."));
-    } else {
+    } else if (options_.stopped_at.empty()) {
       warn(Failure(
           "No other hospital can confirm that the node stopped on {0}. If it ran on without its journal, restore again with --journal-was-down.",
           {to_text(last_entry)}));
@@ -161,16 +173,16 @@ class HospitalRestore {
     return sup->write(SupStore::restored(genesis.network(), abstention));
   }
 
-  Result<void> account_for_time(roles::WriteSet& step, const JournalReplay& replay, bool has_journal) {
+  Result<void> account_for_time(roles::WriteSet& step, const JournalReplay& replay, bool has_journal, bool is_old) {
     const Time reached = std::clamp(replay.time, backup_.manifest.time, now_);
-    const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole && !options_.was_journal_down);
+    const auto lost = roles::note_restored_state(step, {reached, now_}, replay.is_whole && !is_old && !options_.was_journal_down);
     report_.add({"replayed", "", replay.entries});
     report_.add({"restored_to", "", reached});
     is_complete_ = !lost;
     report_.add({"complete", "", is_complete_});
     if (has_journal && !replay.is_whole)
       warn(Failure(
-          "The journal was not replayed to its end. If that is a mistake, check --journal and restore again. Otherwise start the node with a new, empty --journal."));
+          "The journal was not replayed to its end. If that is a mistake, check --journal, and restore again from the main backup. Otherwise start the node and make a backup, which deletes the rest of the old journal."));
     if (!lost) {
       report_.say(options_.say(Failure(
           "The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap. If the old node ran on without both journal and SUP, the audit log may lack its last emergency reads: restore again with --journal-was-down.",
@@ -194,41 +206,11 @@ class HospitalRestore {
   bool is_complete_ = false;
 };
 
-// A folder in the making, under another name. It counts once it has its own, and goes when something fails before.
-class Unfinished {
- public:
-  Unfinished(fs::path folder, Language language) : folder_(std::move(folder)), language_(language) {
-    std::error_code ignored;
-    fs::remove_all(folder_, ignored);
-  }
-  ~Unfinished() {
-    std::error_code ignored;
-    if (!folder_.empty()) fs::remove_all(folder_, ignored);
-  }
-  Unfinished(const Unfinished&) = delete;
-  Unfinished& operator=(const Unfinished&) = delete;
-
-  [[nodiscard]] const fs::path& folder() const { return folder_; }
-  // Gives the folder its name once its content is on disk: half a hospital under that name would look like a whole one.
-  Result<void> finish(const fs::path& as) {
-    TRY_VOID(sync_file_system(folder_));
-    std::error_code error;
-    fs::rename(folder_, as, error);
-    if (error) return failure(say(language_, Phrase::cannot_make, {as.string(), in_words(language_, Failure(error.message()))}));
-    folder_.clear();
-    return sync_folder(as.parent_path());
-  }
-
- private:
-  fs::path folder_;
-  Language language_;
-};
-
 Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   if (!options.is_old_off) return options.fail(Phrase::turn_old_off);
   // The option may end with a slash.
   const fs::path directory = (fs::absolute(options.directory) / "").lexically_normal().parent_path();
-  if (fs::exists(directory) && !fs::is_empty(directory)) return options.fail(Phrase::folder_not_empty, {directory.string()});
+  TRY_VOID(RestoreDirectory::check(directory, options.from, options.spoken()));
   ReplayOptions replay;
   TRY(replay.until_time, options.until.empty() ? replay.until_time : time_of_option(options, options.until));
   TRY_VOID(state_folder(options.from, options.spoken()));
@@ -239,18 +221,15 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
     return failure("the backup was made after --until, on {0}: take an older one", {to_text(manifest.time)});
   const Time now = wall_clock();
   if (now < manifest.time) return options.fail(Phrase::clock_before_backup);
+  TRY(const Time stopped, options.stopped_at.empty() ? now : time_of_option(options, options.stopped_at));
 
-  TRY_VOID(make_folder(directory.parent_path()));
-  Unfinished made(directory.parent_path() / ("." + directory.filename().string() + ".restoring"), options.spoken());
-  TRY_VOID(make_folder(made.folder()));
+  TRY(const auto place, RestoreDirectory::begin(directory, options.from, options.spoken()));
   Report report{{"restored", options.say(Phrase::hospital_restored), directory.string()},
                 {"identity", options.say(Phrase::hospital), to_string(manifest.hospital)},
                 {"time", options.say(Phrase::backup_made_at), manifest.time},
                 {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count}};
-  TRY_VOID(HospitalRestore(options, backup, made.folder(), now, report).run(replay));
-  std::error_code ignored;
-  fs::remove(directory, ignored);  // The folder is empty.
-  TRY_VOID(made.finish(directory));
+  TRY_VOID(HospitalRestore(options, backup, place->unfinished(), now, report).run(replay, stopped));
+  TRY_VOID(place->finish());
   add_restored_erasures(options, backup.member, report);
   return show_report(options.json, report);
 }

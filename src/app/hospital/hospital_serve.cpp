@@ -261,12 +261,14 @@ Result<std::unique_ptr<FeedServer>> open_feed(const HospitalServeOptions& option
   return FeedServer::open(place, HospitalFolder(options.directory), network, passphrase, language_of(options.language));
 }
 
-Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions& options, const Member& self) {
+Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions& options, const HospitalConfig& config,
+                                                      const Member& self) {
   HospitalMonitor::Setup setup{options.directory, self.identity.name.value, self.certificate.value, {}};
   setup.certificates = {{"web", options.pages.certificate},
                         {"gateway", options.door.certificate},
                         {"fhir", options.fhir.certificate},
                         {"mllp", options.mllp.certificate}};
+  setup.journal = config.journal_directory();
   return HospitalMonitor::open(options.metrics, std::move(setup));
 }
 
@@ -351,7 +353,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
   TRY_VOID(adopt_restored_doctors(folder.path(), options.pages.doctors));
-  TRY(const auto monitor, open_monitor(options, secrets.known));
+  TRY(const auto monitor, open_monitor(options, config, secrets.known));
   TRY(const auto mllp, options.mllp.open(network, secrets));
   TRY(const auto feed, open_feed(options, network, passphrase));
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it

@@ -9,6 +9,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "app/hospital/backup_reserve.h"
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/journal_note.h"
 #include "client/network/consensus_keys.h"
@@ -80,7 +81,9 @@ Result<std::unique_ptr<NodeJournal>> NodeJournal::start(boost::asio::io_context&
   auto node = std::make_unique<NodeJournal>();
   if (!place) return node;
   Runtime& runtime = node->runtime_.emplace(loop, records, std::size_t{2});
-  JournalShipper& shipper = node->shipper_.emplace(records, blobs, journal_target(*place), std::move(table_key), runtime.random());
+  JournalTarget target = journal_target(*place);
+  if (!place->service) target.is_reserved = [hospital = folder.path()] { return BackupReserve::is_released(hospital); };
+  JournalShipper& shipper = node->shipper_.emplace(records, blobs, std::move(target), std::move(table_key), runtime.random());
   Journal& journal = node->journal_.emplace(runtime, records, shipper);
   while (journal.status() == Journal::Status::starting) loop.run_one();
   const auto fenced = failure(

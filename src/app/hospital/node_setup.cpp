@@ -4,6 +4,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <cerrno>
 
 #include "app/hospital/share_backup.h"
 #include "app/installed_hospital.h"
@@ -49,6 +50,13 @@ Result<void> check_port_is_free(const SetupOptions& options, const std::string& 
   if (socket.open(place.protocol(), error) || socket.set_option(tcp::acceptor::reuse_address(true), error) || socket.bind(place, error))
     return options.fail(Phrase::setup_port_taken, {host + ":" + std::to_string(port), options.say(Failure(error.message()))});
   return {};
+}
+
+Result<void> advise_on_backup_rights(const Result<void>& made, const fs::path& backup) {
+  if (made || made.error().message.find(std::generic_category().message(EACCES)) == std::string::npos) return made;
+  return failure(
+      "{0}. If {1} is on NFS, let the user caduceus own the exported directory, with the same numeric id on both machines, or change the export's option root_squash to no_root_squash",
+      {made.error(), backup.string()});
 }
 
 bool share_a_disk(const fs::path& one, const fs::path& other) {
@@ -108,7 +116,8 @@ Result<NodeSetup> NodeSetup::begin(const SetupOptions& options, const Identity& 
 Result<void> NodeSetup::install() {
   if (hospital_.name.value.starts_with('.')) return options_->fail(Phrase::found_bad_name, {hospital_.name.value});
   TRY(const ServiceUser user, ServiceUser::find());
-  TRY_VOID(user.give_folder(backup_));
+  TRY_VOID(advise_on_backup_rights(user.give_folder(backup_), backup_));
+  if (std::error_code ignored; fs::is_directory(directory_, ignored)) TRY_VOID(user.give_folder(directory_));  // a fresh volume
   TRY_VOID(user.attempt([&] { return check_machine(); }));
   const fs::path file = InstalledHospital{hospital_.name.value}.passphrase();
   if (!fs::exists(file)) {
@@ -142,7 +151,7 @@ Result<void> NodeSetup::check_backup() const {
   if (!fs::is_directory(backup_.parent_path(), error)) return options_->fail(Phrase::no_such_folder, {backup_.parent_path().string()});
   if (fs::exists(backup_ / "manifest", error) || fs::directory_iterator(backup_ / "journal", error) != fs::directory_iterator())
     return options_->fail(Phrase::setup_backup_used, {backup_.string()});
-  return make_folder(backup_ / "journal");
+  return advise_on_backup_rights(make_folder(backup_ / "journal"), backup_);
 }
 
 // A node that is set up may be running, and has a backup.

@@ -1,8 +1,10 @@
 #include "app/hospital/restored_records.h"
 
 #include "app/hospital/backup_blobs.h"
+#include "client/hospital/backup_disks.h"
 #include "client/words/refusals.h"
 #include "host/hospital/state/blob_guard.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -83,8 +85,17 @@ Result<RestoredRecords> restore_records(const OpenedBackup& backup, const Hospit
   if (copies) sources.stores.push_back(copies->get());
   if (journal) {
     sources.stores.push_back(journal.get());
-    TRY(restored.replay, replay_journal(JournalEntries(*journal, backup.member.table_key()), records, options));
+    const JournalEntries entries(*journal, backup.member.table_key());
+    TRY(restored.replay, replay_journal(entries, records, options));
+    SystemRandom random;
+    if (!restored.replay.is_whole) TRY_VOID(abandon_journal(entries, records, wall_clock(), random));
   }
+  // The journal has dropped the blobs that the main backup has, and a copy may be one entry older than that.
+  const std::filesystem::path main_backup = BackupDisks(folder.path()).main();
+  const auto moved = restored.replay.entries == 0 || main_backup.empty()
+                         ? nullptr
+                         : store::open_file_blob_store(main_backup / "blobs", store::BlobAccess::read_only).value_or(nullptr);
+  if (moved) sources.stores.push_back(moved.get());
   TRY(restored.lost, fill_blobs(records, *blobs, config.blobs.has_value(), sources));
   restored.damage = damage_to(backup, damaged, restored);
   return restored;

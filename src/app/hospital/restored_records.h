@@ -13,7 +13,7 @@ struct RestoredRecords {
   std::string damage{};  // to the backup, if that is why a blob is or may be lost
 };
 
-// Reads the journal of `config`, and writes nothing to it. A bucket gets back the objects that it lacks.
+// Reads the journal of `config`, and writes nothing to it. What cannot be replayed is given up. A bucket gets back the objects that it lacks.
 // REQUIRES: `records` is the folder's store, as it was unpacked.
 [[nodiscard]] Result<RestoredRecords> restore_records(const OpenedBackup& backup, const HospitalFolder& folder,
                                                       const HospitalConfig& config, JournalledStore& records, const ReplayOptions& options);

@@ -70,6 +70,30 @@ TEST(last_backup, is_the_newest_one_that_has_a_time) {
   EXPECT_FALSE(disks.last());
 }
 
+TEST(main_backup, is_the_first_until_another_is_chosen_or_has_the_journal_in_it) {
+  const TemporaryFolder folder;
+  const BackupDisks disks(folder.path());
+  EXPECT_EQ(disks.main_after("/nas/h1/", {}), "/nas/h1");
+  ASSERT_TRUE(disks.make_main("/nas/h1/") && disks.remember("/nas/h1", Time(9)) && disks.remember("/usb/h1", Time(12)));
+  ASSERT_TRUE(disks.remember_journal("/other/journal"));
+  EXPECT_EQ(disks.main_after("/usb/h1", "/other/journal"), "/nas/h1");
+  EXPECT_EQ(disks.main_after("/other", "/other/journal"), "/other");
+  EXPECT_EQ(disks.last()->made, Time(9)) << "a copy must not hide a timer that fails";
+  EXPECT_EQ(disks.newest()->backup, "/usb/h1");
+  ASSERT_TRUE(disks.make_main("/new/h1"));
+  EXPECT_FALSE(disks.last());
+}
+
+TEST(main_backup, after_an_upgrade_is_not_taken_by_an_extra_backup) {
+  const TemporaryFolder folder;
+  const BackupDisks disks(folder.path());
+  ASSERT_TRUE(disks.remember("/nas/h1", Time(9)));
+  EXPECT_EQ(disks.main_after("/usb/h1", {}), "/nas/h1");
+  ASSERT_TRUE(disks.remember("/usb/h1", Time(12)));
+  EXPECT_EQ(disks.main_after("/usb/h1", "/nas/h1/journal"), "/nas/h1");
+  EXPECT_EQ(disks.main_after("/nas/h1", {}), "/nas/h1");
+}
+
 TEST(backup_disks_of, a_path_that_is_not_there_is_that_of_the_folders_above) {
   EXPECT_EQ(mounted_at("/none/at/all"), "/");
   EXPECT_EQ(mounted_at("/proc/self"), "/proc");

@@ -9,7 +9,7 @@
 //                                             these are elsewhere
 //   DIR/records, DIR/blobs                    its tables and the records' keys; their bytes
 //   DIR/checkpoint                            a copy of DIR/records, while a backup is made
-//   DIR/backups.json                          on which disks its backups are (backup_disks.h)
+//   DIR/backups.json, DIR/main-backup         on which disks its backups are, and which is no copy (backup_disks.h)
 //   DIR/licences                              what it gave its doctors (kept_licences.h)
 //   DIR/restored                              there from a restore on, until the node's first start
 //   DIR/wallet-link                           where its door serves the wallet, as the node was last started
@@ -35,6 +35,9 @@ struct HospitalConfig {
   BlobService blobs;
   std::optional<bool> requires_security_keys{};  // at the staff portal; nothing until it is decided (portal_note.h)
   std::optional<JournalPlace> journal{};
+
+  // Is empty if the journal is in a bucket, or there is none.
+  [[nodiscard]] std::filesystem::path journal_directory() const { return journal ? journal->directory : std::filesystem::path(); }
 };
 
 class HospitalFolder {

@@ -83,6 +83,26 @@ std::optional<std::string> backup(const HospitalState& state, Language language)
   return say(language, Phrase::warn_old_backup, {to_text(*made), state.backup->backup.string()});
 }
 
+std::optional<std::string> backup_space(const HospitalState& state, Language language) {
+  if (!state.backup_space || state.backup_space->free_bytes >= little_space) return std::nullopt;
+  return in_words(
+      language,
+      Failure(
+          "Only {0} MiB are free for the backup and journal at {1}. When that disk is full, new records wait at their senders. Enlarge it, or delete other files and old copies on it, but nothing in the backup or journal. Then run caduceus hospital backup, which prunes the journal.",
+          {std::to_string(state.backup_space->free_bytes >> 20U), state.backup_space->place.string()}));
+}
+
+// Explains why the backup is overdue although backups are being made.
+std::optional<std::string> only_copies(const HospitalState& state, Language language) {
+  if (state.main_backup.empty() || state.newest_backup.empty() || state.newest_backup == state.main_backup || !backup(state, language))
+    return std::nullopt;
+  return in_words(
+      language,
+      Failure(
+          "The backup in {0} is only a copy, which does not prune the journal. The main backup is in {1}. If it has moved for good, run caduceus hospital backup once with --make-main.",
+          {state.newest_backup.string(), state.main_backup.string()}));
+}
+
 // Doctors whose last licence ends within a month, the first to end before the others.
 std::vector<std::pair<Time, Identity>> ending_licences(const HospitalState& state) {
   std::vector<std::pair<Time, Identity>> ending;
@@ -162,14 +182,15 @@ struct HospitalStatus {
   std::string blobs;
   JournalRow journal;
   std::optional<Time> last_backup, certificate_expires;
+  std::optional<std::uint64_t> backup_free_bytes;
   Omittable<std::string> next_licence;
   Omittable<Time> next_licence_expires;
   std::vector<EndingLicenceRow> ending_licences;
   std::vector<std::string> warnings;
   std::optional<std::string> licence_warning;  // the one among the warnings that says the same as ending_licences
   std::optional<std::vector<ContradictionRow>> contradictions;
-  CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, journal, last_backup, certificate_expires, next_licence,
-                next_licence_expires, ending_licences, warnings, licence_warning, contradictions);
+  CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, journal, last_backup, backup_free_bytes,
+                certificate_expires, next_licence, next_licence_expires, ending_licences, warnings, licence_warning, contradictions);
 };
 
 // Adds who contradicted himself. In JSON it is null when that is unknown: the other figures are of use nevertheless.
@@ -267,7 +288,11 @@ JournalRow check_journal(const Desk& desk, const HospitalConfig& config, const H
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config(desk.language()));
-  HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), BackupDisks(desk.folder().path()).last()};
+  const BackupDisks disks(desk.folder().path());
+  HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), disks.last()};
+  state.backup_space = disks.least_space(config.journal_directory());
+  state.main_backup = disks.main();
+  if (const auto newest = disks.newest()) state.newest_backup = newest->backup;
   std::error_code unknown;
   if (const auto space = std::filesystem::space(desk.folder().path(), unknown); !unknown) state.free_bytes = space.available;
   const Bytes shown = certificate_of_node(desk.network().hospitals.at(desk.self().name.value).records, desk.member());
@@ -297,6 +322,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   output.clock_jump = state.clock_jump;
   output.blobs = to_string(config.blobs, desk.folder().blobs());
   if (state.backup) output.last_backup = state.backup->made;
+  if (state.backup_space) output.backup_free_bytes = state.backup_space->free_bytes;
   output.certificate_expires = state.certificate_expires;
   output.journal = check_journal(desk, config, state, warnings);
   output.warnings = warnings;
@@ -374,7 +400,9 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
     all.push_back(say(language, Phrase::warn_disk, {std::to_string(tenths / 10) + "." + std::to_string(tenths % 10)}));
   }
   if (!state.needs_resume) add(waiting(state.node, language));
+  add(backup_space(state, language));
   add(backup(state, language));
+  add(only_copies(state, language));
   add(member_certificate(state, language));
   add(licences(state, language));
   return all;

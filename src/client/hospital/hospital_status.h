@@ -61,6 +61,8 @@ struct HospitalState {
   std::optional<Time> certificate_expires{};  // of the certificate by which the other members know the hospital
   bool needs_resume = false;  // the hospital waits to vote, and SUP has stopped
   std::uint64_t clock_jump = 0;  // ms by which the clock jumped ahead, while SUP does not follow it
+  std::optional<BackupDisks::Space> backup_space{};
+  std::filesystem::path main_backup{}, newest_backup{};  // differ if the newest is a copy
 };
 
 // Returns one sentence for each thing: what is wrong, and what to do. The most urgent comes first.

@@ -25,7 +25,10 @@ std::string JournalPlace::name() const {
 }
 
 Result<std::unique_ptr<store::BlobStore>> JournalPlace::open(store::BlobAccess access) const {
-  return service ? store::open_s3_blob_store(*service, access) : store::open_file_blob_store(directory, access);
+  if (!service) return store::open_file_blob_store(directory, access);
+  store::S3Service bucket = *service;
+  bucket.options = "--journal";
+  return store::open_s3_blob_store(bucket, access);
 }
 
 nlohmann::json to_json(const JournalPlace& place) {

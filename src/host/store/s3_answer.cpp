@@ -144,11 +144,11 @@ std::string explain_refused(const S3Service& service, long status, const S3Error
   }
   if (code == "RequestTimeTooSkewed") return "the clock of " + service.endpoint + " and this machine's differ too much: set them";
   if (code == "AuthorizationHeaderMalformed" && !error.region.empty() && error.region != service.region) {
-    return "the region of " + place + " is " + error.region + ", not " + service.region + ": give it with --s3-region";
+    return "the region of " + place + " is " + error.region + ", not " + service.region + ": give it with " + service.options + "-region";
   }
   if (!error.endpoint.empty()) {
-    return place + " is elsewhere: give --s3-endpoint " + address_of(service, error.endpoint) + ", and its region with --s3-region (" +
-           code + ")";
+    return place + " is elsewhere: give " + service.options + "-endpoint " + address_of(service, error.endpoint) +
+           ", and its region with " + service.options + "-region (" + code + ")";
   }
   if (code.empty()) return service.endpoint + " answered with HTTP status " + std::to_string(status);
   return place + " refused: " + code + (error.message.empty() ? "" : ": " + error.message);

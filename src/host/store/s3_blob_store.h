@@ -28,6 +28,7 @@ struct S3Service {
   // says that it works on.
   std::chrono::milliseconds patience{60'000};
   std::string prefix{};  // of every object's name, such as "h1/journal/", so that stores can share a bucket
+  std::string options = "--s3";  // how the options that set this service begin, for advice
 
   // Checks that a service can have this form. Failure: which field cannot be so, and what it should be.
   [[nodiscard]] Result<void> check() const;

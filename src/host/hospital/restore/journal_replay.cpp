@@ -18,7 +18,7 @@ class Replayer {
   [[nodiscard]] Result<bool> follows(const JournalEntry& entry) const {
     for (const JournalBatch& batch : entry.batches.items) {
       if (batch.number > state_.written) break;
-      TRY(const bool is_same, records_.has_written(batch));
+      TRY(const bool is_same, is_in_outbox(records_, batch));
       if (!is_same) return false;
     }
     return entry.previous == state_.head;
@@ -32,6 +32,7 @@ class Replayer {
     }
     state_.head = found.head;
     state_.shipped = found.entry.batches.items.back().number;
+    state_.note_time(found.entry.time);
     return changes_.bytes().size() < replayed_at_once ? Result<void>() : flush();
   }
 
@@ -58,7 +59,9 @@ class Replayer {
     }
   }
 
-  [[nodiscard]] Result<void> flush() { return records_.apply(std::exchange(changes_, {}), state_.head, state_.shipped); }
+  [[nodiscard]] Result<void> flush() {
+    return records_.apply(std::exchange(changes_, {}), state_.head, state_.shipped, state_.latest.value.value_or(Time()));
+  }
 
   JournalledStore& records_;
   const ReplayOptions& options_;
@@ -66,18 +69,6 @@ class Replayer {
   store::Batch changes_;
   std::map<store::BlobId, decltype(JournalChange::value)> keys_;
 };
-
-Result<void> prune_erased_blobs(store::BlobStore& destination, const JournalEntry& entry, const store::Store& base) {
-  for (const JournalBatch& batch : entry.batches.items) {
-    for (const JournalChange& change : batch.changes.items) {
-      const auto id = change.blob();
-      if (!id || change.value) continue;
-      TRY(const auto key, base.get(RecordStore::Columns::records, *id));
-      if (!key) TRY_VOID(destination.erase(*id));
-    }
-  }
-  return {};
-}
 
 }  // namespace
 
@@ -87,7 +78,7 @@ Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledSt
   if (!records.state().is_on) return replay;
   TRY(const auto numbers, entries.numbers());
   TRY(const auto first, entries.read(replay.head.number));
-  const bool has_first = first && first->head == replay.head;
+  const bool has_first = first && replay.head.stands_at(first->head);
   if (has_first) replay.time = first->entry.time;
   Replayer replayer(records, options);
   const std::uint64_t newest = numbers.empty() ? 0 : numbers.back();
@@ -106,21 +97,16 @@ Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledSt
   return replay;
 }
 
-// The oldest entry goes first: JournalShipper relies on that.
-Result<std::uint64_t> prune_journal(const JournalEntries& entries, const store::Store& base) {
-  TRY(const JournalState state, read_journal_state(base));
-  TRY(const auto head, entries.read(state.head.number));
-  std::uint64_t pruned = 0;
-  if (!head || head->head != state.head) return pruned;
+Result<void> abandon_journal(const JournalEntries& entries, JournalledStore& records, Time now, Rng& rng) {
+  if (!records.state().is_on) return {};
+  JournalHead head = records.state().head;
   TRY(const auto numbers, entries.numbers());
-  for (const std::uint64_t number : numbers) {
-    if (number >= state.head.number) break;
-    TRY(const auto found, entries.read(number));
-    if (found) TRY_VOID(prune_erased_blobs(entries.destination(), found->entry, base));
-    TRY_VOID(entries.destination().erase(entries.id_of(number)));
-    ++pruned;
+  TRY(const auto newest, entries.read_newest(numbers));
+  if (!numbers.empty() && numbers.back() >= head.number) {
+    const bool is_sound = newest && newest->head.number == numbers.back();
+    head = (is_sound ? newest->head : JournalHead{numbers.back(), rng.bytes<32>()}).superseded(rng);
   }
-  return pruned;
+  return records.begin_after(head, now, newest ? std::max(now, newest->entry.time) : now);
 }
 
 }  // namespace caduceus

@@ -1,4 +1,4 @@
-// Brings a copy of a base backup up to date from the journal, and drops what a newer base has made needless.
+// Brings a copy of a base backup up to date from the journal.
 #pragma once
 
 #include "host/hospital/state/journalled_store.h"
@@ -16,8 +16,7 @@ struct JournalReplay {
   JournalHead head;  // of the store now
   Time time;         // of that entry; 0 if the destination lacks it
   std::uint64_t entries = 0;
-  // The destination has this head, and nothing later. Otherwise the node can only start with a new destination. SUP may
-  // still know of an outage, or of later progress.
+  // The destination has this head, and nothing later. SUP may still know of an outage, or of later progress.
   bool is_whole = false;
 };
 
@@ -26,8 +25,15 @@ struct JournalReplay {
 // begin again with a new copy.
 [[nodiscard]] Result<JournalReplay> replay_journal(const JournalEntries& entries, JournalledStore& records, const ReplayOptions& options);
 
-// Erases the entries before the base's head, and the blobs that these erased. Returns how many entries went: none if the
-// destination lacks that head. REQUIRES: the base, a checkpoint of the records store, is durable with all its blobs.
-[[nodiscard]] Result<std::uint64_t> prune_journal(const JournalEntries& entries, const store::Store& base);
+// Gives up what a replay that was not whole has left, so that the node can go on at the same destination. It takes over as from a
+// node that has stopped at the newest entry there. Only reads the destination.
+[[nodiscard]] Result<void> abandon_journal(const JournalEntries& entries, JournalledStore& records, Time now, Rng& rng);
+
+// Says whether a journal may lack later entries, if the node is known to have stopped only by this time. A running node writes an
+// entry every minute.
+[[nodiscard]] inline bool may_be_old(Time last_entry, Time stopped) {
+  constexpr std::uint64_t longest_silence = 300'000;  // ms
+  return distance(last_entry, stopped) > longest_silence;
+}
 
 }  // namespace caduceus

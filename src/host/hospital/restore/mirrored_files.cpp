@@ -27,8 +27,8 @@ std::vector<std::string> names_below(const MirroredFolders& folders, const std::
 }
 
 std::set<std::string> names_to_mirror(const MirroredFolders& folders, const std::vector<std::string>& doctors) {
-  std::set<std::string> names{"hospital.json", "network.json",      "sup.json",        "med.json",
-                              "staff-portal",  "backup-key.public", "backup-authority"};
+  std::set<std::string> names{"hospital.json", "network.json",      "sup.json",         "med.json",
+                              "staff-portal",  "backup-key.public", "backup-authority", "main-backup"};
   const auto add_all = [&](const std::string& folder) {
     constexpr std::string_view unfinished = ".XXXXXX";  // by write_durably()
     for (std::string& name : names_below(folders, folder)) {

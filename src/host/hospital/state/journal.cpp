@@ -65,7 +65,7 @@ void Journal::tick() {
   if (status_ == Status::down) {
     if (++down_ticks_ % ticks_to_retry == 0) ship();
   } else if (is_overdue || stalled_ticks_ > (status_ == Status::up ? ticks_to_outage : ticks_to_outage_at_start)) {
-    if (!has_failed_) trouble_ = "the destination does not answer";
+    if (!has_failed_) trouble_ = journal_hangs;
     change(Status::down);
   } else if (has_failed_ || status_ == Status::starting || distance(runtime_->now(), leased_) >= lease_renewal) {
     ship();

@@ -16,6 +16,9 @@ enum class Durability : std::uint8_t {
   journalled  // the destination has them, or the hospital keeps no journal
 };
 
+// Is Journal::trouble() while calls of the destination hang, rather than fail.
+constexpr std::string_view journal_hangs = "the destination does not answer";
+
 // REQUIRES: every call is made on the loop.
 class Journal {
  public:

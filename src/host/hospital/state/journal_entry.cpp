@@ -1,5 +1,7 @@
 #include "host/hospital/state/journal_entry.h"
 
+#include <algorithm>
+
 #include "core/crypto/hash.h"
 #include "host/hospital/state/record_store.h"
 
@@ -8,6 +10,7 @@ namespace {
 
 // An entry's id is 16 zeros, 8 bytes that tell hospitals apart, and its number.
 constexpr std::size_t entry_owner_at = 16, entry_number_at = 24;
+constexpr std::size_t kept_hash_bytes = 16;  // when a head is superseded
 
 store::BlobId challenge_id(store::BlobId entry) {
   entry[entry_owner_at - 1] = 1;
@@ -15,6 +18,16 @@ store::BlobId challenge_id(store::BlobId entry) {
 }
 
 }  // namespace
+
+JournalHead JournalHead::superseded(Rng& rng) const {
+  JournalHead other = *this;
+  rng.fill(ByteSpan(other.hash).subspan(kept_hash_bytes));
+  return other;
+}
+
+bool JournalHead::stands_at(const JournalHead& entry) const {
+  return number == entry.number && std::equal(hash.begin(), hash.begin() + kept_hash_bytes, entry.hash.begin());
+}
 
 std::optional<store::BlobId> JournalChange::blob() const {
   const auto id = decode<store::BlobId>(key.value);
@@ -44,11 +57,38 @@ Result<std::optional<JournalEntries::Found>> JournalEntries::read(std::uint64_t 
   if (!plain) return std::nullopt;
   auto entry = decode<JournalEntry>(plain->expose());
   if (!entry) return failure("journal: entry {0} was written by a newer program", {std::to_string(number)});
-  return Found{{number, sha256(*sealed)}, *std::move(entry)};
+  const bool is_stand_in = entry->previous.number == number;
+  const JournalHead head = is_stand_in ? entry->previous : JournalHead{number, sha256(*sealed)};
+  return Found{head, *std::move(entry)};
+}
+
+Result<std::optional<JournalEntries::Found>> JournalEntries::read_newest(std::span<const std::uint64_t> numbers, std::uint64_t first,
+                                                                         std::uint64_t end) const {
+  for (auto number = numbers.rbegin(); number != numbers.rend() && *number >= first; ++number) {
+    if (*number >= end) continue;
+    TRY(auto found, read(*number));
+    if (found) return found;
+  }
+  return std::nullopt;
 }
 
 Result<std::optional<JournalHead>> JournalEntries::create(const JournalEntry& entry, Rng& rng) const {
-  const std::uint64_t number = entry.previous.number + 1;
+  return create_at(entry.previous.number + 1, entry, rng);
+}
+
+Result<bool> JournalEntries::create_stand_in(const JournalHead& head, Time time, Rng& rng) const {
+  JournalEntry entry{head, time, {}};
+  entry.batches.items.emplace_back();
+  TRY(const auto created, create_at(head.number, entry, rng));
+  return created.has_value();
+}
+
+Result<void> JournalEntries::mark_lost(std::uint64_t number) const {
+  TRY_VOID(destination_.create_if_absent(id_of(number), as_bytes("lost")));
+  return {};
+}
+
+Result<std::optional<JournalHead>> JournalEntries::create_at(std::uint64_t number, const JournalEntry& entry, Rng& rng) const {
   const store::BlobId id = id_of(number);
   const Bytes sealed = seal(key_of(id), id, encode(entry), rng);
   TRY(const bool is_created, destination_.create_if_absent(id, sealed));

@@ -16,6 +16,11 @@ struct JournalHead {
 
   static auto fields(auto& self, auto visit) { return visit(self.number, self.hash); }
   friend bool operator==(const JournalHead&, const JournalHead&) = default;
+
+  // Returns the head of a store that goes on after this entry without having its changes. No replay passes that point.
+  [[nodiscard]] JournalHead superseded(Rng& rng) const;
+  // Says whether this head is the entry's own, or has superseded it.
+  [[nodiscard]] bool stands_at(const JournalHead& entry) const;
 };
 
 constexpr std::size_t longest_journal_entry = 1U << 30U;
@@ -63,8 +68,15 @@ class JournalEntries {
   [[nodiscard]] store::BlobId id_of(std::uint64_t number) const;
   // Returns nothing if the entry is missing or damaged.
   [[nodiscard]] Result<std::optional<Found>> read(std::uint64_t number) const;
+  // Returns the newest sound entry whose number is among these, which ascend, and is at least `first` and below `end`.
+  [[nodiscard]] Result<std::optional<Found>> read_newest(std::span<const std::uint64_t> numbers, std::uint64_t first = 0,
+                                                         std::uint64_t end = UINT64_MAX) const;
   // Creates the entry after `entry.previous`. Returns nothing if that number is taken.
   [[nodiscard]] Result<std::optional<JournalHead>> create(const JournalEntry& entry, Rng& rng) const;
+  // Creates a stand-in for a lost entry, which is read as that head and has no changes. Returns false if the number is taken.
+  [[nodiscard]] Result<bool> create_stand_in(const JournalHead& head, Time time, Rng& rng) const;
+  // Leaves a damaged entry in the place of a lost one, so that no replay takes the entries before it for the whole journal.
+  [[nodiscard]] Result<void> mark_lost(std::uint64_t number) const;
   // Lists the numbers in ascending order. Entries sort before blobs, so the cost does not grow with the records.
   [[nodiscard]] Result<std::vector<std::uint64_t>> numbers() const;
   // A starting node challenges the newest entry, and a running one answers with the next. A challenge stays for good.
@@ -74,6 +86,7 @@ class JournalEntries {
  private:
   // A busy hospital writes more entries than one key may encrypt under random nonces.
   [[nodiscard]] SecretKey key_of(const store::BlobId& id) const;
+  [[nodiscard]] Result<std::optional<JournalHead>> create_at(std::uint64_t number, const JournalEntry& entry, Rng& rng) const;
 
   store::BlobStore& destination_;
   SecretKey key_;

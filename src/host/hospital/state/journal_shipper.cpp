@@ -14,7 +14,22 @@ constexpr std::uint64_t idle_entry_every = 60'000;  // ms; only a write shows th
 
 }  // namespace
 
+Result<bool> is_overtaken(const JournalEntries& entries, std::span<const std::uint64_t> numbers, const store::Store& records,
+                          const JournalState& state, bool has_head) {
+  // The very next number may be an entry of ours that has arrived late. append() then finds it taken.
+  TRY(const auto later, entries.read_newest(numbers, state.head.number + 2));
+  if (later) {
+    TRY(const bool is_ours, is_in_outbox(records, later->entry.batches.items.back()));
+    if (!is_ours) return true;
+  }
+  if (has_head || !state.latest.value) return false;
+  // A node that was restored from a destination that had gone back writes lower numbers, but at a later time.
+  TRY(const auto earlier, entries.read_newest(numbers, 0, state.head.number));
+  return earlier && earlier->entry.time > *state.latest.value;
+}
+
 Result<JournalShipper::Outcome> JournalShipper::ship(const Clock& clock) {
+  if (target_.is_reserved && target_.is_reserved()) return failure("it is full, and a backup is making room");
   TRY_VOID(connect());
   // A second try follows a taken number, which may be an entry of ours whose reply was lost.
   for (int tries = 0; tries < 2; ++tries) {
@@ -59,29 +74,31 @@ Result<void> JournalShipper::connect() {
 }
 
 Result<bool> JournalShipper::find_end() {
-  JournalState end = records_.state();
-  TRY(auto last, entries_->read(end.head.number));
-  if (last && last->head != end.head) return false;
-  const bool may_continue = last || end.destination != sha256(as_bytes(target_.name));
+  const JournalState known = records_.state();
+  TRY(const auto head, entries_->read(known.head.number));
+  if (head && !known.head.stands_at(head->head)) return false;
+  JournalState end = known;
   for (;; ++progress_) {
-    TRY(auto next, entries_->read(end.head.number + 1));
+    TRY(const auto next, entries_->read(end.head.number + 1));
     if (!next) break;
-    TRY(const bool is_ours, records_.has_written(next->entry.batches.items.back()));
+    TRY(const bool is_ours, is_in_outbox(records_, next->entry.batches.items.back()));
     if (!is_ours || next->entry.previous != end.head) return false;
     end.head = next->head;
     end.shipped = next->entry.batches.items.back().number;
-    last = std::move(next);
+    end.note_time(next->entry.time);
   }
-  // The very next number may be an entry of ours that has arrived late. append() then finds it taken.
   TRY(const auto numbers, entries_->numbers());
-  if (!numbers.empty() && numbers.back() > end.head.number + 1) return false;
-  if (!may_continue) {
-    return failure(
-        "it lacks this node's newest entry. Mount its volume; if that is lost, restart with a new --journal, then make a backup");
+  TRY(const bool is_behind, is_overtaken(*entries_, numbers, records_, known, head.has_value()));
+  if (is_behind) return false;
+  const bool may_continue = head || known.destination != sha256(as_bytes(target_.name));
+  if (may_continue) {
+    has_head_ = head || end.head != known.head;
+    records_.confirm(end.head, end.shipped, end.latest.value.value_or(Time()));
+  } else if (!numbers.empty()) {  // An empty destination may be a volume that is not mounted.
+    TRY_VOID(entries_->mark_lost(known.head.number));
   }
-  has_head_ = last.has_value();
-  records_.confirm(end.head, end.shipped);
-  return true;
+  if (may_continue && (numbers.empty() || numbers.back() <= end.head.number + 1)) return true;
+  return failure("it lacks this node's newest entry. Mount its volume if that is missing; otherwise the next backup begins a new journal");
 }
 
 Result<bool> JournalShipper::has_outlasted_predecessor(const Clock& clock) {
@@ -121,6 +138,12 @@ Result<void> JournalShipper::copy_blobs(const JournalEntry& entry) {
   return {};
 }
 
+Result<bool> JournalShipper::has_lost(std::uint64_t number) const {
+  if (!has_head_) return false;
+  TRY(const auto entry, destination_->open(entries_->id_of(number)));
+  return entry == nullptr;
+}
+
 Result<bool> JournalShipper::append(const Clock& clock) {
   const JournalState before = records_.state();
   // The first batch of a process is one that no copy of its disk has.
@@ -129,14 +152,15 @@ Result<bool> JournalShipper::append(const Clock& clock) {
   TRY(entry.batches.items, records_.outbox(usual_entry_limit));
   TRY_VOID(copy_blobs(entry));
   entry.time = clock();
+  // After a pause, a stray entry could stop a successor that has not reached this number yet.
+  TRY(const bool was_lost, distance(entry.time, leased_) < journal_lease ? Result<bool>(false) : has_lost(before.head.number));
+  if (was_lost) return false;
   TRY(const auto head, entries_->create(entry, rng_));
   if (!head) return false;
   // A number is also free once its entry has been pruned, but then the entry before it has gone, too.
-  if (has_head_) {
-    TRY(const auto previous, destination_->open(entries_->id_of(before.head.number)));
-    if (!previous) return false;
-  }
-  records_.confirm(*head, entry.batches.items.back().number);
+  TRY(const bool is_lost, has_lost(before.head.number));
+  if (is_lost) return false;
+  records_.confirm(*head, entry.batches.items.back().number, entry.time);
   if (const Bytes32 name = sha256(as_bytes(target_.name)); name != before.destination) {
     const bool has_moved = !has_head_ && before.destination != Bytes32{};
     TRY_VOID(records_.bind(name, has_moved ? entry.time : before.since));

@@ -15,7 +15,12 @@ struct JournalTarget {
   std::string name;  // under a new name, a journal may begin in an empty destination
   std::function<Result<std::shared_ptr<store::BlobStore>>()> open;  // is called until it succeeds
   std::size_t copies_at_once = 1;                                   // of blobs; more than one takes threads
+  std::function<bool()> is_reserved{};  // says whether a backup needs all of the destination's free space now
 };
+
+// Says whether the destination shows that another node has got further than a store in this state. `numbers` are those of its entries.
+[[nodiscard]] Result<bool> is_overtaken(const JournalEntries& entries, std::span<const std::uint64_t> numbers, const store::Store& records,
+                                        const JournalState& state, bool has_head);
 
 class JournalShipper {
  public:
@@ -50,6 +55,8 @@ class JournalShipper {
   // Returns false if it takes an entry.
   [[nodiscard]] Result<bool> renew_by_reading(Time now);
   [[nodiscard]] Result<void> copy_blobs(const JournalEntry& entry);
+  // Says whether the destination has lost the entry with this number, which it had.
+  [[nodiscard]] Result<bool> has_lost(std::uint64_t number) const;
   [[nodiscard]] Result<bool> append(const Clock& clock);
 
   JournalledStore& records_;

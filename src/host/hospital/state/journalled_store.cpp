@@ -37,6 +37,11 @@ Result<JournalState> read_journal_state(const store::Store& records) {
   return state.value_or(JournalState());
 }
 
+Result<bool> is_in_outbox(const store::Store& records, const JournalBatch& batch) {
+  TRY(const auto own, find_record<JournalBatch>(records, unjournalled_column, outbox_key(batch.number), "outbox"));
+  return own && own->tag == batch.tag;
+}
+
 Result<std::unique_ptr<JournalledStore>> JournalledStore::open(store::Store& inner, Rng& rng) {
   TRY(const JournalState state, read_journal_state(inner));
   return std::unique_ptr<JournalledStore>(new JournalledStore(inner, rng, state));
@@ -58,9 +63,10 @@ JournalState JournalledStore::state() const {
 Result<void> JournalledStore::turn(bool on, Time now) {
   const std::scoped_lock lock(saving_);
   if (saved_.is_on == on) return {};
-  // Each entry has a batch, so no entry has a higher number than the last batch.
-  const std::uint64_t end = on ? saved_.written : saved_.written + 1;
-  return save({}, [&](JournalState& state) { state = {on, now, {}, {end, {}}, end, end}; });
+  // Each entry has a batch, so the entries after the head are no more than the batches in the outbox.
+  const std::uint64_t last = std::max(saved_.written, saved_.head.number + (saved_.written - saved_.shipped));
+  const std::uint64_t end = on ? last : last + 1;
+  return save({}, [&](JournalState& state) { state = {on, now, {}, {end, {}}, end, end, {now}}; });
 }
 
 Result<void> JournalledStore::attach(ByteView bytes) {
@@ -84,15 +90,11 @@ Result<std::vector<JournalBatch>> JournalledStore::outbox(std::size_t bytes) con
   return batches;
 }
 
-Result<bool> JournalledStore::has_written(const JournalBatch& batch) const {
-  TRY(const auto own, find_record<JournalBatch>(inner_, unjournalled_column, outbox_key(batch.number), "outbox"));
-  return own && own->tag == batch.tag;
-}
-
-void JournalledStore::confirm(const JournalHead& head, std::uint64_t last_batch) {
+void JournalledStore::confirm(const JournalHead& head, std::uint64_t last_batch, Time time) {
   const std::scoped_lock lock(mutex_);
   state_.head = head;
   state_.shipped = last_batch;
+  state_.note_time(time);
 }
 
 Result<void> JournalledStore::bind(const Bytes32& destination, Time since) {
@@ -103,12 +105,22 @@ Result<void> JournalledStore::bind(const Bytes32& destination, Time since) {
   });
 }
 
-Result<void> JournalledStore::apply(store::Batch changes, const JournalHead& head, std::uint64_t last_batch) {
+Result<void> JournalledStore::apply(store::Batch changes, const JournalHead& head, std::uint64_t last_batch, Time time) {
   const std::scoped_lock lock(saving_);
   return save(std::move(changes), [&](JournalState& state) {
     state.head = head;
     state.shipped = last_batch;
     state.written = std::max(state.written, last_batch);
+    state.note_time(time);
+  });
+}
+
+Result<void> JournalledStore::begin_after(const JournalHead& head, Time now, Time latest) {
+  const std::scoped_lock lock(saving_);
+  return save({}, [&](JournalState& state) {
+    state.head = head;
+    state.since = now;
+    state.note_time(latest);
   });
 }
 

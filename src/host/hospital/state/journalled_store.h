@@ -16,14 +16,21 @@ struct JournalState {
   Bytes32 destination{};  // the hash of its name, once it has an entry
   JournalHead head;       // the newest entry that is known to be there
   std::uint64_t shipped = 0, written = 0;  // the numbers of that entry's last batch, and of the store's
+  Tail<Time> latest{};                     // no entry up to the head has a later time
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.is_on, self.since, self.destination, self.head, self.shipped, self.written);
+    return visit(self.is_on, self.since, self.destination, self.head, self.shipped, self.written, self.latest);
+  }
+  // Time 0 is unknown, as the times are in the stores of earlier releases.
+  void note_time(Time time) {
+    if (time != Time()) latest.value = std::max(time, latest.value.value_or(time));
   }
 };
 
 // Reads the state of any records store, such as a checkpoint. On disk, the head may lag by a few entries.
 [[nodiscard]] Result<JournalState> read_journal_state(const store::Store& records);
+// Says whether this batch is in the outbox of any records store.
+[[nodiscard]] Result<bool> is_in_outbox(const store::Store& records, const JournalBatch& batch);
 
 class JournalledStore final : public store::Store {
  public:
@@ -51,14 +58,14 @@ class JournalledStore final : public store::Store {
 
   // Returns the oldest batches of the outbox, up to the one with which they reach this size.
   [[nodiscard]] Result<std::vector<JournalBatch>> outbox(std::size_t bytes) const;
-  // Says whether this batch is in the outbox.
-  [[nodiscard]] Result<bool> has_written(const JournalBatch& batch) const;
   // Notes that the destination has the batches up to this one. They leave the outbox with the next write.
-  void confirm(const JournalHead& head, std::uint64_t last_batch);
+  void confirm(const JournalHead& head, std::uint64_t last_batch, Time time);
   // Notes durably where the head is.
   [[nodiscard]] Result<void> bind(const Bytes32& destination, Time since);
   // Writes the changes that a replay has read, up to this entry and batch. They do not join the outbox.
-  [[nodiscard]] Result<void> apply(store::Batch changes, const JournalHead& head, std::uint64_t last_batch);
+  [[nodiscard]] Result<void> apply(store::Batch changes, const JournalHead& head, std::uint64_t last_batch, Time time = {});
+  // Lets the journal go on after this head, and notes that no earlier base backup continues in it.
+  [[nodiscard]] Result<void> begin_after(const JournalHead& head, Time now, Time latest);
 
  private:
   JournalledStore(store::Store& inner, Rng& rng, const JournalState& state) : inner_(inner), rng_(rng), state_(state), saved_(state) {}
