@@ -114,15 +114,14 @@ async function careGoesOnWhileAnExportIsRead() {
 
   const { status, err, json } = await upload;
   assert.ok(status === 0 && json.is_new, err);
-  // The hospital reads the stored export once more when a doctor first opens that patient's chart.
-  await pilot.as('lee', 'doctor allergy --patient eva/card --substance Latex');
-  const chart = pilot.attempt('lee', 'doctor chart --patient eva/card');
+  // The hospital reads a stored export once more before the first grant or erasure.
+  const withdrawal = pilot.attempt('eva', `patient document withdraw h1:${json.place}`);
   await eventually('the hospital analyses', isReadingAtLowPriority);
   const analysing = await timeResults((count) => count < 30);
   console.log(
     JSON.stringify({ name: 'upload.result_after', entries, analysing, ratio: Number((analysing.p50_ms / idle.p50_ms).toFixed(2)) }),
   );
-  await chart;
+  await withdrawal;
   assert.doesNotMatch(pilot.node.errors, /ALARM: the database/);
 }
 
