@@ -65,7 +65,7 @@ caduceus_library(hospital_roles
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp
           hospital/consent/circumstances.cpp hospital/consent/coverage.cpp hospital/consent/health_links.cpp
           hospital/consent/hospital_sharing.cpp hospital/consent/protocol_3_readers.cpp hospital/consent/rights.cpp
-          hospital/consent/stamp_cache.cpp hospital/consent/team_grants.cpp
+          hospital/consent/stamp_cache.cpp hospital/consent/team_grants.cpp hospital/consent/number_search.cpp
           hospital/emergency/ended_access.cpp hospital/emergency/handed_reads.cpp hospital/emergency/hospital_backing.cpp
           hospital/emergency/hospital_emergency.cpp hospital/emergency/kept_calls.cpp hospital/emergency/lookup.cpp
           hospital/lifecycle/console_indexes.cpp hospital/lifecycle/console_requests.cpp hospital/lifecycle/desk_code_use.cpp

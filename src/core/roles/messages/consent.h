@@ -4,7 +4,7 @@
 
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/health_link.h"
-#include "core/roles/messages/records.h"
+#include "core/roles/messages/patients.h"
 
 namespace caduceus::roles {
 
@@ -138,6 +138,17 @@ struct AskTeamPatients {
   std::optional<Identity> after{};
 
   static auto fields(auto& self, auto visit) { return visit(self.licence, self.after); }
+};
+
+// Finds the member who has a record number, with the checks of name and birth date that feeds get, and logs the search.
+struct SearchByNumber {
+  StatedPerson person{};
+  bool is_any_system = false;  // the numbers name no system, and are tried in each declared one
+  static auto fields(auto& self, auto visit) { return visit(self.person, self.is_any_system); }
+};
+struct NumberSearchResult {
+  std::optional<NumberMatch> match{};  // none: the doctor has reached the hourly limit
+  static auto fields(auto& self, auto visit) { return visit(self.match); }
 };
 
 // Returns the marks for a read request at `ts3` to a colleague to whom an emergency was handed, in the order of the records.

@@ -148,6 +148,7 @@
   X(KeepTeamGrant,        PolicyHashes,                   linked_patient,                nothing,               15, consent, 2) \
   X(AskTeamGrants,        TeamGrants,                     any_doctor,                    nothing,               15, consent, 3) \
   X(AskTeamPatients,      TeamPatients,                   any_doctor,                    nothing,               15, consent, 4) \
+  X(SearchByNumber,       NumberSearchResult,             own_doctor,                    nothing,               15, consent, 34) \
   X(AskMarks,             ReadMarks,                      any_doctor,                    nothing,               15, consent, 5) \
   X(AskEmergencyList,     Answer,                         any_doctor,                    nothing,               15, none, 38) \
   X(AskStatuses,          SignedStatuses,                 any_doctor,                    nothing,               15, none, 37) \

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/roles/hospital/audit/staff_log.h"
+#include "core/roles/hospital/consent/team_grants.h"
 #include "core/roles/hospital/lifecycle/desk_code_use.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/standings.h"
@@ -110,6 +112,57 @@ TEST_F(RecordNumbersTest, TheRegisterMustNotContradict) {
   EXPECT_EQ(verdict(both), NumberVerdict::two_members);
   const std::string endless(5000, '\xff');
   EXPECT_EQ(verdict({Values(99, endless), endless, {}, {{endless, endless, {}}}, endless}), NumberVerdict::no_known_system);
+}
+
+struct NumberSearchTest : RecordNumbersTest {
+  std::optional<NumberMatch> search(const clinical::Person& person, bool is_any_system = false, Time at = now,
+                                    const char* by = "dr-lee.h1") {
+    return must(handle({view, {}, {Role::doctor, {by}, 1}, at, rng}, SearchByNumber{StatedPerson::of(person), is_any_system})).match;
+  }
+  [[nodiscard]] std::vector<StaffEntry> logged() const { return read_staff_log(view, {}).entries.items; }
+};
+
+TEST_F(NumberSearchTest, FindsOnlyByNumberAndLogsEachSearch) {
+  EXPECT_EQ(search(numbered("A", "1950-03-02", "Ann Lee"))->member->patient, ann);
+  const NumberMatch conflict = search(numbered("A", "1950-02-03")).value();
+  EXPECT_EQ(conflict.verdict, NumberVerdict::other_birth_date);
+  EXPECT_FALSE(conflict.member);
+  for (const char* number : {"Y-1", "Y-2", "Y-1"}) EXPECT_EQ(search(numbered(number))->verdict, NumberVerdict::not_member);
+  EXPECT_FALSE(
+      search({{"Ann Lee"}, "1950-03-02", {}, {{"urn:ietf:rfc:3986", "caduceus:patient:" + ann.name.value + ":1", {}}}, ann.name.value})
+          ->member);
+  const std::vector<StaffEntry> entries = logged();
+  ASSERT_EQ(entries.size(), 5U);
+  EXPECT_EQ(entries[0].event.patients.items, std::vector{ann});
+  EXPECT_EQ(entries[0].event.actor.account.value, "dr-lee.h1");
+  EXPECT_EQ(entries[2].event.details.value.find("Y-1"), std::string::npos);
+}
+
+TEST_F(NumberSearchTest, ANumberWithoutASystemMustHaveOneHolder) {
+  const auto bare = [&](const std::string& value) { return search({{}, {}, {}, {{"", value, {}}}, {}}, true).value(); };
+  EXPECT_TRUE(ask(BindNumber{ann, {{"urn:example:lab"}, {"L"}}}));
+  for (const char* value : {"A", "L"}) EXPECT_EQ(bare(value).member->patient, ann);
+  EXPECT_EQ(bare("Z").verdict, NumberVerdict::not_member);
+  join("L");
+  EXPECT_EQ(bare("L").verdict, NumberVerdict::two_members);
+}
+
+TEST_F(NumberSearchTest, RevealsSixtyMembersAnHourOutsideTheCareTeam) {
+  for (int i = 0; i < 61; ++i) join(std::to_string(i));
+  for (int i = 0; i < 60; ++i) {
+    EXPECT_TRUE(search(numbered("nobody " + std::to_string(i))));
+    EXPECT_TRUE(search(numbered(std::to_string(i), i % 2 == 0 ? "" : "1900-01-01")));
+  }
+  EXPECT_FALSE(search(numbered("60")));
+  EXPECT_EQ(logged().back().event.outcome, StaffOutcome::refused);
+  EXPECT_FALSE(search(numbered("nobody")));
+  EXPECT_TRUE(search(numbered("0")));
+  EXPECT_TRUE(search(numbered("60"), false, now, "dr-kim.h1"));
+  EXPECT_FALSE(search(numbered("A")));
+  const Policy team{{}, ann, hospital.signing.identity, hospital.signing.identity, {}, now, now + 1000, {"stay"}};
+  ASSERT_TRUE(keep_team_grant(view, team, seal_to(ann, sealing.public_key, "test", Bytes{1}, rng), now));
+  EXPECT_TRUE(search(numbered("A")));
+  EXPECT_TRUE(search(numbered("60"), false, now + 3'600'000));
 }
 
 TEST_F(RecordNumbersTest, ATwinIsRefusedAndAnotherSpellingIsNot) {

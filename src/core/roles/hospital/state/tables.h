@@ -109,6 +109,7 @@
   X(159, deadline_releases, backed_up)         \
   X(166, authority_files, backed_up)           \
   X(162, successor_counts, backed_up)          \
+  X(164, disclosed_numbers, backed_up)         \
   X(172, desk_codes, backed_up)                \
   X(173, codes_by_newcomer, backed_up)         \
   X(174, codes_by_patient, backed_up)          \
