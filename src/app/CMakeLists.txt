@@ -17,6 +17,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 # The parties' folders are one target, since each of them would compile CLI11 and JSON again.
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
+          hospital/sign_on_options.h
           hospital/address_announcer.h hospital/public_gateway.h hospital/public_profiles.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
           hospital/scrub_setup.h hospital/storage_watch.h hospital/command_logging.h hospital/listener_check.h hospital/node_journal.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
@@ -28,6 +29,7 @@ caduceus_library(commands
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/backup_blobs.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
+          hospital/sign_on_options.cpp
           hospital/address_announcer.cpp hospital/public_gateway.cpp hospital/public_profiles.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/restored_erasures.cpp hospital/backup_reader.cpp hospital/portal_backup.cpp hospital/restored_records.cpp

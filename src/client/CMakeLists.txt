@@ -73,6 +73,7 @@ caduceus_library(patient_client
 
 caduceus_library(doctor_client
   HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/emergency_handover.h doctor/referrals.h doctor/request_notifications.h
+          doctor/number_search.h doctor/reading_access.h
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_chart.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
@@ -85,6 +86,7 @@ caduceus_library(doctor_client
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
+          doctor/number_search.cpp doctor/reading_access.cpp
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
           doctor/case_numbers.cpp doctor/doctor_holds.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp

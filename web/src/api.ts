@@ -1,5 +1,6 @@
 // What a page asks the program for. Every answer is of the person whose folder the program has open.
 import type { ExportedRecords } from "./api_types.ts";
+import { isFramed } from "./framing.ts";
 import { keepCodes, type WithCodes } from "./message_codes.ts";
 import type { Subscriber } from "./patient/push_subscription.ts";
 import { say } from "./words/common.ts";
@@ -21,6 +22,7 @@ export interface Me {
   version: string;
   account?: string; // the login at a hospital
   house?: boolean; // he signed in, and can sign out
+  only_reads?: boolean; // after single sign-on, and in an EHR's frame
   person?: string; // who signed in to the admin console
   role?: string; // in the admin console
   operations?: string[]; // that the role allows
@@ -83,7 +85,7 @@ function failed(error: CallError): CallError {
 }
 
 async function request(path: string, options: RequestInit = {}): Promise<Response> {
-  const headers = { "Accept-Language": language(), ...options.headers };
+  const headers = { "Accept-Language": language(), ...(isFramed && { "X-In-Frame": "1" }), ...options.headers };
   const response = await fetch(path, { ...options, headers }).catch(() => {
     throw failed(new CallError(0, say("no_answer")));
   });

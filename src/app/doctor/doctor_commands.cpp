@@ -14,6 +14,7 @@
 #include "client/doctor/doctor_folder.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_status.h"
+#include "client/doctor/reading_access.h"
 #include "client/doctor/received_content.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
@@ -188,6 +189,7 @@ Pages<DoctorSession> doctor_pages() {
   pages.operations = doctor_operations();
   pages.content = [](DoctorSession& session, const std::string& what) { return session.said(received_content(session, what)); };
   pages.is_content_here = true;
+  pages.readers = {reading_operations, check_reading_call, content_for_reading};
   pages.round = [](DoctorSession& session) { return session.said(untyped(sync_round(session))); };
   return pages;
 }

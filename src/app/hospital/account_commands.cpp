@@ -7,6 +7,7 @@
 #include "client/hospital/portal_note.h"
 #include "client/hospital/staff_accounts.h"
 #include "client/hospital/staff_log_queue.h"
+#include "servers/http/account_links.h"
 #include "servers/http/house_server.h"
 
 namespace caduceus {
@@ -113,6 +114,7 @@ Result<void> run_lost_key(const LostKeyOptions& options) {
         queue_staff_event(*hospital, staff_event({}, roles::StaffKind::change, "lost-key", roles::StaffOutcome::done, details));
     if (!logged) std::cerr << "staff log: " << logged.error().message << '\n';  // a doctor may be waiting
   }
+  TRY_VOID(remove_account_link(person));
   TRY_VOID(waive_security_key(person));
   const std::string said = options.say(is_required ? Phrase::security_key_waived : Phrase::house_keys_forgotten, {options.folder.string()});
   show(options.json, {{"folder", "", options.folder.string()}, {"removed", "", keys ? keys->size() : 0}, {"", "", said}});

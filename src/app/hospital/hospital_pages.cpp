@@ -8,6 +8,7 @@
 #include "app/paper_enrolment.h"
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
+#include "client/doctor/reading_access.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_status.h"
 #include "client/hospital/kept_licences.h"
@@ -106,15 +107,21 @@ Result<void> replace_expired_licence(const fs::path& doctor, const fs::path& hos
   return last.licence.expires > wall_clock() ? write_durably(doctor / "licence", encode(last), IfExists::replace) : Result<void>();
 }
 
+std::shared_ptr<PageService> serve_doctor_session(std::unique_ptr<DoctorSession> session, HttpServer& server) {
+  PageSettings settings;
+  settings.folder = session->folder();
+  settings.who = session->chains().member().known.identity;
+  return serve_session(std::move(session), doctor_pages(), std::move(settings), server);
+}
+
 HousePerson doctor(const MemberFolder& own, const fs::path& hospital, const IsDismissed& is_dismissed, PortalFhir& portal) {
   const auto open = [own, &portal](const SecretBytes& passphrase, HttpServer& server,
                                    Language language) -> Result<std::shared_ptr<PageService>> {
-    TRY(auto session, DoctorSession::open(own.path(), passphrase, language));
-    PageSettings settings;
-    settings.folder = own.path();
-    settings.who = session->chains().member().known.identity;
+    TRY(MemberSecrets member, own.open(passphrase));
+    // A session for reading may still have the directory, until this one has replaced it.
+    TRY(auto session, DoctorSession::with_keys(own.path(), std::move(member), passphrase, language));
     DoctorSession& opened = *session;
-    auto pages = serve_session(std::move(session), doctor_pages(), std::move(settings), server);
+    auto pages = serve_doctor_session(std::move(session), server);
     portal.sign_in(own.path().filename().string(), opened, *pages);
     return pages;
   };
@@ -126,7 +133,18 @@ HousePerson doctor(const MemberFolder& own, const fs::path& hospital, const IsDi
     TRY_VOID(replace_expired_licence(own.path(), hospital));
     return check_employment(own.path(), wall_clock(), is_dismissed);
   };
-  return {own.path(), own.keystore(), open, change_passphrase, check_access};
+  HousePerson person{own.path(), own.keystore(), open, change_passphrase, check_access};
+  person.reading_keys = [own](const SecretBytes& passphrase) { return own.open(passphrase).map(reading_keys_of); };
+  // FHIR tokens do not work in this session.
+  person.open_reading = [own](const SecretBytes& keys, HttpServer& server, Language language) -> Result<std::shared_ptr<PageService>> {
+    TRY(auto session, open_for_reading(own.path(), keys, language));
+    return serve_doctor_session(std::move(session), server);
+  };
+  person.is_dismissed = [own, is_dismissed] {
+    const auto held = load<SignedLicence>(own.path() / "licence", "a licence");
+    return held && is_dismissed(held->licence).value_or(false);
+  };
+  return person;
 }
 
 // Starts a doctor in the house by his invitation. Who has none of this hospital's makes no folder here; and whatever the
@@ -219,8 +237,9 @@ void PagesOptions::declare(const Command& command) {
                                   "The staff portal's certificate chain (PEM, leaf first); it can be renewed without a restart");
   const auto secret = command.add_option("--pages-key", key, "The staff portal's private key (PEM)").needs(chain);
   chain.needs(pages).needs(secret);
-  command.add_option("--doctors", doctors, "A directory with one subdirectory for each doctor who signs in here, named after the login")
-      .needs(pages);
+  const Option with_doctors =
+      command.add_option("--doctors", doctors, "A directory with one subdirectory for each doctor who signs in here, named after the login")
+          .needs(pages);
   command
       .add_option("--security-keys", security_keys,
                   "Whether staff need a security key to sign in; remembered, and required by default for a new portal off loopback")
@@ -230,6 +249,7 @@ void PagesOptions::declare(const Command& command) {
       .range(32, 1'000'000)
       .shows_default()
       .needs(pages);
+  sign_on.declare(command, with_doctors);
 }
 
 std::uint16_t PagesOptions::local_port() const {
@@ -291,6 +311,7 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
       return begin_doctor(hospital, doctors, invitation, new_passphrase, his);
     };
   }
+  TRY_VOID(options.sign_on.apply(settings, hospital, passphrase, options.doctors));
   TRY(made->house_, HouseServer::open(std::move(settings)));
   TRY_VOID(remember_portal(options, keys, hospital, language));
   for (const std::string& warning : staff_warnings(hospital, language)) std::cerr << "caduceus: " << warning << '\n';

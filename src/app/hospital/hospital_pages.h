@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "app/hospital/sign_on_options.h"
 #include "client/doctor/employment.h"
 #include "client/hospital/desk.h"
 #include "core/base/result.h"
@@ -19,6 +20,7 @@ struct PagesOptions {
   std::string place, security_keys;
   std::filesystem::path certificate, key, doctors;
   std::size_t connections = HouseSettings().limits.connections;
+  SignOnOptions sign_on;
 
   void declare(const Command& command);
   // Returns the admin console's local port, or 0 if `place` is anything else.

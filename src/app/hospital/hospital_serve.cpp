@@ -279,6 +279,7 @@ Result<void> check_listeners(const HospitalServeOptions& options, ListenerCheck&
   };
   TRY_VOID(check({"metrics"}, options.metrics, metrics_place(options.metrics)));
   TRY_VOID(check({"web", "pages"}, options.pages.place, options.pages.listens_at(language_of(options.language))));
+  TRY_VOID(options.pages.sign_on.check(options.config_file));
   TRY_VOID(check({"gateway", "door"}, options.door.place, options.door.listens_at(options)));
   if (options.fhir.is_on()) TRY_VOID(check({"fhir"}, options.fhir.fhir, options.fhir.place(options)));
   TRY_VOID(check({"mllp"}, options.mllp.place, options.mllp.listens_at()));

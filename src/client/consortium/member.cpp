@@ -36,7 +36,9 @@ Checked<void> Member::check() const {
   return consensus ? consensus->verify() : Checked<void>{};
 }
 
-SecretKey MemberSecrets::table_key() const { return derive_key(KeyHash::hsk, "tables", {encode_secret(keys).expose()}); }
+SecretKey MemberSecrets::table_key() const {
+  return reading_table_key ? reading_table_key->copy() : derive_key(KeyHash::hsk, "tables", {encode_secret(keys).expose()});
+}
 
 void renew_certificate(MemberSecrets& member, Time now) {
   constexpr std::uint64_t extension = std::uint64_t{3660} * 86'400'000;

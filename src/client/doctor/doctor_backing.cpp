@@ -76,6 +76,7 @@ Result<std::vector<roles::RecordResponse>> ask_endorser(RecordsClient& client, c
 // Takes two round trips. Failure: what is wrong with all of the requests.
 Result<std::vector<Result<sup::Committed>>> back_together(DoctorSession& session, RecordsClient& client,
                                                           std::span<const EmergencyTerms> requests, const PinOptions& pin) {
+  TRY_VOID(session.check_may_sign());
   const Identity& hospital = session.self().hospital();
   std::vector<roles::BackingDraft> drafts;
   std::vector<roles::RecordRequest> first, second;

@@ -17,6 +17,7 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_lookup(table);
   add_charts(table);
   add_patient_list(table);
+  add_number_search(table);
   add_forms(table);
   add_drafts(table);
   add_results(table);

@@ -21,6 +21,7 @@ void add_lookup(std::vector<Operation<DoctorSession>>& table);
 void add_emergencies(std::vector<Operation<DoctorSession>>& table);
 void add_charts(std::vector<Operation<DoctorSession>>& table);  // chart, show
 void add_patient_list(std::vector<Operation<DoctorSession>>& table);
+void add_number_search(std::vector<Operation<DoctorSession>>& table);
 void add_forms(std::vector<Operation<DoctorSession>>& table);
 void add_drafts(std::vector<Operation<DoctorSession>>& table);
 void add_results(std::vector<Operation<DoctorSession>>& table);

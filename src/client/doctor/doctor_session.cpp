@@ -50,14 +50,25 @@ void DoctorSession::use_licence(SignedLicence licence) {
 
 Result<std::unique_ptr<DoctorSession>> DoctorSession::open(const std::filesystem::path& folder, const SecretBytes& passphrase,
                                                            Language language) {
-  TRY(ChainReader chains, ChainReader::open(folder, passphrase));
+  TRY(MemberSecrets member, MemberFolder(folder).open(passphrase));
+  TRY(auto session, with_keys(folder, std::move(member), passphrase, language));
+  TRY_VOID(session->enter());
+  return session;
+}
+
+Result<std::unique_ptr<DoctorSession>> DoctorSession::with_keys(const std::filesystem::path& folder, MemberSecrets member,
+                                                                const SecretBytes& passphrase, Language language) {
+  TRY(ChainReader chains, ChainReader::open(folder, std::move(member)));
   const Identity& self = chains.member().known.identity;
   if (self.role != Role::doctor) return failure(caduceus::say(language, Phrase::not_a_doctor, {caduceus::to_string(self)}));
   if (!std::filesystem::exists(folder / "licence")) return failure(caduceus::say(language, Phrase::no_licence, {folder.string()}));
   TRY(SignedLicence licence, load<SignedLicence>(folder / "licence", "a licence"));
-  std::unique_ptr<DoctorSession> session(new DoctorSession(folder, passphrase, language, std::move(chains), std::move(licence)));
-  TRY_VOID(session->enter());
-  return session;
+  return std::unique_ptr<DoctorSession>(new DoctorSession(folder, passphrase, language, std::move(chains), std::move(licence)));
+}
+
+Result<void> DoctorSession::check_may_sign() const {
+  if (!chains_.member().reading_table_key) return {};
+  return failure("a signature is needed: sign in with your passphrase");
 }
 
 Result<void> DoctorSession::enter() {

@@ -31,6 +31,9 @@ class DoctorSession final : public Session {
   // Failure: `doctor init` was not run, the passphrase is another one, or another process is in the folder.
   [[nodiscard]] static Result<std::unique_ptr<DoctorSession>> open(const std::filesystem::path& folder, const SecretBytes& passphrase,
                                                                    Language language);
+  // Makes a session of keys that are already open, and leaves the folder to the first enter(). Keys for reading have no passphrase.
+  [[nodiscard]] static Result<std::unique_ptr<DoctorSession>> with_keys(const std::filesystem::path& folder, MemberSecrets member,
+                                                                        const SecretBytes& passphrase, Language language);
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   [[nodiscard]] ChainReader& chains() { return chains_; }
@@ -47,6 +50,8 @@ class DoctorSession final : public Session {
   [[nodiscard]] Time now() const { return wall_clock(); }
 
   [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
+  // Failure: the session has only the keys for reading (reading_access.h), and would make an invalid signature.
+  [[nodiscard]] Result<void> check_may_sign() const;
 
   // REQUIRES: the folder is taken (enter()).
   [[nodiscard]] const roles::Tables& tables() const { return *tables_; }

@@ -177,6 +177,7 @@ void release_moved_numbers(DoctorSession& session, const Identity& patient, std:
 }  // namespace
 
 Result<ReservedSlot> take_slot(DoctorSession& session) {
+  TRY_VOID(session.check_may_sign());
   const SlotMark mark = session.step().get(roles::doctor_slots, Byte{0}).value_or(SlotMark{});
   auto on_med = std::async(std::launch::async, [&] { return newest_slot(session, mark); });
   // The hospital's account is proved by the newest committed block: its time is what the clock is held against.

@@ -182,17 +182,19 @@ std::optional<std::filesystem::path> find_received(const std::filesystem::path& 
   return std::nullopt;
 }
 
-Result<RecordContent> received_content(DoctorSession& session, const std::string& path) {
+Result<RecordContent> received_content(DoctorSession& session, const std::string& path,
+                                       const std::function<bool(const Identity&)>& may_read) {
   const auto file = find_received(session.folder(), path);
   if (!file) return session.fail(Phrase::not_received_here, {one_line(path)});
   const std::string name = file->filename().string();
-  if (is_for_copies(session, file->parent_path())) {
+  if (may_read || is_for_copies(session, file->parent_path())) {
     TRY_VOID(check_may_read(session));
     const TokenTerms everybody;
     std::vector<ReadableRecord> readable = readable_records(session.step(), ReaderTerms::of(session, everybody));
     std::erase_if(readable, [&](const ReadableRecord& one) {
       return one.is_hidden || std::ranges::none_of(one.files, [&](const std::string& other) { return other.ends_with(name); });
     });
+    if (may_read) std::erase_if(readable, [&](const ReadableRecord& one) { return !may_read(one.patient); });
     if (!files_of(readable).contains(*file)) return session.fail(Phrase::right_has_ended, {name});
   }
   const auto bytes = CopyReader(*file, &session.copies_key()).whole(longest_copy_shown);

@@ -40,6 +40,8 @@ constexpr const char* received_folder = "received";
 
 // Returns the bytes of such a file, and what they are.
 // Failure: there is none, it may not be shown now, it cannot be read, or it is too long for a page.
-[[nodiscard]] Result<RecordContent> received_content(DoctorSession& session, const std::string& path);
+// With `may_read`, it gives only readable records, and only of the patients whom that accepts.
+[[nodiscard]] Result<RecordContent> received_content(DoctorSession& session, const std::string& path,
+                                                     const std::function<bool(const Identity&)>& may_read = {});
 
 }  // namespace caduceus

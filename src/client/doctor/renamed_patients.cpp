@@ -10,12 +10,6 @@ namespace {
 using roles::name_histories;
 using roles::NameHistory;
 
-bool is_shared_under(const roles::WriteSet& view, const Identity& patient, Time now) {
-  return std::ranges::any_of(roles::agent::rights_of(view, patient), [&](const roles::agent::Right& one) {
-    return one.kind != roles::agent::RightKind::authorship && one.is_in_force(now);
-  });
-}
-
 template <class V>
 void inherit_row(roles::WriteSet& step, const roles::Table<Identity, V>& table, const Identity& before, const Identity& present) {
   if (const auto row = step.get(table, before); row && !step.get(table, present)) step.put(table, present, *row);
@@ -97,6 +91,12 @@ NameHistory name_history_of(const roles::WriteSet& view, const Identity& patient
 roles::Card present_card(const roles::WriteSet& view, const roles::Card& card) {
   const Identity present = name_history_of(view, card.patient.identity).present;
   return present == card.patient.identity ? card : view.get(roles::doctor_patients, present).value_or(card);
+}
+
+bool is_shared_under(const roles::WriteSet& view, const Identity& patient, Time now) {
+  return std::ranges::any_of(roles::agent::rights_of(view, patient), [&](const roles::agent::Right& one) {
+    return one.kind != roles::agent::RightKind::authorship && one.is_in_force(now);
+  });
 }
 
 Identity chart_name_of(const roles::WriteSet& view, const Identity& patient, Time now) {

@@ -21,4 +21,7 @@ void take_person_names(DoctorSession& session, const Identity& patient, const Re
 // Does both for several patients.
 void follow_new_keys(DoctorSession& session, std::span<const Identity> patients);
 
+// Says whether a grant or an emergency is in force under this name.
+[[nodiscard]] bool is_shared_under(const roles::WriteSet& view, const Identity& patient, Time now);
+
 }  // namespace caduceus

@@ -41,6 +41,10 @@ Result<void> ChainReader::init(const std::filesystem::path& folder, const sup::G
 
 Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const SecretBytes& passphrase) {
   TRY(MemberSecrets member, MemberFolder(folder).open(passphrase));
+  return open(folder, std::move(member));
+}
+
+Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, MemberSecrets member) {
   if (!std::filesystem::exists(folder / network_file)) {
     return failure("{0} has no network configured: run caduceus {1} init first",
                    {folder.string(), std::string(name(member.known.identity.role))});

@@ -24,6 +24,7 @@ class ChainReader {
   [[nodiscard]] static Result<void> init(const std::filesystem::path& folder, const sup::Genesis& genesis, const Network& network);
   // Nothing is connected yet. Failure: not init()ed, another passphrase.
   [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, const SecretBytes& passphrase);
+  [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, MemberSecrets member);
 
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }
   // These three are as the folder has them now, and ask nobody. Any thread may call them.

@@ -2,8 +2,10 @@
 
 #include <set>
 
+#include "client/doctor/number_search.h"
 #include "client/doctor/renamed_patients.h"
 #include "client/operation/chart_report.h"
+#include "core/base/shown_text.h"
 #include "core/clinical/original.h"
 #include "host/fhir/ips.h"
 #include "host/fhir/validate.h"
@@ -15,6 +17,8 @@
 namespace caduceus {
 namespace {
 
+constexpr std::size_t most_searched_numbers = 256;  // Each takes round trips, for which an emergency would have to wait.
+
 std::string joined_path(const FhirRequest& request) {
   std::string path;
   for (const std::string& part : request.path) path += (path.empty() ? "" : "/") + part;
@@ -24,6 +28,19 @@ std::string joined_path(const FhirRequest& request) {
 FhirRefusal not_found(const FhirRequest& request) {
   return {404, "not-found", say(request.language, Phrase::fhir_nothing_there, {joined_path(request)}), {}, {}};
 }
+
+// Errors: the path names an operation other than $everything or $summary of one patient.
+FhirResult<void> check_operation(const FhirRequest& request) {
+  const std::vector<std::string>& path = request.path;
+  if (std::ranges::none_of(path, [](const std::string& part) { return part.starts_with('$'); })) return {};
+  if (path.size() == 3 && path[0] == "Patient" && (path[2] == "$everything" || path[2] == "$summary")) return {};
+  const Failure why("the operation {0} is not supported: this server has only Patient/ID/$everything and Patient/ID/$summary",
+                    {one_line(joined_path(request))});
+  return tl::unexpected(FhirRefusal{404, "not-supported", in_words(request.language, why), {}, {}});
+}
+
+// A client that polls for changes expects an empty answer.
+bool is_about_changes(const SearchFilter& filter) { return filter.parameter->name == "_lastUpdated"; }
 
 bool is_whole_record(const std::string& type) { return type == "Binary" || type == "Bundle"; }
 
@@ -41,6 +58,7 @@ class FhirReader {
 
   FhirResult<HttpResponse> answer() {
     const std::vector<std::string>& path = request_.path;
+    TRY_VOID(check_operation(request_));
     if (path.empty() || !fhir::is_resource_type(path[0])) return tl::unexpected(not_found(request_));
     if (path.size() == 1) return search(path[0]);
     if (path.size() == 2) return read(path[0], path[1], {});
@@ -104,23 +122,60 @@ class FhirReader {
     return found;
   }
 
-  // Asks the hospital before a search by number, since its desk may have given the number to another patient.
+  // Asks the hospital whose each number is, since the agent may not know the patient yet, or the desk may have moved the number.
   FhirResult<void> update_numbers(std::vector<SearchFilter>& filters) {
-    const auto is_by_number = [](const SearchFilter& one) {
-      return one.parameter->name == "identifier" && one.values[0].system && *one.values[0].system != uri_system;
-    };
-    if (std::ranges::none_of(filters, is_by_number)) return {};
+    const std::vector<roles::SearchByNumber> searches = number_searches(filters);
+    if (searches.empty()) return {};
+    if (searches.size() > most_searched_numbers) {
+      const Failure why("search for at most {0} record numbers at a time", {std::to_string(most_searched_numbers)});
+      return tl::unexpected(FhirRefusal{400, "too-costly", in_words(request_.language, why), {}, {}});
+    }
     if (asks_ == FhirChart::Asks::nobody) return tl::unexpected(FhirRefusal{FhirChart::needs_hospitals, {}, {}, {}, {}});
-    bool answers = ask_register(session_, std::nullopt);
+    const bool is_reachable = ask_register(session_, std::nullopt);
+    for (const roles::SearchByNumber& search : searches) {
+      const auto answer = is_reachable ? search_by_number(session_, search) : failure("no answer in time");
+      if (!answer) why_nobody_ = Failure("the hospital could not say whose record number this is: {0}", {answer.error()});
+      const auto* const match = answer ? std::get_if<roles::NumberMatch>(&*answer) : nullptr;
+      if (match != nullptr && match->verdict == roles::NumberVerdict::no_known_system)
+        why_nobody_ = Failure("this number's system is not declared: an operator declares it with caduceus hospital identifiers");
+      if (match != nullptr) continue;
+      if (is_reachable) ask_about_known_patients(filters);
+      break;
+    }
+    add_system_spellings(chart_.view(), filters);
+    return {};
+  }
+
+  // Without a search, as at a hospital of 0.3.0, the register still confirms the numbers of patients whom the agent knows.
+  void ask_about_known_patients(const std::vector<SearchFilter>& filters) {
     std::set<Identity> asked;
     // The second turn looks for the new holder, if the old one has lost the number.
     for (int turn = 0; turn < 2; ++turn) {
       for (const Identity& one : scope_of(chart_.view(), "Patient", filters).value_or(std::set<Identity>())) {
-        if (answers && asked.insert(one).second) answers = ask_register(session_, one);
+        if (asked.insert(one).second && !ask_register(session_, one)) return;
       }
     }
-    add_system_spellings(chart_.view(), filters);
-    return {};
+  }
+
+  // Returns the chart's issues, and a warning if an empty answer could otherwise be taken for an empty chart. A patient who is unknown, who
+  // is not in the doctor's list, or who is not among the token's gets the same one, so that a token cannot learn who has joined.
+  [[nodiscard]] FhirJson issues_about(const std::set<Identity>& patients, bool is_any_missing) const {
+    FhirJson issues = chart_.issues();
+    const auto warn = [&](const char* code, const Failure& text) {
+      issues.push_back(issue_of(Severity::warning, {200, code, in_words(request_.language, text), {}, {}}));
+    };
+    const bool has_warning = std::any_of(issues.begin(), issues.end(), [](const FhirJson& one) { return one.at("code") == "incomplete"; });
+    const auto shares = [&](const Identity& one) { return is_shared_under(chart_.view().tables, one, chart_.view().now); };
+    if (patients.empty() || is_any_missing) {
+      warn(
+          "not-found",
+          Failure(
+              "No patient was found whom this token may read. The patient may not have joined, or may share nothing with this doctor. This does not mean that the patient has no allergies or other records."));
+      if (why_nobody_) warn("incomplete", *why_nobody_);
+    } else if (!has_warning && !std::ranges::all_of(patients, shares)) {
+      warn("incomplete", Failure("The patient shares no records with this doctor, who can read only their own."));
+    }
+    return issues;
   }
 
   // Reads the request's parameters, and narrows the view by those that are chained to the patient.
@@ -168,7 +223,12 @@ class FhirReader {
     if (!search.includes.empty()) types.insert({"Patient", "DocumentReference"});
     for (const std::string& one : types) append(all, one == "Patient" && one == type ? searched_patients(search.filters) : own(one));
     if (type == "Patient" ? !search.includes.empty() : is_scoped) append(all, recorded());
-    return fhir_response(200, page_of(search, all, request_.base, request_.language, chart_.issues()));
+    const bool is_about_patients = is_scoped || (type == "Patient" && !std::ranges::all_of(search.filters, is_about_changes));
+    if (!is_about_patients) return fhir_response(200, page_of(search, all, request_.base, request_.language, chart_.issues()));
+    const std::set<Identity> found = type == "Patient" ? matching_patients(search.filters) : known_patients(chart_.view());
+    const FhirJson issues =
+        is_scoped || found.empty() ? issues_about(found, names_unknown_patient(chart_.view(), search.filters)) : chart_.issues();
+    return fhir_response(200, page_of(search, all, request_.base, request_.language, issues));
   }
 
   FhirResult<HttpResponse> everything() {
@@ -177,7 +237,7 @@ class FhirReader {
     TRY_VOID(chart_.bring());
     std::vector<ServedResource> all = recorded();
     for (const char* type : {"Patient", "DocumentReference", "Provenance", "Consent"}) append(all, own(type));
-    FhirJson issues = chart_.issues();
+    FhirJson issues = issues_about(known_patients(chart_.view()), false);
     if (chart_.view().records.empty()) {
       const std::string how = say(request_.language, Phrase::fhir_ask_her);
       issues.push_back(issue_of(Severity::information, {200, "informational", how, {}, {}}));
@@ -266,6 +326,7 @@ class FhirReader {
   const FhirRequest& request_;
   FhirChart::Asks asks_;
   FhirChart chart_;
+  std::optional<Failure> why_nobody_;  // why a record number may have found nobody
 };
 
 constexpr std::size_t longest_in_json = 64U << 20U;  // bytes

@@ -158,6 +158,7 @@ std::vector<ServedResource> patients(const AgentView& view, const std::vector<Se
     }
     FhirJson made{{"resourceType", "Patient"}, {"id", id}, {"identifier", identifiers}};
     if (const auto name = roles::shown_name(view.tables, patient); name && !name->empty()) made["name"] = list_of({{"text", *name}});
+    if (const auto born = view.tables.get(roles::registered_births, patient); born && !born->value.empty()) made["birthDate"] = born->value;
     all.push_back(served(std::move(made), id, Time(0)));
   }
   return all;

@@ -99,6 +99,26 @@ PatientScope scope_of_id(const AgentView& view, const std::string& type, const s
   return all;
 }
 
+bool names_unknown_patient(const AgentView& view, const std::vector<SearchFilter>& filters) {
+  const auto is_unknown = [&](const SearchValue& value) { return !patient_with_id(view, id_in_reference(value.text)); };
+  return std::ranges::any_of(
+      filters, [&](const SearchFilter& one) { return one.parameter->names_patient() && std::ranges::any_of(one.values, is_unknown); });
+}
+
+std::vector<roles::SearchByNumber> number_searches(const std::vector<SearchFilter>& filters) {
+  std::vector<roles::SearchByNumber> searches;
+  for (const SearchFilter& filter : filters) {
+    if (filter.parameter->name != "identifier" || !filter.modifier.empty()) continue;
+    for (const SearchValue& value : filter.values) {
+      const clinical::Person person{{}, {}, {}, {{value.system.value_or(std::string(uri_system)), value.text, {}}}, {}};
+      const roles::StatedPerson stated = roles::StatedPerson::of(person);
+      const bool is_number = value.system != uri_system && roles::identities_named_by(person).empty() && !stated.numbers.items.empty();
+      if (is_number) searches.push_back({stated, !value.system});
+    }
+  }
+  return searches;
+}
+
 void add_system_spellings(const AgentView& view, std::vector<SearchFilter>& filters) {
   const std::vector<std::string> systems = declared_systems(view);
   for (SearchFilter& filter : filters) {

@@ -8,6 +8,7 @@
 #include "core/crypto/keystore.h"
 #include "host/net/callers.h"
 #include "host/store/durable_file.h"
+#include "servers/http/account_links.h"
 #include "servers/http/page_responses.h"
 
 namespace caduceus {
@@ -91,6 +92,12 @@ std::optional<HousePerson> HousePeople::find(const std::string& name) const {
 Result<void> HousePeople::check_session(const std::string& name, const StaffCredentials& credentials) const {
   const std::optional<HousePerson> person = find(name);
   if (!person) return failure("your account was removed. If this is a mistake, contact {0}", {settings_.name});
+  if (credentials.only_reads) {
+    TRY_VOID(person->check_access());
+    const auto link = person->open_reading ? settings_.links->in_force(name) : std::nullopt;
+    if (link && link->subject_text() == credentials.subject) return {};
+    return failure("your account is not linked: sign in with your passphrase, and link it under Your account");
+  }
   TRY(const SecretBytes keystore, load_keystore_file(person->keystore));
   if (sha256(keystore.expose()) != credentials.keystore) return failure("your passphrase was changed: sign in with the new one");
   if (person->role != credentials.role) return failure("your role was changed: sign in again");
@@ -137,6 +144,10 @@ bool HousePeople::may_try(const HouseAsker& asker) {
 }
 
 void HousePeople::with_passphrase(const HouseAskerPointer& asker, Work work) {
+  after_passphrase(asker, [asker, work = std::move(work)](const HousePerson& person) { asker->answer(work(person)); });
+}
+
+void HousePeople::after_passphrase(const HouseAskerPointer& asker, std::function<void(const HousePerson&)> work) {
   if (!may_try(*asker)) return;
   work_on(thread_of(asker->name), asker, [this, asker, work = std::move(work)] {
     const std::optional<HousePerson> person = find(asker->name);
@@ -146,7 +157,7 @@ void HousePeople::with_passphrase(const HouseAskerPointer& asker, Work work) {
     if (person && settings_.on_passphrase) settings_.on_passphrase(asker->name, asker->from, *is_right);
     if (!*is_right) return asker->answer(problem(403, say(asker->language, Phrase::house_wrong)));
     limits_.succeeded(asker->from, asker->name);
-    asker->answer(work(*person));
+    work(*person);
   });
 }
 

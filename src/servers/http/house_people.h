@@ -40,8 +40,10 @@ class SignInLimits {
 // What a browser signed in with. Its session lasts only while the person still has all of it.
 struct StaffCredentials {
   Bytes32 keystore{};  // its SHA-256, which changes with the passphrase
-  Bytes security_key;  // its id; empty: none was used
+  Bytes security_key{};  // its id; empty: none was used
   std::string role{};
+  std::string subject{};  // who was at this browser, as the identity provider has said; empty: it has not
+  bool only_reads = false;  // It came by single sign-on, without the passphrase, and is called a reader.
 };
 
 // Somebody who asks, and what it takes to let him in.
@@ -76,6 +78,8 @@ class HousePeople {
   void work_for(const HouseAskerPointer& asker, Work work);
   // Does so if his passphrase is right. Else he is told, and slowed down.
   void with_passphrase(const HouseAskerPointer& asker, Work work);
+  // Does the same for work that answers the asker by itself, perhaps later.
+  void after_passphrase(const HouseAskerPointer& asker, std::function<void(const HousePerson&)> work);
   // Has `begin` find out who a newcomer is, which may take long, and then works for him.
   void with_newcomer(const HouseAskerPointer& asker, std::function<Result<std::string>()> begin, Work work);
   // Has something done about a person after all that came before, whatever waits.

@@ -7,6 +7,7 @@
 #include "servers/http/house_sign_in.h"
 #include "servers/http/http_tls.h"
 #include "servers/http/page_responses.h"
+#include "servers/http/portal_launch.h"
 
 namespace caduceus {
 namespace {
@@ -121,6 +122,7 @@ Result<std::unique_ptr<HouseServer>> HouseServer::open(HouseSettings settings) {
   made->server_ = *std::move(server);
   made->signed_in_ = std::make_unique<SignedIn>(made->address_->is_secure(), with, made->random_);
   made->sign_in_ = std::make_unique<HouseSignIn>(with, *made->server_, *made->signed_in_);
+  made->launch_ = std::make_unique<PortalLaunch>(with, *made->signed_in_, *made->sign_in_);
   return made;
 }
 
@@ -129,7 +131,11 @@ HouseServer::~HouseServer() {
   if (server_) server_->stop();
 }
 
-void HouseServer::start() { server_->start(); }
+void HouseServer::start() {
+  sign_in_->start();
+  server_->start();
+}
+
 std::string HouseServer::link() const { return address_->link(server_->port()); }
 
 tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& request) {
@@ -140,10 +146,15 @@ tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& reques
   };
   const std::string_view path = request.path;
   if (path.empty()) return refused(400, Phrase::page_malformed);
+  if (PortalLaunch::is_entrance(request)) request.headers.erase("origin");
   if (!address_->site_of(request)) return refused(403, Phrase::page_foreign);
+  // A reader's cookie also goes with other sites' requests, so nothing but the Origin shows that a change is our own page's.
+  const bool has_reader_cookie = signed_in_->visitor(request.header("cookie")).value_or(SignedIn::Visitor{}).only_reads;
+  if (has_reader_cookie && !request.only_looks() && request.header("origin").empty()) return refused(403, Phrase::page_foreign);
   if (HouseSignIn::is_for(request)) return request.method == "POST" ? HouseSignIn::most_input : 0;
   tl::expected<std::uint64_t, HttpResponse> admitted = 0;
-  const bool is_in = signed_in_->with_pages(request.header("cookie"), [&](PageService& pages) {
+  const bool is_in = signed_in_->with_pages(request, [&](PageService& pages, bool only_reads) {
+    request.only_reads = only_reads;
     admitted = pages.admit(request).map_error([&](HttpResponse response) { return secured(std::move(response)); });
   });
   if (is_in) return admitted;
@@ -158,13 +169,16 @@ void HouseServer::serve(HttpRequest request, Answer answer) {
   if (is_for_fhir(request)) return settings_.fhir->serve(std::move(request), std::move(answer));
   const Language language = asked_language(request, settings_.language);
   const Answer send = [answer = std::move(answer)](HttpResponse response) { answer(secured(std::move(response))); };
-  if (HouseSignIn::is_for(request)) {
+  if (request.path == PortalLaunch::chart_path) return send(chart_page(std::move(request), language));
+  if (HouseSignIn::is_for(request) || PortalLaunch::is_for(request)) {
     const auto site = address_->site_of(request);
     if (!site) return send(problem(403, say(language, Phrase::page_foreign)));  // another certificate has come since admit()
+    if (PortalLaunch::is_for(request)) return launch_->serve(std::move(request), *site, language, send);
     return sign_in_->serve(std::move(request), *site, language, send);
   }
   const HttpResponse signed_out = problem(401, say(language, Phrase::house_sign_in));
-  const bool is_in = !is_of_house(request.path) && signed_in_->with_pages(request.header("cookie"), [&](PageService& pages) {
+  const bool is_in = !is_of_house(request.path) && signed_in_->with_pages(request, [&](PageService& pages, bool only_reads) {
+    request.only_reads = only_reads;
     const auto sure = std::make_shared<SureAnswer>(send, signed_out);
     pages.serve(std::move(request), [sure](HttpResponse response) { sure->give(std::move(response)); });
   });
@@ -175,12 +189,19 @@ void HouseServer::serve(HttpRequest request, Answer answer) {
   send(asset_response("house", request, language));
 }
 
+// The admin console is never shown in a frame.
+HttpResponse HouseServer::chart_page(HttpRequest request, Language language) {
+  const bool is_doctor = signed_in_->visitor(request.header("cookie")).value_or(SignedIn::Visitor{}).is_doctor;
+  request.path = "/";
+  return launch_->frameable(asset_response(is_doctor ? "doctor" : "house", request, language));
+}
+
 HttpResponse HouseServer::refuse(const HttpRequest& request, unsigned status) {
   if (is_for_fhir(request)) return settings_.fhir->refuse(request, status);
   const Language language = asked_language(request, settings_.language);
   std::optional<HttpResponse> refused;
   if (!HouseSignIn::is_for(request)) {
-    signed_in_->with_pages(request.header("cookie"), [&](PageService& pages) { refused = pages.refuse(request, status); });
+    signed_in_->with_pages(request, [&](PageService& pages, bool /*only_reads*/) { refused = pages.refuse(request, status); });
   }
   if (refused) return secured(*std::move(refused));
   switch (status) {

@@ -14,8 +14,11 @@
 
 namespace caduceus {
 
+class AccountLinks;
 class HouseSignIn;
 class HttpTls;
+class OpenIdClient;
+class PortalLaunch;
 class SignedIn;
 
 // Knows by which names a house's pages are reached: those that the server's certificate is for.
@@ -54,6 +57,10 @@ struct HousePerson {
   // Says why the person may not work here now. It is called at sign-in and throughout the session, and asks no other computer.
   std::function<Result<void>()> check_access = [] { return Result<void>(); };
   std::string role{};  // a session ends when it changes
+  // Only a doctor has these three, so nobody else can get single sign-on. The second takes what the first returns.
+  std::function<Result<SecretBytes>(const SecretBytes& passphrase)> reading_keys{};
+  std::function<Result<std::shared_ptr<PageService>>(const SecretBytes& keys, HttpServer& server, Language language)> open_reading{};
+  std::function<bool()> is_dismissed{};
 };
 
 constexpr std::size_t shortest_passphrase = 8;  // characters, of a new one
@@ -80,10 +87,13 @@ struct HouseSettings {
   std::chrono::milliseconds between_looks = std::chrono::seconds(2);  // at who is to be signed out
   std::function<std::chrono::steady_clock::time_point()> now = std::chrono::steady_clock::now;
   Argon2Cost keystore_cost;  // of the people's keystores: for a name that is nobody's it takes as long to say so
-  // Hears that a person's last browser is signed out, before the session closes. It waits for nothing.
+  // Hears that the last of a person's browsers that had the passphrase is signed out, before the session closes. It waits for nothing.
   std::function<void(const std::string& name)> on_signed_out;
   // Answers everything under /fhir/, where cookies do not count. None: there is nothing. It outlives the server.
   HttpService* fhir = nullptr;
+  std::shared_ptr<const OpenIdClient> provider;  // null: there is no launch from an EHR
+  std::shared_ptr<AccountLinks> links;           // null: there is no single sign-on
+  std::vector<std::string> ehr_origins;          // may show a chart in a frame
   HttpLimits limits{2'000, 500, 100};
 };
 
@@ -110,6 +120,7 @@ class HouseServer final : private HttpService {
   [[nodiscard]] tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& request) override;
   void serve(HttpRequest request, Answer answer) override;
   [[nodiscard]] HttpResponse refuse(const HttpRequest& request, unsigned status) override;
+  [[nodiscard]] HttpResponse chart_page(HttpRequest request, Language language);
 
   HouseSettings settings_;
   SystemRandom random_;
@@ -117,6 +128,7 @@ class HouseServer final : private HttpService {
   std::unique_ptr<HttpServer> server_;
   std::unique_ptr<SignedIn> signed_in_;
   std::unique_ptr<HouseSignIn> sign_in_;
+  std::unique_ptr<PortalLaunch> launch_;
 };
 
 }  // namespace caduceus

@@ -8,6 +8,7 @@
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/runtime/system.h"
+#include "servers/http/account_links.h"
 #include "servers/http/page_responses.h"
 
 namespace caduceus {
@@ -17,6 +18,7 @@ using nlohmann::json;
 using std::chrono::steady_clock;
 
 constexpr std::string_view house_path = "/api/v1/house";
+constexpr std::string_view reader_cookie = "-reader";  // follows the name of the other cookie
 constexpr std::chrono::minutes longest_question{3};
 constexpr std::size_t longest_key_name = 100;
 
@@ -59,54 +61,107 @@ SignedIn::SignedIn(bool is_secure, const HouseSettings& settings, Rng& rng)
       settings_(settings),
       rng_(rng) {}
 
-Result<std::string> SignedIn::add(const std::string& person, const StaffCredentials& credentials, const Open& open) {
+Result<std::string> SignedIn::add(const std::string& person, const StaffCredentials& credentials, bool is_doctor, const Open& open) {
   const auto has_session = [&] {
     const std::scoped_lock lock(mutex_);
-    return sessions_.contains(person);
+    const auto found = sessions_.find(person);
+    return found != sessions_.end() && (credentials.only_reads || !found->second.only_reads);
   };
-  std::shared_ptr<PageService> opened;
+  OpenSession other{nullptr, credentials.only_reads};  // A replaced one ends without the lock.
   if (!has_session()) {
-    TRY(opened, open());
+    TRY(other.pages, open());
   }
   const std::scoped_lock lock(mutex_);
-  if (opened) sessions_.emplace(person, std::move(opened));
+  if (other.pages) std::swap(sessions_[person], other);
   const std::string token = to_hex(rng_.bytes<16>());
-  browsers_[sha256(as_bytes(token))] = {person, settings_.now(), settings_.now(), credentials};
-  return cookie_ + "=" + token + ending_;
+  browsers_[sha256(as_bytes(token))] = {person, settings_.now(), settings_.now(), credentials, is_doctor};
+  return credentials.only_reads ? cross_site_cookie(reader_cookie, token) : cookie_ + "=" + token + ending_;
 }
 
-void SignedIn::close(const std::string& person) {
-  std::shared_ptr<PageService> closed;  // ends without the lock
-  const std::scoped_lock lock(mutex_);
+void SignedIn::close(const std::string& person, const Open& open_reading) {
+  OpenSession other{nullptr, true};  // The closed one ends without the lock.
+  std::unique_lock lock(mutex_);
   const auto found = sessions_.find(person);
-  if (found == sessions_.end() || has_browser(person)) return;
-  closed = std::move(found->second);
+  if (found == sessions_.end() || !is_abandoned(person, found->second)) return;
+  if (has_browser(person, true)) {
+    lock.unlock();
+    other.pages = open_reading().value_or(nullptr);
+    lock.lock();
+  }
+  std::swap(found->second, other);
+  if (found->second.pages) return;
   sessions_.erase(found);
+  std::erase_if(browsers_, [&](const auto& one) { return one.second.person == person; });
 }
 
-bool SignedIn::has_browser(const std::string& person) const {
-  return std::ranges::any_of(browsers_, [&](const auto& one) { return one.second.person == person; });
+bool SignedIn::has_browser(const std::string& person, bool only_reads) const {
+  return std::ranges::any_of(
+      browsers_, [&](const auto& one) { return one.second.person == person && one.second.credentials.only_reads == only_reads; });
 }
 
-SignedIn::Browsers::iterator SignedIn::find(std::string_view cookies) {
-  for (const std::string_view one : cookies_named(cookie_, cookies)) {
+bool SignedIn::is_abandoned(const std::string& person, const OpenSession& session) const {
+  return !has_browser(person, session.only_reads);
+}
+
+SignedIn::Browsers::iterator SignedIn::find_kind(std::string_view cookies, bool only_reads) {
+  for (const std::string_view one : cookie_values(only_reads ? reader_cookie : "", cookies)) {
     const auto found = browsers_.find(sha256(as_bytes(one)));
-    if (found != browsers_.end() && check_time(found->second)) return found;
+    if (found != browsers_.end() && found->second.credentials.only_reads == only_reads && check_time(found->second)) return found;
   }
   return browsers_.end();
 }
 
-std::string SignedIn::person_at(std::string_view cookies) {
-  const std::scoped_lock lock(mutex_);
-  const auto found = find(cookies);
-  return found == browsers_.end() ? "" : found->second.person;
+SignedIn::Browsers::iterator SignedIn::find(std::string_view cookies) {
+  const auto full = find_kind(cookies, false), reader = find_kind(cookies, true);
+  if (full == browsers_.end()) return reader;
+  if (reader == browsers_.end() || reader->second.person == full->second.person) return full;
+  const bool is_reader_newer = reader->second.began > full->second.began;
+  const auto older = is_reader_newer ? full : reader;
+  sessions_.at(older->second.person).pages->end_streams();
+  sign_out(older);
+  return is_reader_newer ? reader : full;
 }
 
-bool SignedIn::with_pages(std::string_view cookies, const std::function<void(PageService&)>& work) {
+std::optional<SignedIn::Visitor> SignedIn::visitor(std::string_view cookies) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = find(cookies);
+  if (found == browsers_.end()) return std::nullopt;
+  return Visitor{found->second.person, found->first, found->second.credentials.only_reads, found->second.is_doctor};
+}
+
+std::string SignedIn::person_at(std::string_view cookies) { return visitor(cookies).value_or(Visitor{}).person; }
+
+bool SignedIn::continue_as(std::string_view cookies, const std::string& subject, Clock::time_point when) {
   const std::scoped_lock lock(mutex_);
   const auto found = find(cookies);
   if (found == browsers_.end()) return false;
-  work(*sessions_.at(found->second.person));
+  StaffCredentials& credentials = found->second.credentials;
+  if (!credentials.only_reads && (credentials.subject.empty() || found->second.began >= when)) credentials.subject = subject;
+  if (credentials.subject == subject) return true;
+  ended_.emplace(found->first, Ended{Failure("another user of the EHR was signed in at this browser: sign in yourself"), settings_.now()});
+  sessions_.at(found->second.person).pages->end_streams();
+  sign_out(found);
+  return false;
+}
+
+bool SignedIn::remove_reader(std::string_view cookies, std::string_view unless_subject) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = find_kind(cookies, true);
+  if (found == browsers_.end()) return false;
+  if (found->second.credentials.subject == unless_subject) {
+    found->second.used = settings_.now();
+    return true;
+  }
+  sessions_.at(found->second.person).pages->end_streams();
+  sign_out(found);
+  return false;
+}
+
+bool SignedIn::with_pages(const HttpRequest& request, const std::function<void(PageService&, bool)>& work) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = find(request.header("cookie"));
+  if (found == browsers_.end()) return false;
+  work(*sessions_.at(found->second.person).pages, found->second.credentials.only_reads || !request.header("x-in-frame").empty());
   return true;
 }
 
@@ -117,16 +172,18 @@ void SignedIn::use(std::string_view cookies) {
 
 SignedIn::Browsers::iterator SignedIn::sign_out(Browsers::iterator browser) {
   const std::string person = browser->second.person;
+  const bool only_read = browser->second.credentials.only_reads;
   const auto next = browsers_.erase(browser);
-  if (has_browser(person)) return next;
-  if (settings_.on_signed_out) settings_.on_signed_out(person);
-  sessions_.at(person)->drop_waiting();
+  const OpenSession& session = sessions_.at(person);
+  if (!is_abandoned(person, session)) return next;
+  if (!only_read && settings_.on_signed_out) settings_.on_signed_out(person);
+  session.pages->drop_waiting();
   return next;
 }
 
 void SignedIn::remove(std::string_view cookies) {
   const std::scoped_lock lock(mutex_);
-  if (const auto found = find(cookies); found != browsers_.end()) sign_out(found);
+  for (auto found = find(cookies); found != browsers_.end(); found = find(cookies)) sign_out(found);
 }
 
 SignedIn::TimeLeft SignedIn::time_left(const Browser& browser) const {
@@ -161,14 +218,16 @@ void SignedIn::remove_ended(const HousePeople& people) {
     if (lasts) lasts = check_time(found->second);
     if (lasts) continue;
     ended_.emplace(cookie, Ended{lasts.error(), settings_.now()});
-    sessions_.at(browser.person)->end_streams();
+    sessions_.at(browser.person).pages->end_streams();
     sign_out(found);
   }
 }
 
 std::optional<Failure> SignedIn::why_ended(std::string_view cookies) {
   const std::scoped_lock lock(mutex_);
-  for (const std::string_view one : cookies_named(cookie_, cookies)) {
+  std::vector<std::string_view> values = cookie_values("", cookies);
+  std::ranges::copy(cookie_values(reader_cookie, cookies), std::back_inserter(values));
+  for (const std::string_view one : values) {
     const Bytes32 cookie = sha256(as_bytes(one));
     if (const auto found = ended_.find(cookie); found != ended_.end()) return found->second.why;
     if (!browsers_.contains(cookie)) continue;
@@ -192,12 +251,23 @@ std::vector<std::string> SignedIn::abandoned_sessions() {
   const std::scoped_lock lock(mutex_);
   std::vector<std::string> alone;
   for (const auto& [person, session] : sessions_) {
-    if (!has_browser(person)) alone.push_back(person);
+    if (is_abandoned(person, session)) alone.push_back(person);
   }
   return alone;
 }
 
 std::string SignedIn::no_cookie() const { return cookie_ + "=" + ending_ + "; Max-Age=0"; }
+
+// Browsers accept Secure without TLS on loopback.
+std::string SignedIn::cross_site_cookie(std::string_view suffix, const std::string& value,
+                                        std::optional<std::chrono::seconds> lasts) const {
+  return cookie_ + std::string(suffix) + "=" + value + "; Path=/; HttpOnly; Secure; SameSite=None; Partitioned" +
+         (lasts ? "; Max-Age=" + std::to_string(lasts->count()) : "");
+}
+
+std::vector<std::string_view> SignedIn::cookie_values(std::string_view suffix, std::string_view cookies) const {
+  return cookies_named(cookie_ + std::string(suffix), cookies);
+}
 
 HouseSignIn::HouseSignIn(const HouseSettings& settings, HttpServer& server, SignedIn& signed_in)
     : settings_(settings), server_(server), signed_in_(signed_in), people_(settings, [this] { look_after(); }) {}
@@ -230,9 +300,11 @@ void HouseSignIn::serve(HttpRequest request, WebSite site, Language language, st
 
 // Does what needs a person who is signed in.
 void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what, HttpRequest& request) {
-  asker->name = signed_in_.person_at(asker->cookies);
-  if (asker->name.empty()) return asker->answer(signed_in_.refusal(asker->cookies, asker->language));
+  const std::optional<SignedIn::Visitor> visitor = signed_in_.visitor(asker->cookies);
+  if (!visitor) return asker->answer(signed_in_.refusal(asker->cookies, asker->language));
+  asker->name = visitor->person;
   if (what == "sign-out") return asker->answer(sign_out(*asker));
+  if (visitor->only_reads) return asker->answer(reader_refusal(asker->language));
   if (what == "add-key") return add_key(asker, request.body);
   asker->passphrase = take_secret(request.body);
   if (what == "new-key") {
@@ -253,15 +325,19 @@ void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what
 
 void HouseSignIn::look(const HouseAskerPointer& asker) {
   signed_in_.use(asker->cookies);
-  asker->name = signed_in_.person_at(asker->cookies);
+  const SignedIn::Visitor visitor = signed_in_.visitor(asker->cookies).value_or(SignedIn::Visitor{});
+  asker->name = visitor.person;
   json all{{"house", settings_.name}, {"begins", bool(settings_.begin)}, {"name", asker->name}, {"keys", json::array()}};
   if (settings_.requires_security_keys) all["requires_keys"] = true;
   if (const auto why = signed_in_.why_ended(asker->cookies)) all["ended"] = in_words(asker->language, *why);
-  if (asker->name.empty()) return asker->answer(json_response(all));
-  people_.work_for(asker, [all](const HousePerson& person) {
+  if (settings_.links && (asker->name.empty() || visitor.is_doctor)) all["single_sign_on"] = true;
+  if (visitor.only_reads) all["only_reads"] = true;
+  if (asker->name.empty() || visitor.only_reads) return asker->answer(json_response(all));
+  people_.work_for(asker, [this, all, name = asker->name](const HousePerson& person) {
     const auto keys = load_security_keys(person.folder);
     if (!keys) return problem(409, keys.error().message);
     json with_keys = all;
+    if (const auto link = settings_.links ? settings_.links->in_force(name) : std::nullopt) with_keys["linked"] = link->account.value;
     for (const SecurityKey& one : *keys) {
       with_keys["keys"].push_back({{"id", to_hex(one.id)}, {"name", one.name}, {"host", one.host}, {"added", one.added.value()}});
     }
@@ -305,17 +381,41 @@ HttpResponse HouseSignIn::sign_in(const HouseAsker& asker, const HousePerson& pe
 
 HttpResponse HouseSignIn::let_in(const HouseAsker& asker, const HousePerson& person) {
   const Result<void> allowed = people_.check_session(asker.name, asker.credentials);
-  log(asker, "sign-in", allowed.has_value(), asker.credentials.security_key.empty() ? "security-key=no" : "security-key=yes");
+  log(asker, "sign-in", allowed.has_value(),
+      std::string("method=passphrase security-key=") + (asker.credentials.security_key.empty() ? "no" : "yes"));
   if (!allowed) return problem(403, in_words(asker.language, allowed.error()));
   // A session that was opened with an earlier passphrase is not joined.
   signed_in_.remove_ended(people_);
-  signed_in_.close(asker.name);
-  const auto cookie = signed_in_.add(asker.name, asker.credentials, [&] { return person.open(asker.passphrase, server_, asker.language); });
+  close_now(asker.name);
+  StaffCredentials credentials = asker.credentials;
+  if (settings_.links && person.open_reading) {
+    settings_.links->prolong(asker.name);
+    credentials.subject = settings_.links->in_force(asker.name).value_or(AccountLink{}).subject_text();
+  }
+  const auto cookie = signed_in_.add(asker.name, credentials, bool(person.open_reading),
+                                     [&] { return person.open(asker.passphrase, server_, asker.language); });
   if (!cookie) return problem(409, cookie.error().message);
   static_cast<void>(sign_out(asker));  // who was signed in at this browser before
   HttpResponse response = json_response({{"name", asker.name}});
   response.headers.emplace_back("Set-Cookie", *cookie);
   return response;
+}
+
+Result<std::string> HouseSignIn::let_reader_in(const HouseAsker& asker) {
+  const Result<void> allowed = people_.check_session(asker.name, asker.credentials);
+  log(asker, "sign-in", allowed.has_value(), "method=single-sign-on");
+  signed_in_.remove_ended(people_);
+  // Another tab may be showing a chart under the cookie that the browser has.
+  if (signed_in_.remove_reader(asker.cookies, allowed ? asker.credentials.subject : "")) return "";
+  TRY_VOID(allowed);
+  return signed_in_.add(asker.name, asker.credentials, true, [&] { return open_reading(asker.name, asker.language); });
+}
+
+Result<std::shared_ptr<PageService>> HouseSignIn::open_reading(const std::string& name, Language language) {
+  const std::optional<HousePerson> person = people_.find(name);
+  if (!person || !person->open_reading) return failure("only doctors open charts from the EHR, or use single sign-on");
+  TRY(const SecretBytes keys, settings_.links->keys_of(name));
+  return person->open_reading(keys, server_, language);
 }
 
 HttpResponse HouseSignIn::sign_out(const HouseAsker& asker) {
@@ -466,10 +566,20 @@ void HouseSignIn::look_after() {
   }
   signed_in_.remove_ended(people_);
   for (const std::string& name : signed_in_.abandoned_sessions()) close(name);
+  if (!settings_.links || !is_started_ || steady_clock::now() - links_reviewed_ < std::chrono::seconds(5)) return;
+  links_reviewed_ = steady_clock::now();
+  settings_.links->review([this](const std::string& name) {
+    const std::optional<HousePerson> person = people_.find(name);
+    return !person || !person->is_dismissed || person->is_dismissed();
+  });
 }
 
 void HouseSignIn::close(const std::string& name) {
-  people_.after_all(name, [this, name] { signed_in_.close(name); });
+  people_.after_all(name, [this, name] { close_now(name); });
+}
+
+void HouseSignIn::close_now(const std::string& name) {
+  signed_in_.close(name, [&] { return open_reading(name, settings_.language); });
 }
 
 }  // namespace caduceus

@@ -28,6 +28,7 @@ struct HttpRequest {
   std::map<std::string, std::string, std::less<>> headers;  // by their names in small letters
   std::string body;
   std::shared_ptr<SentFile> file;  // gets the body in place of `body`
+  bool only_reads = false;  // The staff portal sets it for a browser that has not given the passphrase, or is in a frame.
 
   // Returns nothing for a header that was not sent.
   [[nodiscard]] std::string_view header(std::string_view name) const;

@@ -7,6 +7,7 @@
 
 #include "client/operation/message_codes.h"
 #include "client/operation/report.h"
+#include "client/words/refusals.h"
 #include "core/base/bounded_json.h"
 #include "servers/http/byte_range.h"
 #include "servers/http/content_coding.h"
@@ -59,6 +60,8 @@ HttpResponse plain_page(unsigned status, Phrase title, std::initializer_list<Phr
   }
   return HttpResponse::of(status, "text/html; charset=utf-8", std::move(page));
 }
+
+constexpr std::string_view page_policy = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors";
 
 constexpr std::array<std::string_view, 7> shown_in_place{"image/png",       "image/jpeg", "image/gif", "image/webp",
                                                          "application/pdf", "text/plain", "audio/mpeg"};
@@ -158,13 +161,25 @@ HttpResponse how_to_get_in(const HttpRequest& request) {
   return plain_page(401, Phrase::page_how_in, {Phrase::page_how_in_more}, again);
 }
 
+HttpResponse reader_refusal(Language language) {
+  return problem(403,
+                 in_words(language, Failure("this needs your passphrase: after single sign-on you can only read and ask for consent")));
+}
+
+HttpResponse with_page_policy(HttpResponse response, const std::vector<std::string>& ancestors) {
+  std::string policy(page_policy);
+  for (const std::string& origin : ancestors) policy.append(" ").append(origin);
+  if (!ancestors.empty()) response.headers.emplace_back("Content-Security-Policy", policy);
+  return response;
+}
+
 HttpResponse secured(HttpResponse response) {
   const auto add = [&](const std::string& name, const std::string& value) {
     if (std::ranges::find(response.headers, name, &std::pair<std::string, std::string>::first) == response.headers.end()) {
       response.headers.emplace_back(name, value);
     }
   };
-  add("Content-Security-Policy", "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'");
+  add("Content-Security-Policy", std::string(page_policy) + " 'none'");
   add("Cache-Control", "no-store");
   add("Cross-Origin-Opener-Policy", "same-origin");
   add("Cross-Origin-Resource-Policy", "same-origin");

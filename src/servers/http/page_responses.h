@@ -38,6 +38,10 @@ struct PageAsset {
 [[nodiscard]] HttpResponse tagged(const HttpRequest& request, HttpResponse response, const std::string& tag);
 // Tells in both languages how to get in.
 [[nodiscard]] HttpResponse how_to_get_in(const HttpRequest& request);
+// Refuses a request of a browser that only reads.
+[[nodiscard]] HttpResponse reader_refusal(Language language);
+// Adds the Content-Security-Policy of a page, which only these origins may frame.
+[[nodiscard]] HttpResponse with_page_policy(HttpResponse response, const std::vector<std::string>& ancestors);
 // Adds what keeps a browser from running, showing and storing more of an answer than is meant.
 [[nodiscard]] HttpResponse secured(HttpResponse response);
 

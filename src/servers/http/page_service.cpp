@@ -26,6 +26,10 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t longest_name = 200;  // bytes; file systems take 255, and an operation may add an ending
 
+// A reader uploads only patients' cards.
+constexpr std::uint64_t most_reader_file = 64U << 10U;
+constexpr std::size_t most_reader_uploads = 1000;
+
 void remove_old(const fs::path& folder) {
   std::error_code ignored;
   const auto old = fs::file_time_type::clock::now() - std::chrono::hours(1);
@@ -100,7 +104,8 @@ std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng, std:
   auto file = std::make_shared<SentFile>();
   file->id = to_hex(rng.bytes<16>());
   const fs::path& folder = begun_.emplace_back(sent_ / file->id);
-  if (!fs::create_directory(folder, error)) return nullptr;
+  // The session that this one has replaced removes the empty parent when it ends.
+  if (!make_folder(sent_) || !fs::create_directory(folder, error)) return nullptr;
   file->bytes.open(folder / plain_name(name), std::ios::binary);
   return file->bytes ? file : nullptr;
 }
@@ -132,6 +137,7 @@ PageService::PageService(Served served, PageSettings settings, HttpServer& serve
       language_(served_.session.language()),
       server_(server),
       channel_(next_channel()),
+      reader_channel_(next_channel()),
       files_(settings_.folder),
       work_(served_.session, settings_.every,
             served_.round ? SessionWork::Job([this](const Result<void>& taken) { do_round(taken); }) : SessionWork::Job()) {
@@ -148,6 +154,15 @@ PageService::~PageService() {
   end_streams();
 }
 
+void PageService::tell_news() {
+  const std::string news = events_.news();
+  for (const std::uint64_t channel : {channel_, reader_channel_}) server_.tell(news, channel);
+}
+
+void PageService::end_streams() {
+  for (const std::uint64_t channel : {channel_, reader_channel_}) server_.end_streams(channel);
+}
+
 void PageService::do_round(const Result<void>& taken) {
   served_.session.speak(language_);
   const Result<Report> done = taken ? without_throwing<Report>(served_.round) : tl::unexpected(taken.error());
@@ -157,7 +172,7 @@ void PageService::do_round(const Result<void>& taken) {
   const std::string line = json_line(report);
   const bool is_news = has_letters || line != last_round_;
   last_round_ = line;
-  if (done && is_news) server_.tell(events_.news(), channel_);
+  if (done && is_news) tell_news();
   if (settings_.on_round) settings_.on_round(done);
 }
 
@@ -181,9 +196,10 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
   const std::string_view type = request.header("content-type");
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
   if (is_form) return refused(415, Phrase::page_wants_type, {"application/octet-stream"});
-  request.file = files_.begin(request.argument("name").value_or(""), random_, settings_.most_uploads);
+  request.file =
+      files_.begin(request.argument("name").value_or(""), random_, request.only_reads ? most_reader_uploads : settings_.most_uploads);
   if (!request.file) return refused(507, Phrase::page_no_room, {settings_.folder.string()});
-  return settings_.most_file;
+  return request.only_reads ? most_reader_file : settings_.most_file;
 }
 
 void PageService::report_refusal(const std::string& action) {
@@ -195,8 +211,9 @@ HttpResponse PageService::refuse(const HttpRequest& request, unsigned status) {
   const bool is_file = request.path == "/api/v1/files";
   if (is_file) report_refusal("upload");
   const auto detail = [&] {
+    const std::uint64_t most_file = request.only_reads ? most_reader_file : settings_.most_file;
     switch (status) {
-      case 413: return say(language_of(request), Phrase::page_too_long, {std::to_string(is_file ? settings_.most_file : most_input)});
+      case 413: return say(language_of(request), Phrase::page_too_long, {std::to_string(is_file ? most_file : most_input)});
       case 431: return say(language_of(request), Phrase::page_header_too_long);
       case 507: return say(language_of(request), Phrase::page_no_room, {settings_.folder.string()});
       default: return say(language_of(request), Phrase::page_malformed);
@@ -223,12 +240,12 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
     if (!request.file->bytes) return problem(507, say(language_of(request), Phrase::page_no_room, {settings_.folder.string()}));
     return json_response({{"file", request.file->id}});
   }
-  if (request.path == "/api/v1/me") return describe_session();
+  if (request.path == "/api/v1/me") return describe_session(request);
   if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.api, release_version()));
   if (request.path == "/api/v1/events") {
     HttpResponse response = HttpResponse::of(200, "text/event-stream", events_.greeting(request.header("last-event-id")));
     response.is_event_stream = request.method == "GET";
-    response.channel = channel_;
+    response.channel = request.only_reads ? reader_channel_ : channel_;
     return response;
   }
   const bool is_operation = request.path.starts_with("/api/v1/" + served_.api.party + "/");
@@ -236,10 +253,11 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
   return problem(404, say(language_of(request), Phrase::page_unknown_request, {request.path}));
 }
 
-HttpResponse PageService::describe_session() const {
+HttpResponse PageService::describe_session(const HttpRequest& request) const {
   const Identity& who = settings_.who;
   json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
   if (settings_.is_in_house) me["house"] = true;
+  if (request.only_reads) me["only_reads"] = true;
   if (settings_.role.empty()) return json_response(me);
   if (!settings_.person.empty()) me["person"] = settings_.person;
   if (!settings_.allows(LeastRole::clerk)) me["read_only"] = true;
@@ -258,10 +276,12 @@ HttpResponse PageService::describe_session() const {
 void PageService::send_content(const HttpRequest& request, const Answer& answer) {
   const Language language = language_of(request);
   if (!served_.content) return answer(problem(404, say(language, Phrase::page_unknown_request, {request.path})));
+  if (request.only_reads && !served_.reader_content) return answer(reader_refusal(language));
+  const auto* const fetch = request.only_reads ? &served_.reader_content : &served_.content;
   const bool is_download = request.argument("download").has_value();
-  auto job = [this, language, is_download, answer, what = request.path.substr(9)](const Result<void>& taken) {
+  auto job = [this, language, is_download, answer, fetch, what = request.path.substr(9)](const Result<void>& taken) {
     served_.session.speak(language);
-    auto content = taken ? without_throwing<RecordContent>([&] { return served_.content(what); }) : tl::unexpected(taken.error());
+    auto content = taken ? without_throwing<RecordContent>([&] { return (*fetch)(what); }) : tl::unexpected(taken.error());
     answer(content ? content_response(*std::move(content), is_download) : problem(409, in_words(language, content.error())));
   };
   const auto needs = served_.is_content_here ? SessionWork::Needs::folder : SessionWork::Needs::network;
@@ -275,6 +295,8 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   const auto found =
       std::ranges::find_if(all, [&](const ApiOperation& one) { return before + one.command.description().name == request.path; });
   if (found == all.end()) return answer(problem(404, say(language, Phrase::page_unknown_request, {request.path})));
+  if (request.only_reads && std::ranges::count(served_.reader_operations, found->command.description().name) == 0)
+    return answer(reader_refusal(language));
   const ServedOperation& operation = served_.operations[static_cast<std::size_t>(found - all.begin())];
   const Command command;
   const Run run = operation.begin(command);
@@ -288,14 +310,17 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   }
   if (!filled) return answer(problem(400, filled.error().message));
 
-  auto job = [this, language, command, run, answer, needed, is_change = operation.is_change](const Result<void>& taken) {
+  auto job = [this, language, command, run, answer, needed, is_change = operation.is_change,
+              only_reads = request.only_reads](const Result<void>& taken) {
     served_.session.speak(language);
+    const Result<void> allowed = taken && only_reads ? served_.check_reader(command.description()) : Result<void>();
+    if (!allowed) return answer(problem(403, in_words(language, allowed.error())));
     const Result<Report> done = taken ? without_throwing<Report>(run) : tl::unexpected(taken.error());
     remove_secret_uploads(command);
     answer(done ? json_response(with_message_codes(page_answer(*done)))
                 : problem(settings_.allows(needed) ? 409 : 403, in_words(language, done.error())));
     // What failed half way may have changed something, too.
-    if (taken && is_change) server_.tell(events_.news(), channel_);
+    if (taken && is_change) tell_news();
   };
   auto needs = request.path.starts_with("/api/v1/doctor/emergency-") ? SessionWork::Needs::emergency : SessionWork::Needs::network;
   if (asks_nobody(command)) needs = SessionWork::Needs::folder;

@@ -71,6 +71,12 @@ struct Pages {
   bool is_content_here = false;  // it never asks another computer
   // Fetches and sends what waits, every few seconds. None without it.
   std::function<Result<Report>(S&)> round;
+  // Says what a request that `only_reads` may have. By default it is refused everything.
+  struct Readers {
+    std::span<const std::string_view> operations{};
+    Result<void> (*check)(S&, const CommandDescription& call) = nullptr;  // runs just before one of those
+    Result<RecordContent> (*content)(S&, const std::string&) = nullptr;
+  } readers;
 };
 
 struct PageSettings {
@@ -109,6 +115,11 @@ class PageService final : public HttpService {
     if (pages.content) {
       served.content = [&session, content = pages.content](const std::string& what) { return content(session, what); };
     }
+    if (const auto& readers = pages.readers; !readers.operations.empty()) {
+      served.reader_operations = readers.operations;
+      served.check_reader = [&session, check = readers.check](const CommandDescription& call) { return check(session, call); };
+      served.reader_content = [&session, content = readers.content](const std::string& what) { return content(session, what); };
+    }
     if (pages.round) served.round = [&session, round = pages.round] { return round(session); };
     return std::unique_ptr<PageService>(new PageService(std::move(served), std::move(settings), server));
   }
@@ -125,10 +136,10 @@ class PageService final : public HttpService {
   // Forgets the operations that have not begun. Who asked for one gets no answer.
   void drop_waiting() { work_.drop_waiting(); }
   // Tells all its pages that something changed.
-  void tell_news() { server_.tell(events_.news(), channel_); }
+  void tell_news();
 
   // Ends the event streams of its pages, which then ask whether they are still let in.
-  void end_streams() { server_.end_streams(channel_); }
+  void end_streams();
 
   // Of who is let in.
   [[nodiscard]] tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& request) override;
@@ -150,12 +161,15 @@ class PageService final : public HttpService {
     std::function<Result<RecordContent>(const std::string&)> content;
     bool is_content_here;
     Run round;
+    std::span<const std::string_view> reader_operations{};
+    std::function<Result<void>(const CommandDescription&)> check_reader{};
+    std::function<Result<RecordContent>(const std::string&)> reader_content{};
   };
 
   PageService(Served served, PageSettings settings, HttpServer& server);
 
   [[nodiscard]] HttpResponse answer_at_once(const HttpRequest& request) const;
-  [[nodiscard]] HttpResponse describe_session() const;
+  [[nodiscard]] HttpResponse describe_session(const HttpRequest& request) const;
   void send_content(const HttpRequest& request, const Answer& answer);
   void report_refusal(const std::string& action);
   void run_operation(HttpRequest& request, const Answer& answer);
@@ -167,6 +181,7 @@ class PageService final : public HttpService {
   const Language language_;  // of the command that serves
   HttpServer& server_;
   const std::uint64_t channel_;  // no other service of this program has it
+  const std::uint64_t reader_channel_;  // gets no progress, which may tell of an emergency or a draft
   SystemRandom random_;
   PageFiles files_;
   PageEvents events_;

@@ -7,6 +7,7 @@ import { say } from "../words/ask.ts";
 import { whoIs } from "./card.tsx";
 import { useColleagues } from "./colleagues.ts";
 import { call, useReport } from "./operations.ts";
+import { onlyReads } from "./reader.ts";
 
 const needs = ["summary", "all", "some"] as const;
 const topics = [
@@ -107,7 +108,7 @@ function WhatAndWho({ draft, change }: FieldsInput) {
           </div>
         </fieldset>
       )}
-      {colleagues.length > 0 && (
+      {colleagues.length > 0 && !onlyReads && (
         <Select
           label={say("reader")}
           hint={draft.colleague && say("colleague_hint")}

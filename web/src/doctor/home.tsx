@@ -16,6 +16,7 @@ import { useDrafts } from "./chart/drafts.ts";
 import { Later } from "./later.tsx";
 import { patientName, usePatient } from "./names.tsx";
 import { useReport } from "./operations.ts";
+import { onlyReads } from "./reader.ts";
 
 export type Answer =
   | { kind: "yes"; id: string; grant: DoctorGrantRow; grants: DoctorGrantRow[]; asked: number | undefined } // undefined: she gave it unasked
@@ -72,8 +73,8 @@ export function Home({ answers, putAway }: HomeInput) {
   const { report, ...rest } = useReport("patients", { offline: true });
   return (
     <Page title={say("patients")} actions={<CardButtons />}>
-      <OpenCases />
-      <Later quietly draw={({ HeldRecords }) => <HeldRecords />} />
+      {!onlyReads && <OpenCases />}
+      {!onlyReads && <Later quietly draw={({ HeldRecords }) => <HeldRecords />} />}
       {answers.map((answer) =>
         answer.kind === "yes" ? <Yes key={answer.id} of={answer} /> : <No key={answer.id} of={answer} putAway={putAway} />,
       )}
@@ -127,8 +128,6 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
   );
 }
 
-const manyPatients = 8;
-
 function isFound(one: MetPatient, text: string): boolean {
   const wanted = folded(text.trim());
   return folded(`${one.name ?? ""} ${one.birth_date} ${one.patient}`).includes(wanted);
@@ -136,14 +135,26 @@ function isFound(one: MetPatient, text: string): boolean {
 
 function Patients({ all }: { all: readonly MetPatient[] }) {
   const [text, setText] = useKept("search", "");
-  if (all.length === 0) return <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>;
+  const mayBeNumber = /\d/.test(text);
+  const lookUp = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (mayBeNumber) go("number", text.trim());
+  };
   const found = all
     .filter((one) => isFound(one, text))
     .sort((a, b) => Number(b.changed) - Number(a.changed) || patientName(a.name).localeCompare(patientName(b.name)));
   return (
     <>
-      {all.length > manyPatients && <TextField label={say("find_patient")} type="search" value={text} onValue={setText} />}
-      {found.length === 0 && <p>{say("none_found")}</p>}
+      <form onSubmit={lookUp}>
+        <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
+        {mayBeNumber && (
+          <div class="actions">
+            <button type="submit">{say("look_up")}</button>
+          </div>
+        )}
+      </form>
+      {all.length === 0 && <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>}
+      {all.length > 0 && found.length === 0 && !mayBeNumber && <p>{say("none_found")}</p>}
       <List of={found} keyOf={(one) => one.patient} each={(one) => <PatientRow of={one} />} />
     </>
   );

@@ -4,4 +4,5 @@ export { Ask } from "./ask.tsx";
 export { AboutCharts } from "./chart/about.tsx";
 export { WholeChart } from "./chart/whole.tsx";
 export { HeldRecords, HoldHints } from "./held.tsx";
+export { FindPatient, NeedsPassphrase, NoList } from "./launch.tsx";
 export { Write } from "./write.tsx";

@@ -15,6 +15,7 @@ import { countChosen, GrantCard, isUnread, readGrants } from "./grant.tsx";
 import { Later } from "./later.tsx";
 import { usePatient } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
+import { onlyReads } from "./reader.ts";
 import { Missing, ReadingProgress, useReading } from "./reading.tsx";
 
 export function PatientPage({ patient, path }: { patient: string; path: Path }) {
@@ -84,7 +85,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
       {isFirstTab && isWaiting && current.length > 0 && <p class="quiet">{say("no_answer_yet")}</p>}
       {isFirstTab && endsSoon && <p class="quiet">{say("ends_soon", { time: formatTime(followedUntil) })}</p>}
       {isFirstTab && waiting && <Notified of={waiting} />}
-      {isFirstTab && chart && <Later quietly draw={({ HeldRecords }) => <HeldRecords key={patient} patient={patient} version={chart.version} />} />}
+      {isFirstTab && chart && !onlyReads && <Later quietly draw={({ HeldRecords }) => <HeldRecords key={patient} patient={patient} version={chart.version} />} />}
       {isFirstTab && passedOn && <Notice>{passedOn.sentence}</Notice>}
       {isFirstTab && lacksName && current.length === 0 && <NameForm patient={patient} />}
     </>

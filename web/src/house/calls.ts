@@ -1,5 +1,6 @@
 // What the sign-in page asks: src/servers/http/house_sign_in.h says it, too.
 import { CallError, problemOf } from "../api.ts";
+import { isLaunched } from "../framing.ts";
 import { say } from "../words/common.ts";
 import { language } from "../words/language.ts";
 
@@ -9,6 +10,9 @@ export interface House {
   name: string; // who is signed in at this browser; empty: nobody
   ended?: string; // why this browser was signed out
   requires_keys?: boolean;
+  single_sign_on?: boolean; // is offered to this person, or on the sign-in page
+  only_reads?: boolean; // this browser came by single sign-on
+  linked?: string; // the account at the identity provider
   keys: { id: string; name: string; host: string; added: number }[];
 }
 
@@ -50,8 +54,8 @@ function toFirstPage(): void {
   channel.postMessage("");
   channel.close();
   // The address may have a page's name behind it, which is where he wanted to go.
-  if (location.pathname === "/") location.reload();
-  else location.assign("/");
+  if (location.pathname === "/" || isLaunched) location.reload();
+  else location.assign(location.hash.startsWith("#/") ? `/${location.hash}` : "/");
 }
 
 let staying = "";

@@ -2,12 +2,28 @@
 import "./style.css";
 import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { isFramed } from "../framing.ts";
 import { Button, Loading, Notice } from "../parts/index.ts";
 import { Frame } from "../parts/shell.tsx";
 import { say } from "../words/common.ts";
 import { locale, onLanguage } from "../words/language.ts";
 import { ask, type House, onSigned } from "./calls.ts";
 import { Entrance, You } from "./sign_in.tsx";
+import { OwnWindow } from "./single_sign_on.tsx";
+
+function PageFor({ house, again }: { house: House; again: () => Promise<void> }) {
+  const isAccount = location.pathname === "/house";
+  const isIn = !!house.name && !(isAccount && house.only_reads);
+  const isAtAccount = isIn && isAccount && !location.hash.startsWith("#/");
+  // A browser withholds the cookie when another site leads here, so this app was served in place of the one that the address means.
+  const mustLoadAgain = isIn && !isAtAccount && location.search !== "?again";
+  useEffect(() => {
+    if (mustLoadAgain) location.replace(`${isAccount ? "/" : location.pathname}?again${location.hash}`);
+  }, [mustLoadAgain]);
+  if (mustLoadAgain) return <Loading />;
+  if (isAtAccount) return <You house={house} again={again} />;
+  return isFramed ? <OwnWindow house={house} /> : <Entrance house={house} />;
+}
 
 function InHouse() {
   const [house, setHouse] = useState<House>();
@@ -29,7 +45,7 @@ function InHouse() {
         </>
       )}
       {!house && !error && <Loading />}
-      {house && (house.name ? <You house={house} again={look} /> : <Entrance house={house} />)}
+      {house && <PageFor house={house} again={look} />}
     </Frame>
   );
 }

@@ -7,6 +7,7 @@ import { say as sayBegin } from "../words/begin.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/house.ts";
 import { addFirstKey, answerQuestion, ask, begin, type House, leave, type Question, signIn } from "./calls.ts";
+import { AccountLink, SignOnOffer } from "./single_sign_on.tsx";
 
 // Somebody comes to a computer in the house: he signs in, or begins by invitation.
 export function Entrance({ house }: { house: House }) {
@@ -34,7 +35,7 @@ export function Entrance({ house }: { house: House }) {
 type Enter = (nameOrInvitation: string, passphrase: string) => Promise<void>;
 
 function SignIn({ house, onSend, onNew }: { house: House; onSend: Enter; onNew: () => void }) {
-  const [name, setName] = useState("");
+  const [name, setName] = useState(house.only_reads ? house.name : "");
   const [passphrase, setPassphrase] = useState("");
   const send = () => onSend(name, passphrase);
   return (
@@ -51,6 +52,7 @@ function SignIn({ house, onSend, onNew }: { house: House; onSend: Enter; onNew: 
           onValue={setPassphrase}
         />
       </Form>
+      <SignOnOffer house={house} />
       {house.begins && (
         <p>
           <button type="button" class="plain" onClick={onNew}>
@@ -124,6 +126,7 @@ export function You(input: YouInput) {
         </a>
         <Button onPress={leave}>{sayCommon("sign_out")}</Button>
       </div>
+      <AccountLink {...input} />
       <Keys {...input} />
       <Passphrase />
     </Page>

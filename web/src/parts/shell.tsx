@@ -2,6 +2,7 @@
 import { type ComponentChildren, render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { inBrowser, me } from "../api.ts";
+import { outOfFrame } from "../framing.ts";
 import { leave, onSigned } from "../house/calls.ts";
 import { SessionWatch } from "../house/session_watch.tsx";
 import { startEvents, useConnection } from "../live.ts";
@@ -31,9 +32,10 @@ interface ShellInput {
   switcher?: ComponentChildren; // a control in place of `who`
   help?: ComponentChildren; // a link in the header
   redirect?: (path: Path) => Path; // for pages that have moved
+  isBare?: boolean; // without the navigation
 }
 
-export function Shell({ places, who, news, switcher, help, redirect = (path) => path }: ShellInput) {
+export function Shell({ places, who, news, switcher, help, redirect = (path) => path, isBare }: ShellInput) {
   const [first = places[0]!.path, ...rest] = redirect(usePath());
   const connection = useConnection();
   useEffect(watchNames, []);
@@ -41,7 +43,7 @@ export function Shell({ places, who, news, switcher, help, redirect = (path) => 
   const here = places.find((place) => place.path === first);
   const other = language() === "zh" ? "en" : "zh";
   return (
-    <div class="shell">
+    <div class={isBare ? "shell bare" : "shell"}>
       <a class="skip" href="#main" onClick={skip}>
         {say("skip")}
       </a>
@@ -56,7 +58,7 @@ export function Shell({ places, who, news, switcher, help, redirect = (path) => 
           {say("other_language")}
         </button>
       </header>
-      <nav aria-label={say("navigation")}>
+      <nav aria-label={say("navigation")} hidden={isBare}>
         {places.filter((place) => !place.isHidden).map((place) => (
           <a key={place.path} href={addressOf(place.path)} aria-current={place === here ? "page" : undefined}>
             <Icon name={place.icon} />
@@ -115,11 +117,13 @@ export function draw(face: () => ComponentChildren): () => void {
   return again;
 }
 
-// Draws a face whose program tells it the news.
-export function start(face: () => ComponentChildren): void {
+// Draws a face whose program tells it the news. Returns what draws it anew.
+export function start(face: () => ComponentChildren): () => void {
+  if (location.search === "?again") history.replaceState(history.state, "", location.pathname + location.hash); // see house/main.tsx
   startEvents();
-  draw(face);
+  const again = draw(face);
   watchSession();
+  return again;
 }
 
 function watchSession(): void {
@@ -148,7 +152,7 @@ function Who({ children }: { children?: ComponentChildren }) {
   if (!name) return children ? <span class="who">{children}</span> : null;
   return (
     <div class="account">
-      <a class="who" href="/house">
+      <a class="who" href="/house" target={outOfFrame}>
         {children ?? name}
       </a>
       <Button kind="plain" onPress={leave}>

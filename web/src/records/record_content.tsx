@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { content } from "../api.ts";
+import { isFramed } from "../framing.ts";
 import { Download, useContentAddress } from "../parts/content_link.tsx";
 import { Button, Loading, Messages, Notice } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
@@ -94,10 +95,10 @@ function Drawn({ what, title, mediaType }: Required<FileInput>) {
       ) : isPicture(mediaType) ? (
         <img src={address} alt={title} onError={explain} />
       ) : (
-        navigator.pdfViewerEnabled && <iframe src={`${address}#navpanes=0&view=FitH`} title={title} />
+        navigator.pdfViewerEnabled && !isFramed && <iframe src={`${address}#navpanes=0&view=FitH`} title={title} />
       )}
       <div class="actions">
-        {address && (
+        {address && !isFramed && (
           <a class="button" href={address} target="_blank" rel="noreferrer">
             {say("open_alone")}
           </a>

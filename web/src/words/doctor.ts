@@ -24,6 +24,8 @@ export const { say, tell, table } = wordsOf({
   no_patients: ["No patients yet", "还没有患者"],
   no_patients_why: ["Scan or open the card that a patient shows you, and they appear here.", "扫描或打开患者出示的就诊码后，患者会出现在此列表中。"],
   find_patient: ["Find a patient", "查找患者"],
+  find_patient_hint: ["By name, date of birth or medical record number", "按姓名、出生日期或病历号查找"],
+  look_up: ["Look up this record number", "按此病历号查找"],
   none_found: ["No patient matches.", "没有找到该患者。"],
   you_wrote: ["{n} {n|record|records} by you", "您写过 {n} 份病历"],
   open_card: ["Open a card", "打开就诊码"],

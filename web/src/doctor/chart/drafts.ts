@@ -1,7 +1,9 @@
 // What a doctor has typed and not signed. The agent stores it; this page holds only what the agent does not have yet.
 import { useEffect, useState } from "preact/hooks";
 import type { DoctorInputs } from "../../api_types.ts";
+import { go } from "../../route.ts";
 import { call, useReport } from "../operations.ts";
+import { onlyReads } from "../reader.ts";
 
 export type FormName = DoctorInputs["draft-save"]["form"];
 export type Fields = Partial<Record<string, string>>;
@@ -68,7 +70,8 @@ export function editDraft(draft: Draft): void {
 }
 
 export function openForm(patient: string, form: FormName, about?: Fields): void {
-  panels.set(patient, { form, about, takesFocus: true, opener: document.activeElement });
+  if (onlyReads) go("patients", patient, "write");
+  else panels.set(patient, { form, about, takesFocus: true, opener: document.activeElement });
   redraw();
 }
 
@@ -97,7 +100,7 @@ export function useDrafts(): (Draft & { state: string })[] | undefined {
     watchers.add(watcher);
     return () => watchers.delete(watcher);
   }, []);
-  const { report } = useReport("draft-list", { offline: true });
+  const { report } = useReport("draft-list", onlyReads ? undefined : { offline: true });
   if (!report) return undefined;
   const stored = new Map(report.drafts.map((one) => [keyOf(one), one]));
   for (const [key, edit] of edits) {

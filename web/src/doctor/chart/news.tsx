@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
 import { say } from "../../words/chart.ts";
 import { call } from "../operations.ts";
+import { onlyReads } from "../reader.ts";
 import { loadPages } from "../reading.tsx";
 import type { Scope } from "./scope.ts";
 
@@ -35,7 +36,7 @@ export function useNewRecords(patient: string, chart: DoctorSummary | undefined,
   for (const record of chart?.new_records ?? []) records.add(record);
   const version = useVisible() && !isLoading ? chart?.version : undefined;
   useEffect(() => {
-    if (version !== undefined) void call("seen", { known: patient, "up-to": version, offline: true }).catch(() => undefined);
+    if (version !== undefined && !onlyReads) void call("seen", { known: patient, "up-to": version, offline: true }).catch(() => undefined);
   }, [patient, version]);
   return records;
 }

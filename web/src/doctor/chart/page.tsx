@@ -14,6 +14,7 @@ import { say, tell } from "../../words/chart.ts";
 import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
 import { call, useReport } from "../operations.ts";
+import { onlyReads } from "../reader.ts";
 import { useReading } from "../reading.tsx";
 import { openForm } from "./drafts.ts";
 import { Drafts, FormPanel } from "./forms.tsx";
@@ -50,6 +51,8 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
       );
     if (tab === "ask")
       return <Later draw={({ Ask }) => <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />} />;
+    if (onlyReads && (tab === "write" || tab === "correct" || error))
+      return <Later draw={({ NeedsPassphrase }) => <NeedsPassphrase then={["patients", patient]} />} />;
     if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write patient={patient} corrects={rest[0]} />} />;
     if (!chart) return !error && <Loading />;
     if (tab === "results") return <Results scope={scope} chosen={rest[0]} />;
@@ -90,9 +93,9 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
           )}
         </div>
       </div>
-      <Drafts scope={scope} />
+      {!onlyReads && <Drafts scope={scope} />}
       <div class="workspace">
-        <FormPanel scope={scope} chart={chart} />
+        {!onlyReads && <FormPanel scope={scope} chart={chart} />}
         <div class={`tab tab-${tab}`}>{content()}</div>
       </div>
     </div>
@@ -166,7 +169,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     };
   }, [name, born, limits, say("chart")]);
   // What an open emergency brought is in the chart by consent, too.
-  const cases = useReport("emergency-cases", { offline: true, brief: true }).report?.cases;
+  const cases = useReport("emergency-cases", onlyReads ? undefined : { offline: true, brief: true }).report?.cases;
   const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);
   return (
     <div class={isEmergency ? "patient-banner emergency" : "patient-banner"} ref={banner}>
