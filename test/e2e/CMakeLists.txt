@@ -59,6 +59,7 @@ stories_of(web ask following_pages documents held held_feeds leaving lost_phone 
 stories_of(web sources integration_guide everyday_input cautions submissions own_imports take_out)
 stories_of(web notifications notification_settings senders browsers family first_run firefox)
 stories_of(web door gateway new_phone ${heavy})
+stories_of(web ehr_launch)
 story(wallet.two_devices SLICE web SCRIPT wallet ARGUMENTS --two-devices)
 story(goals.en-GB SLICE web SCRIPT goals ARGUMENTS en-GB)
 # One story in Chinese is enough for the small size.
