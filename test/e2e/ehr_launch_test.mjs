@@ -21,7 +21,7 @@ class Workstation {
   static async open() {
     const person = await Person.open(browser, net.ehr.issuer, [], { width: 1280, locale });
     const app = person.page.frameLocator('iframe[name=app]');
-    person.page.on('pageerror', (error) => wrong.push(error.stack));
+    person.page.on('pageerror', (error) => wrong.push(`${error.name}: ${error.message}`));
     return Object.assign(new Workstation(), { person, ehr: person.page, app });
   }
 
@@ -107,7 +107,7 @@ async function linking() {
   await lee.fill('Your passphrase', net.passphrase);
   await look(lee, 'link');
   await lee.press("Continue to the hospital's sign-in");
-  await lee.sees('lee@h1.example');
+  await lee.sees('lee@hospital.example');
   await look(lee, 'confirm');
   await lee.press('Yes, link it');
   await lee.button('Unlink').waitFor();

@@ -107,7 +107,8 @@ export function startEvents(): void {
   });
   tabs = new BroadcastChannel("events");
   tabs.addEventListener("message", (event: MessageEvent<Heard>) => hear(event.data));
-  if (navigator.locks) void navigator.locks.request("events", listen);
+  // A frame gets no lock where the browser blocks third-party storage.
+  if (navigator.locks) void navigator.locks.request("events", listen).catch(listen);
   else void listen();
 }
 

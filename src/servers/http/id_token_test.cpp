@@ -5,7 +5,6 @@
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
 #include <openssl/evp.h>
-#include <openssl/rsa.h>
 
 #include <nlohmann/json.hpp>
 
@@ -21,7 +20,10 @@ class TokenSigner {
  public:
   // Makes a P-256 key if there are no bits.
   explicit TokenSigner(unsigned rsa_bits = 0)
-      : key_(rsa_bits == 0 ? EVP_EC_gen("P-256") : EVP_RSA_gen(rsa_bits), EVP_PKEY_free), is_rsa_(rsa_bits != 0) {}
+      : key_(rsa_bits == 0 ? EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")
+                           : EVP_PKEY_Q_keygen(nullptr, nullptr, "RSA", std::size_t{rsa_bits}),
+             EVP_PKEY_free),
+        is_rsa_(rsa_bits != 0) {}
 
   [[nodiscard]] json jwk() const {
     if (is_rsa_) return {{"kty", "RSA"}, {"n", part(OSSL_PKEY_PARAM_RSA_N)}, {"e", part(OSSL_PKEY_PARAM_RSA_E)}};
