@@ -60,6 +60,7 @@ stories_of(web sources integration_guide everyday_input cautions submissions own
 stories_of(web after_emergency)
 stories_of(web notifications notification_settings senders browsers family first_run firefox)
 stories_of(web door gateway new_phone ${heavy})
+stories_of(web ehr_launch)
 story(wallet.two_devices SLICE web SCRIPT wallet ARGUMENTS --two-devices)
 story(goals.en-GB SLICE web SCRIPT goals ARGUMENTS en-GB)
 # One story in Chinese is enough for the small size.
