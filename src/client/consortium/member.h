@@ -88,7 +88,7 @@ struct MemberSecrets {
   TlsKey tls;
   std::optional<SealingKey> sealing;
   std::optional<BlsKey> consensus;  // a hospital's first, until it has rotated
-  // Is set only where `keys` lacks the keys that sign records and open emergencies, from which table_key() is otherwise derived.
+  // Is set only where `keys` lacks the aggregate key, without which table_key() cannot be derived.
   std::optional<SecretKey> reading_table_key{};
 
   static auto fields(auto& self, auto visit) { return visit(self.known, self.keys, self.tls, self.sealing, self.consensus); }
