@@ -35,7 +35,10 @@ export class TestEhr {
       pkce: { methods: ['S256'], required: () => true },
       ttl: { AccessToken: 600, IdToken: 600, Grant: 3600, Interaction: 300, Session: 3600 },
       loadExistingGrant: ({ oidc }) => oidc.result?.consent && oidc.provider.Grant.find(oidc.result.consent.grantId),
-      findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, name: `${sub}@hospital.example`, fhirUser: `Practitioner/${sub}` }) }),
+      findAccount: (_, sub) => ({
+        accountId: sub,
+        claims: () => ({ sub, name: `${sub}@hospital.example`, fhirUser: `Practitioner/${sub}` }),
+      }),
     });
     provider.use((context, next) => this.#serve(provider, context, next));
     this.#server = provider.listen(this.port, '127.0.0.1');
