@@ -72,7 +72,8 @@ caduceus_check(e2e.tour SLICE web COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/scre
 set_tests_properties(e2e.tour ${heavy})
 
 stories_of(custody break_in devices enrolment hand_over locks vault join)
-stories_of(custody members retirements ${heavy})
+stories_of(custody members ${heavy})
+stories_of(custody retirements ${heavy} ENVIRONMENT_MODIFICATION ${cheap_argon2})
 story(many_hospitals SLICE custody ARGUMENTS 7 ${heavy})
 story(found SLICE custody PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 

@@ -9,7 +9,8 @@ import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
 import { writeNote } from './notes.mjs';
 
-const net = new Devnet(forTest('retirements'));
+// Each patient would cost many runs of Argon2id, so the test replaces that function, and needs a network of its own.
+const net = new Devnet({ ...forTest('retirements'), isCopied: false });
 // An alarm needs twenty names. At the small size, only the first two of them have a card.
 const victims = Array.from({ length: sized(20, 100) }, (_, n) => `victim-${n}`);
 const withCards = victims.slice(0, sized(2, 100));
