@@ -88,11 +88,15 @@ async function expelAndUndo(height) {
   assert.deepEqual((await recover()).returned, []);
 }
 
-// A doctor may ask for fifty emergencies a day.
+// A doctor may unlock ten cards a day.
 async function checkCards() {
-  const doctors = ['dr-okafor', 'dr-chen', 'dr-garcia'];
   for (const [n, wallet] of withCards.entries()) {
-    const { status, err } = await open(wallet, doctors[n % doctors.length]);
+    const doctor = `dr-${Math.floor(n / 10)}.h3`;
+    if (n % 10 === 0) {
+      await net.of(doctor, 'doctor', 'start', (await net.of('h3', 'hospital', 'invite', '--role', 'doctor', '--name', doctor)).invitation);
+      await net.of(doctor, 'doctor', 'pin', ...net.withPin);
+    }
+    const { status, err } = await open(wallet, doctor);
     assert.equal(status, 0, err);
   }
   console.log(`ok      all ${withCards.length} cards work again`);
