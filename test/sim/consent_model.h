@@ -131,6 +131,9 @@ struct Model {
     return records[r].author == grant.holder && !grant.chosen.contains(r) && !grant.unticked.contains(r);
   }
 
+  // Only a record that somebody else wrote tells the reader of its subject.
+  [[nodiscard]] bool tells_reader(const Permit& grant, Id r) const { return is_chosen(grant, r) && records[r].author != grant.holder; }
+
   // A grant covers the later versions of its records, unless they gain a label or the patient has hidden them since.
   [[nodiscard]] bool is_next_version(const Permit& grant, Id r) const {
     const Record& one = records[r];
@@ -144,7 +147,8 @@ struct Model {
       const Record& one = records[other];
       return one.topic == Topic::problems && one.subject == records[r].subject && one.hospital == grant.hospital && one.names_subject();
     };
-    if (!states_it(r) || std::ranges::any_of(grant.chosen, [&](Id one) { return states_it(one) && is_chosen(grant, one); })) return false;
+    if (!states_it(r) || std::ranges::any_of(grant.chosen, [&](Id one) { return states_it(one) && tells_reader(grant, one); }))
+      return false;
     for (Id earlier = 0; earlier < r; ++earlier) {
       if (states_it(earlier) && is_withheld(grant, earlier)) return true;
     }
@@ -157,11 +161,13 @@ struct Model {
       const Record& one = records[other];
       return one.topic == Topic::medicines && one.subject == records[r].subject && one.hospital == grant.hospital && one.names_subject();
     };
-    if (std::ranges::any_of(grant.chosen, [&](Id one) { return has_it(one) && is_chosen(grant, one); })) return false;
+    if (std::ranges::any_of(grant.chosen, [&](Id one) { return has_it(one) && tells_reader(grant, one); })) return false;
     bool is_hidden = false;
     std::set<Id> sharing;  // the covered records that have made the medicine known, and are still in the patient's chart
     for (Id other = 0; other < r; ++other) {
-      if (has_it(other) && !is_held(other) && (!is_hidden || !sharing.empty()) && covers(grant, other)) sharing.insert(other);
+      if (has_it(other) && records[other].author != grant.holder && !is_held(other) && (!is_hidden || !sharing.empty()) &&
+          covers(grant, other))
+        sharing.insert(other);
       if (records[other].replaces && !records[other].is_lost) sharing.erase(*records[other].replaces);
       is_hidden = is_hidden || (has_it(other) && is_withheld(grant, other));
     }

@@ -51,9 +51,13 @@ class OfferFinder {
     add_older_terms(all);
     const pat::GrantView& longest = *std::ranges::max_element(all, {}, [](const pat::GrantView& one) { return one.held.policy.expires; });
     const auto decided = decided_up_to(all);
-    std::set<std::string> news;
+    std::set<std::string> news, covered = covered_names(shared_);
     for (const pat::HeldRecord& record : records_) {
-      if (is_news(record, decided, all.front().held.made)) news.insert(to_string(record.name()));
+      if (is_readers_own(record, longest.reader())) {
+        covered.insert(to_string(record.name()));
+      } else if (is_news(record, decided, all.front().held.made)) {
+        news.insert(to_string(record.name()));
+      }
     }
     std::optional<std::set<std::string>> needed;
     for (const pat::HeldRecord& record : records_) {
@@ -61,7 +65,7 @@ class OfferFinder {
       if (shared_.contains(name) || !news.contains(to_string(name)) || is_declined(longest, OfferKind::update, name) ||
           pat::is_taken_back(step_, longest.reader(), record))
         continue;
-      if (!needed) needed = needed_records(news);
+      if (!needed) needed = needed_records(news, covered);
       if (needed->contains(to_string(name)) || has_version(record, [](const pat::SharedRecord& one) { return one.is_covered(); })) {
         add(longest, OfferKind::update, name);
       } else if (is_long_fhir(record)) {
@@ -145,9 +149,8 @@ class OfferFinder {
 
   // Returns the records that update what the reader has, or have an allergy or alert that the reader does not know.
   // A stop misleads without the medicine or dose that takes its place, so after one, new medicines count, too.
-  std::set<std::string> needed_records(const std::set<std::string>& news) {
+  std::set<std::string> needed_records(const std::set<std::string>& news, const std::set<std::string>& covered) {
     if (rows_.empty()) rows_ = proposal_for(step_, {}, {}, Language::english, now_);
-    const std::set<std::string> covered = covered_names(shared_);
     std::set<std::string> known, needed;
     for (const ProposedRecord& row : rows_) {
       if (!covered.contains(row.record)) continue;

@@ -56,6 +56,27 @@ TEST_F(OffersToShare, have_a_later_allergy_or_stop_until_the_patient_decides) {
   EXPECT_EQ(offered()[OfferKind::update], Numbers{next.notice.place});
 }
 
+TEST_F(OffersToShare, have_none_of_the_readers_own_records_but_what_others_change_in_them) {
+  must(give(choice_of({arrives(allergy("Latex")).name()})));
+  const Identity colleague = std::exchange(author, doctor_id);
+  arrives(allergy("Penicillin"));
+  arrives(warfarin("active", "2016-03-01"));
+  EXPECT_TRUE(offered().empty());
+  author = colleague;
+  const HeldRecord stop = arrives(warfarin("stopped", "2021-06-01"));
+  EXPECT_EQ(offered()[OfferKind::update], Numbers{stop.notice.place});
+}
+
+TEST_F(OffersToShare, propose_the_readers_own_guess_and_not_the_record_that_it_would_confirm) {
+  const std::string diagnosis = "{'resourceType':'Condition','code':{'text':'HIV infection'}";
+  arrives(diagnosis + ",'meta':{'security':[{'code':'R'}]}}");
+  arrives(
+      "{'resourceType':'MedicationStatement','medicationCodeableConcept':{'text':'Cotrimoxazole'},'reasonCode':[{'text':'HIV infection'}]}");
+  author = doctor_id;
+  const HeldRecord guess = arrives(diagnosis + "}");
+  for (const ProposedRecord& row : proposal_in(view())) EXPECT_EQ(row.proposed, row.record == to_string(guess.name())) << row.contents;
+}
+
 TEST_F(OffersToShare, have_a_new_medicine_once_a_shared_one_is_stopped) {
   const GrantView given = must(give(choice_of({arrives(warfarin("active", "2016-03-01")).name()}))).at(0);
   const HeldRecord next =

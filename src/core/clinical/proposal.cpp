@@ -30,6 +30,10 @@ class Proposer {
 
  private:
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
+  // The reader may have written a guess, so their own records neither make a problem known nor are judged by what is hidden.
+  [[nodiscard]] bool is_own(std::size_t source) const { return chart_.sources[source].is_own; }
+  // An export repeats a diagnosis without its label.
+  [[nodiscard]] bool can_open_problem(const Entry& entry) const { return !entry.is_from_patient && !is_own(entry.source); }
   [[nodiscard]] bool wants(Topic topic) const { return (scope_.topics & bit_of(topic)) != 0; }
   [[nodiscard]] bool overlaps(const std::string& first, const std::string& last) const {
     return first.substr(0, scope_.to.size()) <= scope_.to && last >= scope_.from.substr(0, last.size());
@@ -116,7 +120,7 @@ class Proposer {
   [[nodiscard]] std::set<std::string> hidden_problems() const {
     std::set<std::string> hidden, open;
     for (const Entry& entry : chart_.entries) {
-      if (entry.is_from_patient && !all_[entry.source].is_sensitive) continue;  // An export repeats a diagnosis without its label.
+      if (!can_open_problem(entry) && !all_[entry.source].is_sensitive) continue;
       if (entry.kind == Kind::problem) (all_[entry.source].is_sensitive ? hidden : open).insert(lower_case(without_tag(entry.name)));
     }
     std::erase_if(hidden, [&](const std::string& name) { return open.contains(name); });
@@ -130,7 +134,7 @@ class Proposer {
       for (const std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(lower_case(name));
     }
     for (const Entry& entry : chart_.entries) {
-      if (!entry.is_from_patient) hidden.erase(diagnosis_of(entry));
+      if (can_open_problem(entry)) hidden.erase(diagnosis_of(entry));
     }
     return hidden;
   }
@@ -146,6 +150,7 @@ class Proposer {
     const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
     const auto mark_updates = [&] {
       for (const Entry& entry : chart_.entries) {
+        if (is_own(entry.source)) continue;
         if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);
       }
     };
@@ -153,7 +158,7 @@ class Proposer {
     const std::set<std::string> hidden = hidden_problems(), indications = hidden_indications();
     for (std::size_t source = 0; source < all_.size(); ++source) {
       SourceProposal& one = all_[source];
-      if (one.is_sensitive) continue;
+      if (one.is_sensitive || is_own(source)) continue;
       one.hidden_problems = one.problems;
       const bool is_urgent = (one.topics & urgent_topics) != 0;
       std::erase_if(one.hidden_problems, [&](const std::string& name) {

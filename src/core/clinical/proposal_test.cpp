@@ -97,6 +97,17 @@ TEST(proposal, the_reason_of_a_sensitive_record_is_hidden_unless_an_open_one_dia
   EXPECT_EQ(ticks(records, {}, {0}), "-xxx");
 }
 
+TEST(proposal, the_readers_own_records_answer_no_guess_and_free_no_other_record) {
+  const auto taken_for = [](const std::string& why) { return medicine("Statement", "Zinc", "'reasonCode':[{'text':'" + why + "'}]"); };
+  for (const std::string& secret : {condition("'code':{'text':'HIV'}"), taken_for("HIV")}) {
+    Chart chart = chart_from({secret, taken_for("HIV"), taken_for("HIV"), taken_for("Hepatitis C"), condition("'code':{'text':'HIV'}")});
+    for (std::size_t own = 2; own < chart.sources.size(); ++own) chart.sources[own].is_own = true;
+    std::string ticked;
+    for (const SourceProposal& one : propose(chart, {}, {0})) ticked += one.is_proposed ? "x" : "-";
+    EXPECT_EQ(ticked, "--xxx") << secret;
+  }
+}
+
 TEST(proposal, resolving_a_hidden_condition_does_not_open_it) {
   ChartInput records = chart_input({condition("'code':{'text':'Syphilis'}"),
                                     condition("'code':{'text':'Syphilis'},'meta':{'tag':[{'system':'caduceus:ends','code':'a/0'}]}"),

@@ -47,6 +47,7 @@ class GrantJudge {
     const clinical::RecordFacts* facts = nullptr;
     bool is_taken_back = false;
     bool is_chosen = false;   // or released
+    bool is_by_reader = false;
     bool is_own = false;      // The reader wrote it, and the patient has made no choice about it. Its facts are never read.
     bool is_settled = false;  // by rows 1 to 3, or for lack of facts
     bool is_named = false;    // among the withheld, by its number or its bytes
@@ -84,7 +85,8 @@ class GrantJudge {
       const bool was_chosen = open_.terms.is_chosen(record.place) || is_released(record);
       one.is_chosen = was_chosen && !is_barred;
       one.is_named = named.contains(record.place);
-      one.is_own = !was_chosen && !one.is_named && !open_.terms.team && record.terms.doctor.name == grant_.policy.doctor.name;
+      one.is_by_reader = !open_.terms.team && record.terms.doctor.name == grant_.policy.doctor.name;
+      one.is_own = one.is_by_reader && !was_chosen && !one.is_named;
       one.is_settled = is_barred || one.is_chosen || one.is_own || is_old(one);
       cases_.push_back(std::move(one));
     }
@@ -102,16 +104,20 @@ class GrantJudge {
       }
       one.is_excluded = one.record->excluded_since.has_value();
       match_digest(one);
-      const auto& diagnoses = one.facts->diagnoses.items;
-      if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
-      for (const Names* const names : {&one.facts->diagnoses, &one.facts->indications}) {
-        for (const auto& name : names->items) first_stated_.try_emplace(name, one.batch());
-      }
+      if (!one.is_by_reader) note_problems(one);
       link_versions(one);
       for (const clinical::RecordUpdate& update : one.facts->updates.items) link_update(update);
     }
     for (Case& one : cases_) {
-      if (one.is_chosen) share_names(one);
+      if (one.is_chosen && !one.is_by_reader) share_names(one);
+    }
+  }
+
+  void note_problems(const Case& one) {
+    const auto& diagnoses = one.facts->diagnoses.items;
+    if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
+    for (const Names* const names : {&one.facts->diagnoses, &one.facts->indications}) {
+      for (const auto& name : names->items) first_stated_.try_emplace(name, one.batch());
     }
   }
 

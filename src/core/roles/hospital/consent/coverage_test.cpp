@@ -326,6 +326,15 @@ TEST_F(GuessingTest, ThePatientsChoiceAboutTheReadersRecordCounts) {
   EXPECT_EQ(states(), "--");
 }
 
+TEST_F(GuessingTest, AChosenGuessFreesNoRepeat) {
+  write_secrets();
+  guess(clinical::bundle({problem("HIV infection"), taking("Dolutegravir")}));
+  grant({{2, 1}}, clinical::all_topics);
+  write(problem("HIV infection"));
+  write(taking("Dolutegravir"));
+  EXPECT_EQ(states(), "-x--");
+}
+
 TEST_F(GuessingTest, ARecordOutsideThePatientsChartSharesNoName) {
   grant({}, clinical::all_topics);
   write(clinical::bundle({allergy_to("Latex", unseen()), taking("Dolutegravir", "active", unseen())}));
