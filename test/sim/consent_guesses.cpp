@@ -15,8 +15,8 @@ struct GuessersView {
 // One of the two histories. Its draws depend only on the seed, and `secret` says which problem and which medicine the patient withholds.
 class GuessedHistory {
  public:
-  GuessedHistory(std::uint64_t seed, std::string_view bug, Id secret, StoryReport& report)
-      : rng_(seed ^ UINT64_C(0x6775657373)), parties_(model_, ~seed, bug), secret_(secret), report_(report) {}
+  GuessedHistory(std::uint64_t seed, std::uint64_t keys, std::string_view bug, Id secret, StoryReport& report)
+      : rng_(seed ^ UINT64_C(0x6775657373)), parties_(model_, keys, bug), secret_(secret), report_(report) {}
 
   std::vector<GuessersView> play() && {
     constexpr std::uint64_t steps = 20;
@@ -123,6 +123,8 @@ class GuessedHistory {
       report_.expect(view.served.contains(r) == model_.covers(model_.grants[0], r), "no guess or unseen record changes what a grant covers",
                      r);
     }
+    report_.log(model_.now, "look named " + listed(view.named) + " removed " + listed(view.removed) + " shown " + listed(view.shown) +
+                                " outdated " + listed(view.outdated) + " served " + listed(view.served));
   }
 
   SeededRng rng_;
@@ -137,9 +139,18 @@ class GuessedHistory {
 }  // namespace
 
 void play_guesses(std::uint64_t seed, std::string_view bug, StoryReport& report) {
-  const std::vector<GuessersView> one = GuessedHistory(seed, bug, 0, report).play(), other = GuessedHistory(seed, bug, 1, report).play();
-  for (Id look = 0; look < std::min(one.size(), other.size()); ++look)
-    report.expect(one[look] == other[look], "a reader's guesses reveal nothing that the patient has withheld", look);
+  const auto differing_looks = [&](std::uint64_t keys) {
+    const auto one = GuessedHistory(seed, keys, bug, 0, report).play(), other = GuessedHistory(seed, keys, bug, 1, report).play();
+    std::set<Id> looks;
+    for (Id look = 0; look < std::min(one.size(), other.size()); ++look) {
+      if (one[look] != other[look]) looks.insert(look);
+    }
+    return looks;
+  };
+  // A random filler tag marks one entry in 4,096 as outdated, whatever was withheld. Only a leak shows again under other keys.
+  const std::set<Id> first = differing_looks(~seed), second = first.empty() ? first : differing_looks(seed);
+  report.expect(std::ranges::none_of(first, [&](Id look) { return second.contains(look); }),
+                "a reader's guesses reveal nothing that the patient has withheld", first.empty() ? 0 : *first.begin());
 }
 
 }  // namespace caduceus::sim::consent

@@ -6,12 +6,6 @@
 namespace caduceus::sim::consent {
 namespace {
 
-std::string listed(const auto& numbers) {
-  std::string text;
-  for (const auto one : numbers) text.append(text.empty() ? "" : ",").append(std::to_string(static_cast<Id>(one)));
-  return "{" + text + "}";
-}
-
 class Story {
  public:
   Story(std::uint64_t seed, std::string_view bug)
