@@ -85,6 +85,8 @@ async function aChild() {
   await assert.rejects(app('mary', 'sync'), /no longer acts for this patient/);
   await assert.rejects(app('mary', 'grant', '--doctor', 'dr-okafor'), /representation_ended/);
   await assert.rejects(app('mary', 'emergency', 'card', '--new'), /representation_ended/);
+  await assert.rejects(app('mary', 'exclude', '--hospital', 'h2', '--yes'), /representation_ended/);
+  await assert.rejects(app('mary', 'visit', '--hospital', 'h3'), /representation_ended/);
   await assert.rejects(replaceKeys('mary', 'mary-again'), /representation_ended/);
   assert.equal(await recordIn('mary', later), undefined);
   assert.equal((await app('mary', 'grants')).grants[0].state, 'ended');

@@ -6,6 +6,7 @@
 #include "client/patient/emergency_choices.h"
 #include "client/patient/index_medicines.h"
 #include "client/patient/index_order.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/slot_holders.h"
 #include "client/patient/wallet.h"
 #include "core/med/emr_index.h"
@@ -431,6 +432,8 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (!pat::vault_of(wallet.step())) return {};
   if (pat::is_account_closed(wallet.step())) return wallet.refused(Phrase::emergency_index, Reject::patient_left);
   TRY_VOID(tell_choices(wallet));
+  // The patient's card reads this index, so a former representative leaves it as it is.
+  if (own_representation(wallet.step()).has_ended(wall_clock())) return {};
   const bool is_once = patience == std::chrono::seconds(0);
   RoundMemory& known = wallet.last_round;
   if (known.index_at != wallet.version()) TRY_VOID(find_medicines(wallet));

@@ -1,6 +1,7 @@
 // caduceus patient exclude, include, exclusions: what emergencies leave out (docs/protocol.md §7, "Exclusions").
 
 #include "client/patient/emergency_index.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
@@ -149,6 +150,7 @@ std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& targe
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
 Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
   roles::WriteSet step = wallet.step();
+  if (own_representation(step).has_ended(wall_clock())) return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
   if (target.record) {
     pat::exclude_record(step, *target.record, is_excluded, wall_clock());
   } else {

@@ -8,6 +8,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/leaving.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_pages.h"
@@ -150,6 +151,8 @@ struct PatientVisitOutput {
 };
 
 Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& input) {
+  if (own_representation(wallet.step()).has_ended(wall_clock()))
+    return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
   wallet.chains().look_for_epochs(input.hospital);
   TRY(const Identity hospital, wallet.hospital(input.hospital));
   // Another device may have linked already, and the hospital agrees on keys only once.
