@@ -89,7 +89,7 @@ async function withThePassphrase() {
   assert.equal(linked.page.url(), chart);
 
   await linked.go('patients');
-  await linked.fill('Find a patient', '7008');
+  await linked.fill('Find a patient', '７００８');
   await look(linked, 'list');
   await linked.press('Look up this record number');
   await linked.sees('Latex');
@@ -114,6 +114,10 @@ async function linking() {
   await lee.press('Sign out');
   await lee.link('Doctors: use single sign-on').waitFor();
   await look(lee, 'sign-in');
+  await lee.page.goto('about:blank');
+  await lee.page.goto(`${net.portal}/#/number/7008`);
+  await lee.link('Doctors: use single sign-on').click();
+  await lee.sees('Latex');
   await ward.close();
 }
 
@@ -170,6 +174,7 @@ async function otherOutcomes() {
     ['twin', 'The name differs'],
     ['no-birth-date', 'The EHR has no date of birth'],
     ['other-system', 'This record number is not recognised'],
+    ['no-name', 'Is this the same patient?'],
     ['married', 'Is this the same patient?'],
     ['ines', 'This patient has not shared any records'],
   ]) {
@@ -178,6 +183,7 @@ async function otherOutcomes() {
     assert.equal(await lee.page.getByText(/Penicillin|Peanut/).count(), 0);
     assert.equal(await lee.page.locator('main a[href^="#/emergency/open"]').count(), 1);
     await look(lee, patient);
+    if (patient === 'no-birth-date') await lee.sees('7007');
     if (patient === 'married') await lee.press('Yes, open the chart').then(() => lee.sees('Penicillin'));
     if (patient === 'ines') await askAfterSingleSignOn(lee);
     await lee.page.close();

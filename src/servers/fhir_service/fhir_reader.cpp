@@ -142,8 +142,23 @@ class FhirReader {
       if (is_reachable) ask_about_known_patients(filters);
       break;
     }
+    if (searches.size() > 1) note_each_number(filters);
     add_system_spellings(chart_.view(), filters);
     return {};
+  }
+
+  void note_each_number(const std::vector<SearchFilter>& filters) {
+    for (SearchFilter alone : filters) {
+      if (alone.parameter->name != "identifier") continue;
+      for (const SearchValue& value : std::exchange(alone.values, {})) {
+        alone.values = {value};
+        add_system_spellings(chart_.view(), each_number_.emplace_back(1, alone));
+      }
+    }
+  }
+  // Among several numbers, one that finds nobody would otherwise look like a patient without records.
+  [[nodiscard]] bool has_unfound_number() const {
+    return std::ranges::any_of(each_number_, [&](const auto& alone) { return matching_patients(alone).empty(); });
   }
 
   // Without a search, as at a hospital of 0.3.0, the register still confirms the numbers of patients whom the agent knows.
@@ -166,7 +181,7 @@ class FhirReader {
     };
     const bool has_warning = std::any_of(issues.begin(), issues.end(), [](const FhirJson& one) { return one.at("code") == "incomplete"; });
     const auto shares = [&](const Identity& one) { return is_shared_under(chart_.view().tables, one, chart_.view().now); };
-    if (patients.empty() || is_any_missing) {
+    if (patients.empty() || is_any_missing || has_unfound_number()) {
       warn(
           "not-found",
           Failure(
@@ -226,8 +241,9 @@ class FhirReader {
     const bool is_about_patients = is_scoped || (type == "Patient" && !std::ranges::all_of(search.filters, is_about_changes));
     if (!is_about_patients) return fhir_response(200, page_of(search, all, request_.base, request_.language, chart_.issues()));
     const std::set<Identity> found = type == "Patient" ? matching_patients(search.filters) : known_patients(chart_.view());
-    const FhirJson issues =
-        is_scoped || found.empty() ? issues_about(found, names_unknown_patient(chart_.view(), search.filters)) : chart_.issues();
+    const FhirJson issues = is_scoped || found.empty() || has_unfound_number()
+                                ? issues_about(found, names_unknown_patient(chart_.view(), search.filters))
+                                : chart_.issues();
     return fhir_response(200, page_of(search, all, request_.base, request_.language, issues));
   }
 
@@ -327,6 +343,7 @@ class FhirReader {
   FhirChart::Asks asks_;
   FhirChart chart_;
   std::optional<Failure> why_nobody_;  // why a record number may have found nobody
+  std::vector<std::vector<SearchFilter>> each_number_;  // a search for each number alone, if the request has several
 };
 
 constexpr std::size_t longest_in_json = 64U << 20U;  // bytes

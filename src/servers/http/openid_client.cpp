@@ -96,6 +96,8 @@ Result<OpenIdClient::Reply> OpenIdClient::send(const std::string& url, std::stri
   for (const curl_slist* line = headers.get(); line != nullptr; line = line->next) wipe(line->data, std::strlen(line->data));
   wipe(authorization.data(), authorization.size());
   wipe(form.data(), form.size());
+  if (code == CURLE_WRITE_ERROR)
+    return failure("the answer from {0} is larger than the 1 MiB that the portal accepts", {shown_text(url, 200)});
   if (code != CURLE_OK)
     return failure("the portal got no answer from {0}: {1}", {shown_text(url, 200), std::string(curl_easy_strerror(code))});
   return reply;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/asio/post.hpp>
+#include <iostream>
 
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
@@ -27,6 +28,13 @@ std::string html_escaped(std::string_view text) {
   std::string escaped;
   for (const char one : text) escaped += one == '&' ? "&amp;" : one == '<' ? "&lt;" : std::string(1, one);
   return escaped;
+}
+
+// Takes only a fragment, so that no link can lead a doctor out of the portal.
+std::string page_at(const std::string& fragment) {
+  constexpr std::size_t longest = 512;
+  const bool is_plain = std::ranges::all_of(fragment, [](unsigned char one) { return one > ' ' && one <= '~'; });
+  return fragment.starts_with("#/") && fragment.size() <= longest && is_plain ? "/" + fragment : "/";
 }
 
 // Has the keys of `doctor find`.
@@ -89,12 +97,12 @@ void PortalLaunch::begin(const HouseAskerPointer& asker, const HttpRequest& requ
   } else if (!settings_.links) {
     return asker->answer(refusal_page(*asker, 403, single_sign_on_is_off()));
   }
-  begin_flow(asker, {launch}, std::nullopt, [this, asker](Result<HttpResponse> redirect) {
+  begin_flow(asker, {launch}, std::nullopt, page_at(request.argument("to").value_or("")), [this, asker](Result<HttpResponse> redirect) {
     asker->answer(redirect ? *std::move(redirect) : refusal_page(*asker, 503, redirect.error()));
   });
 }
 
-void PortalLaunch::begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link,
+void PortalLaunch::begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link, std::string page,
                               std::function<void(Result<HttpResponse>)> then) {
   const std::string from = caller_network(asker->from);
   const bool has_room = [&] {
@@ -103,7 +111,7 @@ void PortalLaunch::begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purp
     const auto own = std::ranges::count_if(flows_, [&](const auto& one) { return one.second.from == from; });
     return flows_.size() < most_flows && std::cmp_less(own, most_flows_of_address);
   }();
-  const auto work = [this, from, purpose = std::move(purpose), link = std::move(link), then] {
+  const auto work = [this, from, purpose = std::move(purpose), link = std::move(link), page = std::move(page), then] {
     SystemRandom random;
     auto attempt = settings_.provider->begin(purpose, random);
     if (!attempt) return then(tl::unexpected(attempt.error()));
@@ -112,7 +120,7 @@ void PortalLaunch::begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purp
     redirect.headers.emplace_back("Set-Cookie", signed_in_.cross_site_cookie(flow_cookie(state), secret, longest_flow));
     {
       const std::scoped_lock lock(mutex_);
-      flows_.emplace(state, Flow{settings_.now(), from, sha256(as_bytes(secret)), *std::move(attempt), link});
+      flows_.emplace(state, Flow{settings_.now(), from, sha256(as_bytes(secret)), *std::move(attempt), link, page});
     }
     then(std::move(redirect));
   };
@@ -154,6 +162,7 @@ void PortalLaunch::come_back(const HouseAskerPointer& asker, const HttpRequest& 
 
 // Somebody else may be at this browser now, so its earlier single sign-on ends.
 void PortalLaunch::refuse_arrival(const HouseAsker& asker, const Failure& why) {
+  std::cerr << "a sign-in from the EHR or the identity provider was refused: " + one_line(in_words(Language::english, why)) + "\n";
   signed_in_.remove_reader(asker.cookies);
   asker.answer(refusal_page(asker, 403, why));
 }
@@ -167,7 +176,7 @@ void PortalLaunch::arrive(const HouseAskerPointer& asker, Flow& flow, const Open
   }
   const bool is_launch = result.patient.has_value();
   const std::string page =
-      is_launch ? std::string(chart_path) + "#/launch/" + keep({settings_.now(), subject, search_for(*result.patient), {}}) : "/";
+      is_launch ? std::string(chart_path) + "#/launch/" + keep({settings_.now(), subject, search_for(*result.patient), {}}) : flow.page;
   // Without a link, a launch goes on to the sign-in page, or to the session that the browser has.
   const auto without_link = [this, asker, is_launch, page] {
     signed_in_.remove_reader(asker->cookies);
@@ -228,7 +237,7 @@ void PortalLaunch::begin_link(const HouseAskerPointer& asker, const Bytes32& bro
     const Result<SecretBytes> keys = person.reading_keys ? person.reading_keys(asker->passphrase) : tl::unexpected(single_sign_on_is_off());
     if (!keys) return asker->answer(problem(409, in_words(asker->language, keys.error())));
     NewLink made{asker->name, browser, settings_.links->prepare(asker->name, asker->credentials.keystore, *keys)};
-    begin_flow(asker, {{}, true}, std::move(made), [asker](Result<HttpResponse> redirect) {
+    begin_flow(asker, {{}, true}, std::move(made), {}, [asker](Result<HttpResponse> redirect) {
       if (!redirect) return asker->answer(problem(503, in_words(asker->language, redirect.error())));
       HttpResponse response = json_response({{"url", redirect->headers.front().second}});
       response.headers.push_back(redirect->headers.back());

@@ -53,6 +53,7 @@ class PortalLaunch {
     Bytes32 cookie{};  // its SHA-256
     OpenIdAttempt attempt;
     std::optional<NewLink> link;
+    std::string page;  // the address that a single sign-on leads to
   };
   // Waits for the page that the browser was sent to. It has a patient or a link.
   struct Ticket {
@@ -64,7 +65,7 @@ class PortalLaunch {
 
   void begin(const HouseAskerPointer& asker, const HttpRequest& request);
   // Calls `then` on a thread that may wait, with a redirect to the provider that sets the flow's cookie.
-  void begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link,
+  void begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link, std::string page,
                   std::function<void(Result<HttpResponse>)> then);
   void come_back(const HouseAskerPointer& asker, const HttpRequest& request);
   [[nodiscard]] Result<std::shared_ptr<Flow>> take_flow(const HouseAsker& asker, const std::string& state);

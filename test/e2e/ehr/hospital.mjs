@@ -28,6 +28,7 @@ const patients = [
   patientOf('other-birth-date', '7007', 'Nora Vik', '1961-04-15'),
   patientOf('twin', '7007', 'Edith Vik', '1961-05-14'),
   patientOf('married', '7007', 'Nora Berg', '1961-05-14'),
+  { ...patientOf('no-name', '7007', 'Nora Vik', '1961-05-14'), name: undefined },
   patientOf('no-birth-date', '7007', 'Nora Vik', undefined),
   patientOf('other-system', '7007', 'Nora Vik', '1961-05-14', 'https://elsewhere.example/mrn'),
 ];

@@ -49,6 +49,9 @@ export async function searchByNumber(net) {
   }
   assert.match([...warnings].join('\n'), /^No patient was found[^\n]*$/, 'a token can tell who has joined');
   assert.equal(warningsIn(await search(`AllergyIntolerance?patient=${nora.id},unknown`)).length, 1);
+  for (const path of ['AllergyIntolerance?patient.identifier=H1|7007,H1|7010', 'Patient?identifier=H1|7007,H1|7009'])
+    assert.equal(warningsIn(await search(path)).length, 1, path);
+  assert.deepEqual(warningsIn(await search('Patient?identifier=H1|7007,H1|7008')), []);
   assert.match(warningsIn(await search('AllergyIntolerance?patient.identifier=urn:other|7007')).join(), /system is not declared/);
   assert.equal((await search('Patient?_lastUpdated=ge2999')).entry, undefined);
 

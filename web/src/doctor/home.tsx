@@ -135,10 +135,10 @@ function isFound(one: MetPatient, text: string): boolean {
 
 function Patients({ all }: { all: readonly MetPatient[] }) {
   const [text, setText] = useKept("search", "");
-  const mayBeNumber = /\d/.test(text);
+  const mayBeNumber = /\d/.test(folded(text));
   const lookUp = (event: SubmitEvent) => {
     event.preventDefault();
-    if (mayBeNumber) go("number", text.trim());
+    if (mayBeNumber) go("number", text.normalize("NFKC").trim());
   };
   const found = all
     .filter((one) => isFound(one, text))

@@ -28,7 +28,7 @@ interface Searched {
 async function lookUp(search: Search, isFromEhr: boolean): Promise<Searched> {
   if (search.number.length === 0) return { search, outcome: "unknown_system" };
   if (isFromEhr && !search.born) return { search, outcome: "no_birth_date" };
-  const { report } = await call("find", search);
+  const { report } = await call("find", search.name?.length ? search : { ...search, name: undefined });
   return report.outcome === "found" ? { search, found: report } : { search, outcome: report.outcome };
 }
 
@@ -46,10 +46,17 @@ export function FindPatient({ ticket, number = "" }: { ticket?: string; number?:
   };
   useEffect(() => void find(), [ticket, number]);
   const wanted: Fact = ticket ? [say("in_ehr"), described(search?.name?.[0], search?.born)] : [say("number"), number];
-  if (found) return <Found of={found} wanted={wanted} />;
+  if (found) return <Found of={found} wanted={wanted} needsCheck={found.is_other_spelling || (!!ticket && !search?.name?.length)} />;
   if (outcome) {
     const next = outcome === "not_joined" || outcome === "unknown_system" || outcome === "no_birth_date" ? outcome : "conflict";
-    return <NoChart title={say(outcome)} facts={[wanted]} next={say(`${next}_next`)} />;
+    // The front desk needs the numbers, and the IT service their systems.
+    const numbers = search?.number.map((one) => (outcome === "unknown_system" ? one : one.slice(one.indexOf("|") + 1))) ?? [];
+    const facts: Fact[] = ticket && numbers.length > 0 ? [wanted, [say("number"), numbers.join(" · ")]] : [wanted];
+    return (
+      <NoChart title={say(outcome)} facts={facts} next={say(`${next}_next`)}>
+        {!ticket && outcome === "not_joined" && <p>{say("check_number")}</p>}
+      </NoChart>
+    );
   }
   if (!error) return <Searching />;
   return (
@@ -73,8 +80,8 @@ function Searching() {
   );
 }
 
-function Found({ of: found, wanted }: { of: PatientByNumber; wanted: Fact }) {
-  const [isConfirmed, setConfirmed] = useState(!found.is_other_spelling);
+function Found({ of: found, wanted, needsCheck }: { of: PatientByNumber; wanted: Fact; needsCheck: boolean }) {
+  const [isConfirmed, setConfirmed] = useState(!needsCheck);
   // The patient may share while this page is open.
   const listed = useReport("patients", found.is_listed ? undefined : { offline: true }).report?.patients;
   const opens = isConfirmed && (found.is_listed || !!listed?.some((one) => one.patient === found.patient));

@@ -26,7 +26,7 @@ export function SignOnOffer({ house }: { house: House }) {
   if (isLaunched) return <p class="quiet">{say("link_next_time")}</p>;
   return (
     <div class="actions">
-      <a class="button" href="/launch">
+      <a class="button" href={location.hash ? `/launch?to=${encodeURIComponent(location.hash)}` : "/launch"}>
         {say("sign_on")}
       </a>
     </div>

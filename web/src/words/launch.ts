@@ -13,6 +13,7 @@ export const { say, tell, table } = wordsOf({
   ],
 
   not_joined: ["This patient has not joined here", "该患者尚未在本院加入"],
+  check_number: ["Check the number first, with its capital letters and leading zeros.", "请先核对病历号，注意大小写和开头的零。"],
   not_joined_next: [
     "Ask the front desk to invite the patient under this medical record number. A patient who uses Caduceus at another hospital can show you their check-in code now.",
     "请让服务台用此病历号邀请患者。如患者已在其他医院使用 Caduceus，可请其现在出示就诊码。",

@@ -38,9 +38,11 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
   const { report, error } = useReport("chart", { ...given.input, brief: true });
   const chart = error ? undefined : report?.summary;
   const { patient } = given;
-  const { isBusy, pages } = useReading("case" in given.input ? given.input.case : patient);
+  const { isBusy, isAsking, pages } = useReading("case" in given.input ? given.input.case : patient);
   const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy || !!pages), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
+  // Until its first answer, a hospital is as unlisted as one that is down.
+  const isFirstListing = isAsking && !("case" in given.input) && chart?.read === 0 && chart.sources.alert?.action === "retry";
   const content = () => {
     if (tab === "access")
       return (
@@ -54,7 +56,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
     if (onlyReads && (tab === "write" || tab === "correct" || error))
       return <Later draw={({ NeedsPassphrase }) => <NeedsPassphrase then={["patients", patient]} />} />;
     if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write patient={patient} corrects={rest[0]} />} />;
-    if (!chart) return !error && <Loading />;
+    if (!chart || isFirstListing) return !error && <Loading />;
     if (tab === "results") return <Results scope={scope} chosen={rest[0]} />;
     if (tab === "timeline") return <Timeline scope={scope} />;
     if (tab === "record") return <Sources scope={scope} records={rest} />;
@@ -63,8 +65,8 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
   return (
     <div class="page patient-chart" data-records={chart?.read}>
       <Banner of={chart} scope={scope} />
-      {chart && <ChartSources of={chart} button={(action) => <AlertButton action={action} scope={scope} />} />}
-      {chart && <NewRecords of={chart} scope={scope} />}
+      {chart && !isFirstListing && <ChartSources of={chart} button={(action) => <AlertButton action={action} scope={scope} />} />}
+      {chart && !isFirstListing && <NewRecords of={chart} scope={scope} />}
       <Troubles of={{ error }} />
       {news}
       <div class="toolbar no-print">
