@@ -110,6 +110,11 @@ async function aBackupPrunesAFullDisk() {
   await journalIs('down');
   assert.match((await pilot.attempt('h1', 'hospital backup --out nas/h1')).err, /too full for a backup.*--make-main/);
   assert.ok((await backUp('usb/h1', '--make-main')).pruned > 0);
+  assert.match(
+    String(system('cat usb/h1/state-*/main-backup')),
+    /usb\/h1$/,
+    'a restore would take the former main backup for the main one',
+  );
   system('rm nas/filler-*');
   assert.equal((await backUp()).is_copy, false);
   await sendResults(1);
@@ -198,7 +203,9 @@ async function anOldCopyNamesThePeriodSince() {
   assert.equal(restored.complete, false);
   assert.match(restored.warnings.join('\n'), /may be an old copy.*--stopped-at.*may be lost/s);
   assert.equal((await rehearse('confirmed', restored.restored_to)).complete, true);
-  assert.equal((await rehearse('contradicted', restored.restored_to + 86_400_000)).complete, false);
+  const contradicted = await rehearse('contradicted', restored.restored_to + 86_400_000);
+  assert.equal(contradicted.complete, false);
+  assert.match(contradicted.warnings.join('\n'), /does not fit --stopped-at/);
   await startRestored();
   const [lost] = (await pilot.hospital('audit')).lost;
   assert.ok(lost.until - lost.from > 2 * 86_400_000, JSON.stringify(lost));

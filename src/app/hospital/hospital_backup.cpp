@@ -34,9 +34,8 @@ namespace fs = std::filesystem;
 
 // What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
 // Other files there are not ours.
-constexpr std::array<std::string_view, 10> small_files{"member",           "member.keystore", "genesis",       "sup.json",
-                                                       "med.json",         "network.json",    "hospital.json", backup_key_file,
-                                                       backup_shares_file, main_backup_file};
+constexpr std::array<std::string_view, 9> small_files{"member",       "member.keystore", "genesis",       "sup.json",        "med.json",
+                                                      "network.json", "hospital.json",   backup_key_file, backup_shares_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
@@ -310,6 +309,11 @@ class Backup {
     for (const std::string_view name : small_files) {
       if (fs::exists(directory_ / name)) TRY_VOID(copy_file(directory_ / name, manifest_.state + "/" + std::string(name)));
     }
+    // The node's own note of the main backup changes only when this backup has succeeded.
+    if (fs::exists(directory_ / main_backup_file)) {
+      TRY_VOID(write_unsynced(folder_.checkpoint() / main_backup_file, as_bytes(main_.native())));
+      TRY_VOID(copy_file(folder_.checkpoint() / main_backup_file, manifest_.state + "/" + std::string(main_backup_file)));
+    }
     // Keys come last: a rotation meanwhile must not leave an epoch in the backup without its key.
     for (const std::string folder : {"licences", "epochs", "consensus", lost_periods_folder}) {
       if (fs::exists(directory_ / folder)) TRY_VOID(copy_folder(directory_ / folder, manifest_.state + "/" + folder));
@@ -461,23 +465,23 @@ Result<void> back_up_hospital(const BackupOptions& options) {
   Backup backup(options, genesis, network, member);
   TRY_VOID(backup.run());
   TRY_VOID(disks.remember(options.out, backup.manifest().time));
-  show(options.json,
-       {{"backup", options.say(Phrase::backup_is_in), options.out.string()},
-        {"time", options.say(Phrase::backup_made_at), backup.manifest().time},
-        {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size() + backup.manifest().blobs.count},
-        {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
-        {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
-        {"copied", options.say(Phrase::copied_bytes), backup.copied()},
-        {"on_sup", "", backup.is_stated()},
-        {"pruned", "", backup.upkeep().pruned},
-        {"new_journal", backup.upkeep().is_renewed ? options.say(Failure("a new journal has begun")) : "", backup.upkeep().is_renewed},
-        {"is_copy", "", !backup.is_main()},
-        {"main_backup", backup.is_main() ? "" : options.say(Failure("this is a copy; the main backup is in")),
-         backup.main_backup().string()},
-        {"troubles", backup.troubles().empty() ? "" : "!", backup.troubles()},
-        {"shares", "", has_shares},
-        {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
-        {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
+  show(options.json, {{"backup", options.say(Phrase::backup_is_in), options.out.string()},
+                      {"time", options.say(Phrase::backup_made_at), backup.manifest().time},
+                      {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size() + backup.manifest().blobs.count},
+                      {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
+                      {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
+                      {"copied", options.say(Phrase::copied_bytes), backup.copied()},
+                      {"on_sup", "", backup.is_stated()},
+                      {"pruned", "", backup.upkeep().pruned},
+                      {"new_journal", "", backup.upkeep().is_renewed},
+                      {"", backup.upkeep().is_renewed ? options.say(Failure("a new journal has begun")) : "", options.say(Phrase::it_is)},
+                      {"is_copy", "", !backup.is_main()},
+                      {"main_backup", backup.is_main() ? "" : options.say(Failure("this is a copy; the main backup is in")),
+                       backup.main_backup().string()},
+                      {"troubles", backup.troubles().empty() ? "" : "!", backup.troubles()},
+                      {"shares", "", has_shares},
+                      {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
+                      {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
   TRY_VOID(shares);
   if (!backup.left_out().empty())
     return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});

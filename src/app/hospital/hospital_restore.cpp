@@ -100,7 +100,11 @@ class HospitalRestore {
     // Chains that come from the backup are as old as it is, so they cannot show a later state.
     const Time last_entry = std::max(restored.replay.time, backup_.manifest.time);
     const bool is_old = restored.replay.is_whole && revived != Revived::no && may_be_old(last_entry, stopped);
-    if (is_old)
+    if (is_old && !options_.stopped_at.empty())
+      warn(Failure(
+          "The journal ends on {0}, which does not fit --stopped-at. If the node ran after that time, this is an old copy: look for a newer backup or journal before you start the node.",
+          {to_text(last_entry)}));
+    if (is_old && options_.stopped_at.empty())
       warn(Failure(
           "The journal ends on {0}, and no other hospital can confirm that the node stopped then: this may be an old copy. If you know that it stopped then, empty the data directory before you start the node, and restore again with --stopped-at and that time.",
           {to_text(last_entry)}));
@@ -182,7 +186,7 @@ class HospitalRestore {
     report_.add({"complete", "", is_complete_});
     if (has_journal && !replay.is_whole)
       warn(Failure(
-          "The journal was not replayed to its end. If that is a mistake, check --journal, and restore again from the main backup. Otherwise start the node and make a backup, which deletes the rest of the old journal."));
+          "The journal was not replayed to its end. If that is a mistake, check --journal, empty the data directory, and restore again from the main backup. If the last backup had --make-main, that is the main one. Otherwise start the node and make a backup, which deletes the rest of the old journal."));
     if (!lost) {
       report_.say(options_.say(Failure(
           "The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap. If the old node ran on without both journal and SUP, the audit log may lack its last emergency reads: restore again with --journal-was-down.",

@@ -12,7 +12,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* unfinished_restore = ".unfinished-restore";
 constexpr const char* last_restored_file = "hospital.json";
 
 // A fresh ext4 volume has lost+found, which is root's.

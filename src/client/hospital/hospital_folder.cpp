@@ -39,6 +39,8 @@ Result<void> HospitalFolder::save_config(const HospitalConfig& config) const {
 }
 
 Result<sup::Genesis> HospitalFolder::genesis(Language language) const {
+  if (std::error_code ignored; !is_made() && std::filesystem::exists(folder_ / unfinished_restore, ignored))
+    return failure("a restore into {0} was interrupted: run caduceus hospital restore again", {folder_.string()});
   if (!is_made()) return failure(say(language, Phrase::no_hospital_node, {folder_.string()}));
   return load<sup::Genesis>(folder_ / "genesis", "a genesis");
 }

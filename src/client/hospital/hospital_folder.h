@@ -24,6 +24,9 @@
 
 namespace caduceus {
 
+// A restore fills this directory inside the data directory, and moves its files out when it is complete.
+inline constexpr const char* unfinished_restore = ".unfinished-restore";
+
 struct HospitalConfig {
   static constexpr std::uint64_t longest_publish = 3600;
 

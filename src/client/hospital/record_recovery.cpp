@@ -209,8 +209,10 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
     report.say(desk.say(Failure(
         "Ask the patients with new_keys whether they got new keys, and --accept those IDs. Then --reject new_keys rejects the others on this list, whose cards and wallets work again.")));
   }
-  list(Failure("Patients whose keys, cards and consents work again:"), done.returned,
-       [](const std::string& patient) { return Row{patient}; });
+  list(done.unconfirmed_members.empty()
+           ? Failure("Patients whose keys, cards and consents work again:")
+           : Failure("Patients whose keys, cards and consents work again only at the members that have confirmed it:"),
+       done.returned, [](const std::string& patient) { return Row{patient}; });
   for (const std::string& member : done.unconfirmed_members) {
     report.troubles.push_back(desk.say(
         Failure("{0} has not confirmed which patients' keys it refuses. Run this again when its node is up, and has release 0.4.0 or later",
@@ -218,6 +220,7 @@ void describe_recovery(const Desk& desk, Reported<RecoveredRecords>& report) {
   }
   list(Failure("Patients whose record numbers clash, or are of a system that is not declared here:"), done.without_numbers,
        [](const std::string& patient) { return Row{patient}; });
+  if (!done.unconfirmed_members.empty()) report.missing = desk.say(Failure("not all members have confirmed yet: run this again later"));
   if (!done.missing.empty())
     report.missing =
         desk.say(Failure("some records were not recovered: decide what is open, try another backup, or have them written again"));

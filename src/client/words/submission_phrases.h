@@ -30,7 +30,7 @@
   X(export_too_large, "The export is too large to add whole, so what matters most was added. Left out: {0}.")                  \
   X(export_counted, "{0} ({1})")                                                                                               \
   X(export_counted_files, "other files ({0}): {1}")                                                                            \
-  X(export_being_read, "{0} is still reading your records. This can take a few minutes.")                                      \
+  X(export_being_read, "{0} is still reading your records. Keep the app open for a few minutes, or they are not added.")       \
   X(export_read_slowly, "{0} is still reading your records. Add the same file again later: nothing is done twice.")            \
   X(export_partly_read, "Some of it is only text, or could not be read. Check your allergies and medicines.")                  \
   X(export_not_hidden, "These records can be read in an emergency, and may repeat what you have hidden.")                      \
