@@ -12,7 +12,7 @@ set(CMAKE_VERIFY_INTERFACE_HEADER_SETS ON)
 option(CADUCEUS_FUZZ "build the libFuzzer targets (clang only)" OFF)
 set(CADUCEUS_SANITIZE "" CACHE STRING "value of -fsanitize= for all of our code and blst")
 # Each part contains those before it, and configuring ends after the chosen one, so that it needs nothing that only a later part uses.
-set(CADUCEUS_PART program CACHE STRING "what to configure: library (docs/library.md), paper (./dev paper) or program (everything)")
+set(CADUCEUS_PART program CACHE STRING "what to configure: library (docs/paper/library.md), paper (./dev paper) or program (everything)")
 if(NOT CADUCEUS_PART MATCHES "^(library|paper|program)$")
   message(FATAL_ERROR "CADUCEUS_PART must be library, paper or program, not \"${CADUCEUS_PART}\"")
 endif()

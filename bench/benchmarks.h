@@ -1,4 +1,4 @@
-// Declares the benchmarks of `caduceus-lab bench` that need no running hospital. docs/measurements.md says what each
+// Declares the benchmarks of `caduceus-lab bench` that need no running hospital. docs/reference/measurements.md says what each
 // row means.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Counts how many allergies, medicines, results and vaccinations of some files reach the chart (docs/measurements.md).
+// Counts how many allergies, medicines, results and vaccinations of some files reach the chart (docs/reference/measurements.md).
 //   node bench/chart_coverage.mjs PROGRAM FOLDER…
 // Runs `emr chart FILE --json` on each file. Prints each entry that did not arrive, and fails if the chart was silent about one.
 import { spawnSync } from "node:child_process";

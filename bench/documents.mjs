@@ -1,4 +1,4 @@
-// Imports each file of some folders by itself, and counts what was read of it (docs/measurements.md).
+// Imports each file of some folders by itself, and counts what was read of it (docs/reference/measurements.md).
 //   node bench/documents.mjs BUILD FOLDER…
 // Names each file that lacks something. Fails if an allergy section left no trace, or an original did not come back.
 import { spawnSync } from "node:child_process";

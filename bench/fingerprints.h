@@ -1,4 +1,4 @@
-// Measures the error rates of the fingerprint code on a folder of pictures: docs/fingerprints.md explains each figure.
+// Measures the error rates of the fingerprint code on a folder of pictures: docs/reference/fingerprints.md explains each figure.
 #pragma once
 
 #include <filesystem>

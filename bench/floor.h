@@ -86,7 +86,7 @@ struct AggregateVerifyFloor {
 Work aggregate_verify_floor(AggregateVerifyFloor input);
 
 // Recipe makes a floor by counting how many of each of blst's primitives an operation cannot do without.
-// docs/evaluation.md lists them by row.
+// docs/paper/evaluation.md lists them by row.
 struct Recipe {
   std::size_t g1_multiplications = 0;      // blst_p1_mult, 255 bits
   std::size_t g2_multiplications = 0;      // blst_p2_mult, 255 bits

@@ -141,7 +141,7 @@ struct Parties {
   }
 };
 
-// Return what each party cannot do without, for n records. docs/evaluation.md lists the counts.
+// Return what each party cannot do without, for n records. docs/paper/evaluation.md lists the counts.
 Recipe patient_recipe(std::size_t n) { return {.g2_multiplications = 1 + n, .scalar_hashes = 1 + n, .g2_encodings = 1 + n}; }
 Recipe doctor_recipe(std::size_t n) {
   return {.g1_multiplications = 6,

@@ -6,7 +6,7 @@ if(CADUCEUS_BLST)
   set(BLST_DIR ${CADUCEUS_BLST})
 endif()
 if(NOT EXISTS ${BLST_DIR}/src/server.c)
-  message(FATAL_ERROR "blst's source is not in ${BLST_DIR}. Run ./dev setup, or name a copy with -DCADUCEUS_BLST=FOLDER (docs/library.md).")
+  message(FATAL_ERROR "blst's source is not in ${BLST_DIR}. Run ./dev setup, or name a copy with -DCADUCEUS_BLST=FOLDER (docs/paper/library.md).")
 endif()
 
 add_library(blst STATIC ${BLST_DIR}/src/server.c ${BLST_DIR}/build/assembly.S)

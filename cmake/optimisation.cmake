@@ -1,5 +1,5 @@
 # Chooses each target's optimisation level and precompiled header. It is included after all targets are defined.
-# docs/architecture.md has the reasons.
+# docs/reference/architecture.md has the reasons.
 
 # Benchmarks spend their time in these targets. Tests get -Og, and everything else -O1.
 set(targets_at_O3 crypto finger trie)

@@ -10,10 +10,11 @@ install(FILES packaging/hospital.conf DESTINATION ${CMAKE_INSTALL_DATADIR}/caduc
 install(DIRECTORY packaging/monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
 install(DIRECTORY ${CMAKE_BINARY_DIR}/src/servers/http/pages/gateway DESTINATION ${CMAKE_INSTALL_DATADIR}/caduceus)
 install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus.conf)
-file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md CHANGELOG.md docs/*)
+file(GLOB documents CONFIGURE_DEPENDS README*.md CHANGELOG.md)
+file(GLOB_RECURSE manual CONFIGURE_DEPENDS docs/*)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
   COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs
-  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${packaging}/nginx.conf ${documents} VERBATIM)
+  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${packaging}/nginx.conf ${documents} ${manual} VERBATIM)
 install(DIRECTORY ${CMAKE_BINARY_DIR}/installed_docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 find_program(GZIP gzip REQUIRED)
 set(texts caduceus.1.gz changelog.gz installed_docs/copyright)

@@ -1,4 +1,4 @@
-# The tiers of tests (docs/testing.md). A test is in the quick tier unless it has a label slice.NAME; tools/dev/slices.sh
+# The tiers of tests (docs/reference/testing.md). A test is in the quick tier unless it has a label slice.NAME; tools/dev/slices.sh
 # lists the slices.
 
 # The program builds without the tests' libraries, which ./dev installs only for the commands that need them.

@@ -1,20 +1,25 @@
 // Copies the READMEs, the changelog and docs/ into one folder, as the package installs them, and adapts their links to it.
 //   node collect_docs.mjs OUT
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const out = process.argv[2];
-const docs = readdirSync(join(root, "docs"), { withFileTypes: true }).filter((one) => one.isFile());
-const fromPackaging = ["packaging/debian/copyright", "packaging/nginx.conf"];
-// SECURITY.md is left out: in one folder it would differ from security.md by case alone.
-const sources = ["README.md", "README.zh-CN.md", "CHANGELOG.md", ...docs.map((one) => `docs/${one.name}`), ...fromPackaging];
-const installedAs = new Map([...sources.map((path) => [path, basename(path)]), ["LICENSE", "copyright"]]);
+const filesIn = (folder) =>
+  readdirSync(join(root, folder), { withFileTypes: true }).flatMap((one) =>
+    one.isDirectory() ? filesIn(`${folder}/${one.name}`) : [`${folder}/${one.name}`],
+  );
+const manual = filesIn("docs").filter((path) => !path.startsWith("docs/progress/"));
+const atTop = ["README.md", "README.zh-CN.md", "CHANGELOG.md", "packaging/debian/copyright", "packaging/nginx.conf"];
+const installedAs = new Map([...atTop.map((path) => [path, basename(path)]), ...manual.map((path) => [path, path]), ["LICENSE", "copyright"]]);
 
 // A link to a file that only the source tree has becomes plain text.
 function withInstalledLinks(source, text) {
-  const installed = (path) => installedAs.get(join(dirname(source), path));
+  const installed = (path) => {
+    const target = installedAs.get(join(dirname(source), path));
+    return target && relative(dirname(installedAs.get(source)), target);
+  };
   return text
     .replace(/\[([^[\]]*)\]\(([^):#]+)(#[^)]*)?\)/g, (_link, label, path, heading = "") =>
       installed(path) ? `[${label}](${installed(path)}${heading})` : label,
@@ -23,8 +28,9 @@ function withInstalledLinks(source, text) {
 }
 
 rmSync(out, { recursive: true, force: true });
-mkdirSync(out, { recursive: true });
-for (const source of sources) {
+for (const source of [...atTop, ...manual]) {
   const bytes = readFileSync(join(root, source));
-  writeFileSync(join(out, basename(source)), source.endsWith(".md") ? withInstalledLinks(source, String(bytes)) : bytes);
+  const target = join(out, installedAs.get(source));
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(target, source.endsWith(".md") ? withInstalledLinks(source, String(bytes)) : bytes);
 }

@@ -1,4 +1,4 @@
-// Compiles the translation catalogue into two sorted C++ tables (docs/translating.md).
+// Compiles the translation catalogue into two sorted C++ tables (docs/reference/translating.md).
 //   node tools/catalogue.mjs PO_FILE DIRECTORY
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

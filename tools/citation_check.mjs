@@ -1,5 +1,5 @@
 // Code and docs cite the specification, docs/protocol.md, by section (§8), by rule (R17.2) and by heading (docs/protocol.md, "Sealing"). Each of
-// these has its heading there.
+// these has its heading there, or in one of the pages that hold its sections.
 //   node tools/citation_check.mjs              checks this repository
 //   node tools/citation_check.mjs --self-test  plants citations of nothing and sees each found
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const specification = 'docs/protocol.md';
+const sections = 'docs/reference/protocol/';
 const folders = ['src', 'test', 'bench', 'examples', 'tools', 'docs', 'packaging', 'web'];
 const self = 'tools/citation_check.mjs';  // cites what is not there, to see it found
 const isText = (path) => /\.(h|cpp|mjs|js|ts|json|md|pml|txt|cmake|sh|py)$/.test(path) && path !== self;
@@ -19,7 +20,8 @@ const heading = /protocol\.md\W{0,2}, "([^"\n]+)"/gi;
 
 // files: path → text. Returns [{path, line, cited}] of what the specification does not have.
 function check(files) {
-  const headings = [...(files.get(specification) ?? '').matchAll(/^#{1,6} (.+)$/gm)].map(([, text]) => text);
+  const parts = [...files].filter(([path]) => path === specification || path.startsWith(sections)).map(([, text]) => text);
+  const headings = [...parts.join('\n').matchAll(/^#{1,6} (.+)$/gm)].map(([, text]) => text);
   const isThere = {
     section: (number) => headings.some((text) => text.startsWith(`§${number} `)),
     rule: (number) => headings.some((text) => text.startsWith(`R${number}: `)),

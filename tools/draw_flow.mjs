@@ -1,5 +1,5 @@
 // The pictures of how a record travels, in both languages, out of the messages below:
-//   node tools/draw_flow.mjs docs       writes docs/{consented,emergency}.{en,zh}.svg
+//   node tools/draw_flow.mjs docs/paper    writes docs/paper/{consented,emergency}.{en,zh}.svg
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,5 +1,5 @@
 // @ts-check
-// Measures the data of docs/evaluation.md, keeps it beside that page, and makes the page's pictures and tables from it.
+// Measures the data of docs/paper/evaluation.md, keeps it beside that page, and makes the page's pictures and tables from it.
 //   node tools/evaluation.mjs BUILD [crypto] [messages] [selfish]    measures these parts, or all, and draws (./dev bench evaluation)
 //   node tools/evaluation.mjs --draw                                 draws from the data that is there
 //   node tools/evaluation.mjs --check                                fails if drawing would change a file
@@ -13,7 +13,7 @@ import { barChart, formatNumber, linePlot } from './plot.mjs';
 /** @typedef {Record<string, string | number>} Row */
 
 /** @param {string} name */
-const inDocs = (name) => new URL(`../docs/${name}`, import.meta.url);
+const inDocs = (name) => new URL(`../docs/paper/${name}`, import.meta.url);
 /** @param {string} name */
 const read = (name) => readFileSync(inDocs(name), 'utf8');
 /** @param {string} lines @returns {Row[]} */
@@ -253,7 +253,7 @@ function draw() {
   let page = read('evaluation.md');
   for (const [name, passage] of drawn.flatMap(({ passages }) => Object.entries(passages))) {
     const marked = new RegExp(`(?<=<!-- generated: ${name} -->\n).*?(?=<!-- end -->)`, 's');
-    if (!marked.test(page)) throw new Error(`docs/evaluation.md has no passage "${name}".`);
+    if (!marked.test(page)) throw new Error(`docs/paper/evaluation.md has no passage "${name}".`);
     page = page.replace(marked, () => `\n${passage}\n\n`);
   }
   return Object.assign({ 'evaluation.md': page }, ...drawn.map(({ pictures }) => pictures));
@@ -274,7 +274,7 @@ if (!first || parts.some((part) => !Object.hasOwn(measurements, part))) {
   process.exitCode = 2;
 } else if (first === '--check') {
   const stale = Object.entries(draw()).filter(([name, content]) => content !== read(name));
-  for (const [name] of stale) console.error(`docs/${name} does not match its data. Run ./dev bench evaluation --draw.`);
+  for (const [name] of stale) console.error(`docs/paper/${name} does not match its data. Run ./dev bench evaluation --draw.`);
   process.exitCode = stale.length > 0 ? 1 : 0;
 } else {
   if (first !== '--draw') measure(first, parts);

@@ -34,6 +34,9 @@ function check(texts, paths) {
   for (const path of paths) for (let up = dirname(path); up !== '.'; up = dirname(up)) there.add(up);
   const exists = (name) => name.includes('node_modules') || there.has(name)
     || patterns(name).every((pattern) => [...there].some((path) => pattern.test(path)));
+  // citation_check.mjs finds the protocol's headings, which lie in several pages.
+  const manual = paths.filter((path) => path.startsWith('docs/') && path !== 'docs/protocol.md');
+  const pages = new Map(manual.map((path) => [posix.basename(path), path]));
   const lower = new Map();
   for (const path of there) {
     const twin = lower.get(path.toLowerCase());
@@ -49,8 +52,8 @@ function check(texts, paths) {
       if (!paths.some((one) => posix.basename(one) === name)) say(index, `there is no ${name}`);
     }
     for (const { 1: name, 2: title, index } of text.matchAll(heading)) {
-      const target = texts.get(`docs/${name}`);
-      if (target && !headings(target).some((one) => one.startsWith(title))) say(index, `docs/${name} has no "${title}"`);
+      const target = texts.get(pages.get(name));
+      if (target && !headings(target).some((one) => one.startsWith(title))) say(index, `${pages.get(name)} has no "${title}"`);
     }
     if (!path.endsWith('.md')) continue;
     for (const { 1: to, 2: at, index } of text.matchAll(link)) {

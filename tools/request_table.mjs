@@ -1,10 +1,10 @@
-// Writes docs/requests.md from the list of requests and the comments on their types.
+// Writes docs/reference/requests.md from the list of requests and the comments on their types.
 //   node tools/request_table.mjs           writes the page, as ./dev types does
 //   node tools/request_table.mjs --check   fails if the page is out of date
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 const folder = new URL('../src/core/roles/messages/', import.meta.url);
-const page = new URL('../docs/requests.md', import.meta.url);
+const page = new URL('../docs/reference/requests.md', import.meta.url);
 const read = (/** @type {string} */ name) => readFileSync(new URL(name, folder), 'utf8');
 const list = read('request_list.h');
 const headers = ['./', '../']
@@ -60,7 +60,7 @@ const text = `# Who may send what to a hospital
 This page lists every request that a hospital serves to a caller with a certificate. \`./dev types\` generates it from
 \`src/core/roles/messages/request_list.h\`, which the hospital enforces, so edit that file instead.
 
-A hospital first checks that the caller's key is genuine ([protocol](protocol.md), R28), and refuses every sender whom the request's row does
+A hospital first checks that the caller's key is genuine ([protocol](../protocol.md), R28), and refuses every sender whom the request's row does
 not name. Being named is necessary, but not sufficient: the request's handler then checks what depends on its content, such as a licence, a
 grant or a signature. A doctor whose invitation was cancelled and the keys of a patient who is enrolled on paper are refused everything but
 \`BindKey\`. Callers without a certificate can only enrol, and store or fetch recovery backups ([formats](formats.md)).
@@ -87,6 +87,6 @@ ${tables.join('\n')}
 if (process.argv[2] !== '--check') {
   writeFileSync(page, text);
 } else if (readFileSync(page, 'utf8') !== text) {
-  console.error('docs/requests.md does not match the list of requests. Run ./dev types.');
+  console.error('docs/reference/requests.md does not match the list of requests. Run ./dev types.');
   process.exitCode = 1;
 }

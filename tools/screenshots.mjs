@@ -1,4 +1,4 @@
-// Follows docs/tour.md in Chromium, and makes its pictures. It fails if a step cannot be done as written, if a screen has an amber or red
+// Follows docs/start/tour.md in Chromium, and makes its pictures. It fails if a step cannot be done as written, if a screen has an amber or red
 // caveat, or if `caduceus try` does not print what README.md quotes.
 //   node tools/screenshots.mjs [BUILD] [--check]    --check adds a second run, and saves pictures only to $PICTURES
 import assert from 'node:assert/strict';
@@ -17,7 +17,7 @@ import { portsOfMyOwn } from './devnet/ports.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { values: options, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
-const pictures = options.check ? process.env.PICTURES : join(root, 'docs');
+const pictures = options.check ? process.env.PICTURES : join(root, 'docs/start');
 const defaultPort = 7700;
 
 const phone = { width: 390, height: 780 };
@@ -171,7 +171,7 @@ async function follow(tour, reader) {
     try {
       for (const { method, args } of actionsOf(step)) await reader[method](...args);
     } catch (cause) {
-      throw new Error(`docs/tour.md: ${step}\n${await reader.describeScreen()}`, { cause });
+      throw new Error(`docs/start/tour.md: ${step}\n${await reader.describeScreen()}`, { cause });
     }
     console.log(`ok      ${step}`);
   }
@@ -220,7 +220,7 @@ async function returnInChinese(reader, link) {
   console.log('ok      a second run, in Chinese, replaces the patient on the phone, which also opens twice');
 }
 
-const tour = readFileSync(join(root, 'docs/tour.md'), 'utf8');
+const tour = readFileSync(join(root, 'docs/start/tour.md'), 'utf8');
 const [, command] = /^ {4}caduceus (.+)$/m.exec(tour);
 const port = portsOfMyOwn();
 const browser = await openBrowser();

@@ -13,7 +13,7 @@ struct FeedOptions {
   std::size_t rounds = 20;  // of ten requests each
 };
 
-// Prints one JSON object for each row, and progress on standard error. docs/measurements.md explains the rows.
+// Prints one JSON object for each row, and progress on standard error. docs/reference/measurements.md explains the rows.
 void run_feed(const FeedOptions& options, std::ostream& out);
 // Runs `bench journal`: two hospitals with `copies` patients each, of which one has a journal in a second directory.
 void run_journal(const FeedOptions& options, std::ostream& out);

@@ -19,7 +19,7 @@ const usage = `Usage: caduceus-lab bench history [OPTIONS]
   --rows NAME,…    [${defaults.rows}]; card only up to 2,000 records
   --keep PATH      keeps the network as it is before the rows, or starts from the one that is kept there
   --json           one JSON object a line, which is the only form
-docs/measurements.md says what each row means.`;
+docs/reference/measurements.md says what each row means.`;
 
 function count(text, least, most) {
   if (!/^\d+$/.test(text) || Number(text) < least || Number(text) > most) throw new Error(`not a number from ${least} to ${most}: ${text}`);

@@ -1,4 +1,4 @@
-// Measures the rows of `bench history`. Each checks that the work was done. docs/measurements.md explains the figures.
+// Measures the rows of `bench history`. Each checks that the work was done. docs/reference/measurements.md explains the figures.
 import assert from 'node:assert/strict';
 import { namesOf } from '../../test/e2e/consents.mjs';
 import { DoctorApp, hasOldestAllergy } from '../../test/e2e/history/doctor_app.mjs';

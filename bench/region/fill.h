@@ -1,4 +1,4 @@
-// Writes a region's history into the stores of stopped hospitals. docs/measurements.md lists what is left out.
+// Writes a region's history into the stores of stopped hospitals. docs/reference/measurements.md lists what is left out.
 // A failure ends the process.
 #pragma once
 

@@ -10,7 +10,7 @@
 
 namespace caduceus::bench {
 
-using RegionFigures = std::map<std::string, double>;  // docs/measurements.md explains the names
+using RegionFigures = std::map<std::string, double>;  // docs/reference/measurements.md explains the names
 
 struct MeasuredCommand {
   nlohmann::json output;

@@ -14,7 +14,7 @@ struct RegionOptions {
   std::filesystem::path keep;  // where the networks stay; by default they are temporary
 };
 
-// Prints one JSON object for each row, and progress on standard error. docs/measurements.md explains the rows.
+// Prints one JSON object for each row, and progress on standard error. docs/reference/measurements.md explains the rows.
 // REQUIRES: this process has one thread. Failure: a command failed, or gave a wrong result.
 [[nodiscard]] Result<void> run_region(const RegionOptions& options, std::ostream& out);
 

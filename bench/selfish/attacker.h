@@ -1,4 +1,4 @@
-// Decides for a miner that keeps blocks back (docs/evaluation.md), on a model of blocks and of what miners have seen
+// Decides for a miner that keeps blocks back (docs/paper/evaluation.md), on a model of blocks and of what miners have seen
 // of them. It plays in the model (game.h) and, over messages, in the simulator (test/sim/both_attackers.h).
 #pragma once
 

@@ -1,5 +1,5 @@
 // Plays one attacker against honest miners, with SUP over them or without, block after block, in simulated time
-// (docs/evaluation.md).
+// (docs/paper/evaluation.md).
 #pragma once
 
 #include <array>

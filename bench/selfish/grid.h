@@ -1,4 +1,4 @@
-// Lists the grid of games that docs/evaluation.md shows: rules, intervals, shares and attackers.
+// Lists the grid of games that docs/paper/evaluation.md shows: rules, intervals, shares and attackers.
 #pragma once
 
 #include <span>

@@ -1,4 +1,4 @@
-// Runs `caduceus-lab bench selfish`. docs/evaluation.md says what is measured, and what came out.
+// Runs `caduceus-lab bench selfish`. docs/paper/evaluation.md says what is measured, and what came out.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Runs `caduceus-lab bench share`, and lists its rows. docs/measurements.md says what each row means.
+// Runs `caduceus-lab bench share`, and lists its rows. docs/reference/measurements.md says what each row means.
 #pragma once
 
 #include <iosfwd>

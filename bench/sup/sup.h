@@ -1,5 +1,5 @@
 // Runs `caduceus-lab bench sup`: hospitals as real processes that order or execute what a client sends
-// (docs/measurements.md).
+// (docs/reference/measurements.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-# Two programs that use the installed library. Copy this folder to begin a project of your own (docs/library.md).
+# Two programs that use the installed library. Copy this folder to begin a project of your own (docs/paper/library.md).
 cmake_minimum_required(VERSION 3.25)
 project(caduceus_examples LANGUAGES CXX)
 

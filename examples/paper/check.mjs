@@ -49,8 +49,8 @@ function checkGuide(path, steps) {
 }
 
 const english = stepsOf(run(["--lang", "en"], { locale: "zh_CN.UTF-8" }));
-checkGuide("docs/paper.md", english);
-checkGuide("docs/paper.zh.md", stepsOf(run([], { locale: "zh_CN.UTF-8" })));
+checkGuide("docs/paper/paper.md", english);
+checkGuide("docs/paper/paper.zh.md", stepsOf(run([], { locale: "zh_CN.UTF-8" })));
 
 // Every step after the overview has to show other values under another seed, and still has to refuse its cheats.
 const reseeded = stepsOf(run(["--seed", "2"]));

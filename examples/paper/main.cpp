@@ -1,4 +1,4 @@
-// Walks through the design of Peng, Zhang and Lin in one process, with the code that Caduceus ships. docs/paper.md is its guide.
+// Walks through the design of Peng, Zhang and Lin in one process, with the code that Caduceus ships. docs/paper/paper.md is its guide.
 #include <charconv>
 #include <cstdlib>
 #include <iostream>

@@ -1,4 +1,4 @@
-// Declares the steps of the walk-through in their order. The section numbers are those of the paper's summary (docs/paper.md).
+// Declares the steps of the walk-through in their order. The section numbers are those of the paper's summary (docs/paper/paper.md).
 #pragma once
 
 #include "examples/paper/narrator.h"

@@ -74,7 +74,7 @@ TEST_F(App, errors_say_what_to_do) {
   EXPECT_EQ(run_program("").status, 2);
 }
 
-// docs/architecture.md: nothing of caduceus-lab is linked into caduceus.
+// docs/reference/architecture.md: nothing of caduceus-lab is linked into caduceus.
 TEST_F(App, knows_nothing_of_the_laboratory) {
   for (const char* arguments : {"bench", "bench crypto", "sim", "--plant double-vote", "pkg --plant x"}) {
     EXPECT_EQ(run_program(arguments).status, 2) << arguments;

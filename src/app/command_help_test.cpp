@@ -120,9 +120,9 @@ TEST(help, gives_ranges_and_defaults_in_words_whatever_else_was_typed) {
 }
 
 TEST(help, is_the_source_of_the_command_reference) {
-  std::ifstream page(checkout_path("docs/command-reference.md"));
+  std::ifstream page(checkout_path("docs/reference/command-reference.md"));
   const std::string committed((std::istreambuf_iterator<char>(page)), {});
-  EXPECT_TRUE(committed == reference_of(all_commands())) << "Stale. Run: caduceus manual --markdown >docs/command-reference.md";
+  EXPECT_TRUE(committed == reference_of(all_commands())) << "Stale. Run: caduceus manual --markdown >docs/reference/command-reference.md";
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ void for_each_command(const Command& command, const std::string& path, const aut
 // is no such party.
 [[nodiscard]] Result<std::string> manual_of(const Command& program, const std::string& party);
 
-// Returns docs/command-reference.md: all commands by task, with their options and examples.
+// Returns docs/reference/command-reference.md: all commands by task, with their options and examples.
 [[nodiscard]] std::string reference_of(const Command& program);
 
 // Adds `caduceus manual`. `all` makes the program with all its commands.

@@ -1,5 +1,5 @@
 // Reads a configuration file: one `name = value` a line, where the names are those of a command's options
-// (docs/operations.md, "The configuration file"). A command takes such a file by declaring the option --config.
+// (docs/operate/install.md, "The configuration file"). A command takes such a file by declaring the option --config.
 #pragma once
 
 #include <filesystem>

@@ -1,5 +1,5 @@
 // Is a wallet's folder in a browser: files and tables lie in memory, and each change is an entry of the worker's log
-// (docs/formats.md, "A browser's storage"). folder.cpp gives the client what host/store gives it on a computer.
+// (docs/reference/formats.md, "A browser's storage"). folder.cpp gives the client what host/store gives it on a computer.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // Changes the passphrase of a person's folders in two steps, between which the page decides for the whole family
-// (docs/formats.md, "A browser's storage").
+// (docs/reference/formats.md, "A browser's storage").
 #pragma once
 
 #include <string>

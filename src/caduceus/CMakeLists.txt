@@ -1,4 +1,4 @@
-# The C++ library (docs/library.md) is one archive of the objects that the program links, too. It leaves out rng.cpp, so that a user's
+# The C++ library (docs/paper/library.md) is one archive of the objects that the program links, too. It leaves out rng.cpp, so that a user's
 # program cannot draw keys from the seeded generator. Our warnings and other flags do not reach its users.
 add_library(caduceus_crypto STATIC EXCLUDE_FROM_ALL
   "$<FILTER:$<TARGET_OBJECTS:base>,EXCLUDE,/rng[.]cpp>" $<TARGET_OBJECTS:crypto> $<TARGET_OBJECTS:blst>

@@ -1,4 +1,4 @@
-// The one header of the C++ library. docs/library.md lists the names that are released; any other name that it declares may change.
+// The one header of the C++ library. docs/paper/library.md lists the names that are released; any other name that it declares may change.
 #pragma once
 
 // Test and logging frameworks have macros of these names, so a user's own definitions are put back at the end.

@@ -9,7 +9,7 @@ namespace caduceus::reader {
 
 using Message = Wording;
 
-// Problem ends the program. Callers rely on its exit status (docs/readers.md).
+// Problem ends the program. Callers rely on its exit status (docs/operate/readers.md).
 struct Problem {
   int exit_status;
   Message message;

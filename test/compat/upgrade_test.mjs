@@ -1,4 +1,4 @@
-// The upgrades of docs/upgrading.md, in a network that an earlier release made. Hospitals of 0.3.0 are upgraded one at a time while SUP
+// The upgrades of docs/operate/upgrading.md, in a network that an earlier release made. Hospitals of 0.3.0 are upgraded one at a time while SUP
 // runs. Older ones are refused by today's commands, and are upgraded all together, or with --in-steps one at a time by way of 0.3.0.
 // At each step `hospital members` shows who runs what, and the hospitals revoke and reinstate a doctor together. Where they hold the master
 // secrets, emergency access and enrolment work with released and with today's programs. At the end each hospital rotates its key.

@@ -112,7 +112,7 @@ set_tests_properties(e2e.sup.kill e2e.sup.kill_with_one_down e2e.sup.joins_throu
 set_tests_properties(e2e.bad_network e2e.med.bad_network e2e.both.bad_network PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED")
 set_tests_properties(e2e.med e2e.both e2e.verify e2e.med.bad_network e2e.both.bad_network PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
 
-# The package, installed; and docs/operations.md, done on machines that are namespaces. Skipped where nobody may make them.
+# The package, installed; and docs/operate/install.md, done on machines that are namespaces. Skipped where nobody may make them.
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
 if(DPKG_SHLIBDEPS)
   caduceus_check(package.is_made SLICE package OPTIMISED COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake)

@@ -1,4 +1,4 @@
-// Follows docs/operations.md, integration.md and backup.md in that order, as root on one machine that has the package. The backup's
+// Follows docs/operate/install.md, first-result.md and backup.md in that order, as root on one machine that has the package. The backup's
 // disk is a file server that takes root for nobody, which a root without the rights to change owners or override modes stands for.
 //   node guides_test.mjs BUILD
 import assert from 'node:assert/strict';
@@ -43,7 +43,7 @@ async function prepareMachines() {
 }
 
 async function operations() {
-  const [founding, joining] = blocksOf(guide('operations')).filter((one) => one.pilot === 'first');
+  const [founding, joining] = blocksOf(guide('operate/install')).filter((one) => one.pilot === 'first');
   const refused = await net.on('h1', person + founding.script);
   assert.match(refused.err, /let the user caduceus own the exported directory.*no_root_squash/);
   assert.deepEqual(readdirSync(net.root('h1', 'srv/caduceus-backup')), []);
@@ -53,7 +53,7 @@ async function operations() {
 }
 
 async function integration() {
-  const text = guide('integration');
+  const text = guide('connect/first-result');
   const gateway = async () => (await on('h1', 'cat /var/lib/caduceus/h1/wallet-link')).out;
   const before = await gateway();
   await on('h1', `cat >>/etc/caduceus/h1.conf <<END\n${/^```ini\n([^`]*)/m.exec(text)[1]}END\nsystemctl restart caduceus-hospital@h1`);
@@ -77,7 +77,7 @@ async function integration() {
 }
 
 async function backup() {
-  const [backingUp, restoring, ...others] = blocksOf(guide('backup'));
+  const [backingUp, restoring, ...others] = blocksOf(guide('operate/backup'));
   assert.deepEqual(others, []);
   await on('h1', backingUp.script);
   await on('h1', 'caduceus hospital invite --role patient --out /srv/exchange/late');

@@ -1,4 +1,4 @@
-// Runs the commands of docs/integration.md, and looks at the patient's phone. Only ports and paths are replaced.
+// Runs the commands of docs/connect/first-result.md, and looks at the patient's phone. Only ports and paths are replaced.
 //   node integration_guide_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { openPhone, Tab } from './wallet/town.mjs';
 
 const net = new Devnet(forTest('integration'));
 net.origin = `http://127.0.0.1:${net.port + 48}`;
-const guide = readFileSync(new URL('../../docs/integration.md', import.meta.url), 'utf8')
+const guide = readFileSync(new URL('../../docs/connect/first-result.md', import.meta.url), 'utf8')
   .replace(/\b(7090|2575)\b/g, (port) => net.port + { 7090: 46, 2575: 47 }[port])
   .replace('/srv/export', 'export');
 const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]);

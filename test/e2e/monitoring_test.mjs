@@ -1,4 +1,4 @@
-// Runs a hospital from a configuration file, under a real Prometheus with the packaged files (docs/monitoring.md).
+// Runs a hospital from a configuration file, under a real Prometheus with the packaged files (docs/operate/monitoring.md).
 //   node monitoring_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -129,7 +129,7 @@ async function checkMetrics() {
   const linted = await run('promtool', ['check', 'metrics'], { input: text });
   assert.equal(linted.status, 0, linted.err);
   const names = text.match(/(?<=^# TYPE )\w+/gm);
-  for (const name of names) assert.ok(source('docs/monitoring.md').includes(`\`${name.replace('caduceus_', '')}\``), name);
+  for (const name of names) assert.ok(source('docs/operate/monitoring.md').includes(`\`${name.replace('caduceus_', '')}\``), name);
   for (const name of source('packaging/monitoring/alerts.yml').match(/(caduceus|process)_\w+/g)) assert.ok(names.includes(name), name);
   console.log(`a scrape has ${seriesIn(text).length} series in ${text.length} bytes`);
 }

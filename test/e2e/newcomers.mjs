@@ -1,4 +1,4 @@
-// A devnet that hospitals join, as docs/operations.md says it. Nobody but a newcomer gets a network file that names it.
+// A devnet that hospitals join, as docs/operate/install.md says it. Nobody but a newcomer gets a network file that names it.
 import { writeFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, hospitals } from '../../tools/devnet/world.mjs';

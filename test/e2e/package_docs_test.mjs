@@ -2,17 +2,21 @@
 //   node package_docs_test.mjs FOLDER
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 const folder = process.argv[2];
-const installed = readdirSync(folder);
-const required = ['README.md', 'CHANGELOG.md', 'tour.md', 'operations.md', 'security.md', 'fhir.md'];
+const filesIn = (part) =>
+  readdirSync(join(folder, part), { withFileTypes: true }).flatMap((one) =>
+    one.isDirectory() ? filesIn(join(part, one.name)) : [join(part, one.name)],
+  );
+const installed = filesIn('.');
+const required = ['README.md', 'CHANGELOG.md', 'docs/start/tour.md', 'docs/operate/install.md', 'docs/reference/security.md', 'docs/connect/fhir.md'];
 for (const name of required) assert.ok(installed.includes(name), `${name} is missing`);
 
 let links = 0;
 for (const name of installed.filter((one) => one.endsWith('.md'))) {
   for (const [, target] of readFileSync(join(folder, name), 'utf8').matchAll(/(?:\]\(|src="|href=")([^)"#:]+)[)"#]/g)) {
-    assert.ok(installed.includes(target), `${name} links to ${target}, which is not installed`);
+    assert.ok(installed.includes(join(dirname(name), target)), `${name} links to ${target}, which is not installed`);
     links += 1;
   }
 }

@@ -39,7 +39,7 @@ await step('it has the program, the units, the manual and the guide, and nothing
   ['usr/bin/caduceus\n', 'systemd/system/caduceus-hospital@.service', 'caduceus-backup@.timer', 'sysusers.d/caduceus.conf', 'man1/caduceus.1.gz',
     'man1/caduceus-patient.1.gz', 'man1/caduceus-doctor.1.gz', 'man1/caduceus-hospital.1.gz', 'bash-completion/completions/caduceus\n',
     'share/caduceus/hospital.conf', 'share/caduceus/monitoring/alerts.yml', 'share/caduceus/monitoring/dashboard.json',
-    'doc/caduceus/operations.md', 'doc/caduceus/copyright', 'doc/caduceus/changelog.gz'].every((one) => `${out}`.includes(one)) && !/lab|_test/.test(out));
+    'doc/caduceus/docs/operate/install.md', 'doc/caduceus/copyright', 'doc/caduceus/changelog.gz'].every((one) => `${out}`.includes(one)) && !/lab|_test/.test(out));
 await step('it has the notices of what is compiled into it', `dpkg-deb --fsys-tarfile ${deb} | tar -xO ./usr/share/doc/caduceus/copyright`, (out) =>
   ['blst', 'valijson', 'cli11', 'nlohmann-json', 'boost', 'tl-expected'].every((one) => out.includes(`Files: ${one}\n`)));
 await step('it installs', `apt-get install -y ${deb} && id caduceus && stat -c '%U %a' /var/lib/caduceus`, (out) => out.includes('caduceus 700'));

@@ -1,4 +1,4 @@
-// Follows docs/operations.md on machines that have the package, and counts each command on each machine. The test itself only
+// Follows docs/operate/install.md on machines that have the package, and counts each command on each machine. The test itself only
 // supplies what the guide requires (certificates, DNS, the backup's mount), answers prompts, and looks at the results.
 //   node pilot_guide_test.mjs BUILD
 import assert from 'node:assert/strict';
@@ -12,7 +12,7 @@ import { currentPackage, isolate, Machines } from './machines/machines.mjs';
 const { file } = currentPackage(resolve(process.argv[2]));
 const hospitals = ['h1', 'h2', 'h3', 'h4'];
 const net = new Machines(isolate(), [...hospitals, 'spare', 'doctor', 'patient']);
-const guide = readFileSync(new URL('../../docs/operations.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../docs/operate/install.md', import.meta.url), 'utf8');
 const blocks = blocksOf(guide).filter((block) => block.pilot);
 const unused = new Set(blocks);
 

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { footprint, Load } from './load.mjs';
 
-// What a server's memory may grow by from the second quarter to the last, MiB. docs/measurements.md has what was measured: 0.5 and 2.1, a hospital's
+// What a server's memory may grow by from the second quarter to the last, MiB. docs/reference/measurements.md has what was measured: 0.5 and 2.1, a hospital's
 // by the write buffers of its stores. In between some 900 records are written or read: a leak of 4 KiB each shows.
 const mostGrowth = { miner: 1, hospital: 3 };
 const mostNewDescriptors = 2;  // measured: none

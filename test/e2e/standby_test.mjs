@@ -1,4 +1,4 @@
-// A doctor whose own hospital is down opens an emergency card under a standby licence at a partner hospital (docs/members.md).
+// A doctor whose own hospital is down opens an emergency card under a standby licence at a partner hospital (docs/operate/members.md).
 //   node standby_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { eventually } from '../../tools/devnet/patience.mjs';

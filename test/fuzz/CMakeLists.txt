@@ -1,4 +1,4 @@
-# Every fuzz target is in one program, `fuzz`: docs/testing.md. `fuzz_core` has only those that test src/core, and builds without all the rest.
+# Every fuzz target is in one program, `fuzz`: docs/reference/testing.md. `fuzz_core` has only those that test src/core, and builds without all the rest.
 # Preset asan links libFuzzer. In every other build replay.cpp takes its place, and each target is a ctest.
 
 caduceus_unit(fuzz_world_units fuzz_world chains.cpp sharing_world.cpp world.cpp)

@@ -122,7 +122,7 @@ void add_invitations(const Corpus& corpus) {
 
 }  // namespace
 
-// The seeds of enrolment and of a hospital's records (docs/formats.md). Those of "member" hold certificates, which hold
+// The seeds of enrolment and of a hospital's records (docs/reference/formats.md). Those of "member" hold certificates, which hold
 // fresh keys: corpus.tar.xz keeps them.
 void add_app(const Corpus& corpus) {
   add_addresses(corpus);
@@ -189,7 +189,7 @@ void add_app(const Corpus& corpus) {
   corpus.add_value("kept_record", kept(""), "no_media_type");
 }
 
-// The seeds of import (docs/commands.md).
+// The seeds of import (docs/reference/commands.md).
 void add_fhir(const Corpus& corpus) {
   const std::string patient =
       R"({"fullUrl":"urn:uuid:1","resource":{"resourceType":"Patient","id":"1","name":[{"given":["Lu",null],"family":"Li"}]}})";

@@ -70,7 +70,7 @@ struct SupChain {
 
 const SupChain& sup_chain();
 
-// docs/formats.md, "A snapshot of both chains". Each piece begins with its kind.
+// docs/reference/formats.md, "A snapshot of both chains". Each piece begins with its kind.
 struct SnapshotHead {
   Text<1, 32> kind{"caduceus chains 1"};
   NetworkId net{};

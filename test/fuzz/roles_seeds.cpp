@@ -198,7 +198,7 @@ void add_tables(const Corpus& corpus, Seeds& seeds) {
 
 }  // namespace
 
-// The seeds of what patients, doctors and hospitals write to each other (docs/formats.md, "Records").
+// The seeds of what patients, doctors and hospitals write to each other (docs/reference/formats.md, "Records").
 void add_roles(const Corpus& corpus) {
   add_backups(corpus);
   const World& w = world();

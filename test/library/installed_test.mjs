@@ -1,4 +1,4 @@
-// Follows docs/library.md as a user without Node.js does: builds and installs the library, then builds and runs the examples against the
+// Follows docs/paper/library.md as a user without Node.js does: builds and installs the library, then builds and runs the examples against the
 // installed copy. The library's sources and its build folder are deleted in between, and the installed copy is moved.
 //   node installed_test.mjs C_COMPILER CXX_COMPILER BLST_FOLDER
 import assert from 'node:assert/strict';
@@ -22,7 +22,7 @@ import { fileURLToPath } from 'node:url';
 
 const [cCompiler, cxxCompiler, blst] = process.argv.slice(2);
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
-const page = readFileSync(join(checkout, 'docs/library.md'), 'utf8');
+const page = readFileSync(join(checkout, 'docs/paper/library.md'), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'caduceus-library-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 const [bin, source, prefix, project] = ['bin', 'source', 'prefix', 'project'].map((name) => join(folder, name));
@@ -100,7 +100,7 @@ function checkExamples() {
   for (const [example, lines] of Object.entries(expected)) {
     const output = run(project, `build/${example}`);
     assert.equal(output, `${lines.join('\n')}\n`);
-    assert.ok(page.includes(output), `docs/library.md does not show the output of ${example}`);
+    assert.ok(page.includes(output), `docs/paper/library.md does not show the output of ${example}`);
   }
 }
 

@@ -1,4 +1,4 @@
-/* A model of SUP's commit rules (docs/protocol.md §8), for the model checker Spin. docs/testing.md, "The model of the commit rules",
+/* A model of SUP's commit rules (docs/protocol.md §8), for the model checker Spin. docs/reference/testing.md, "The model of the commit rules",
  * says how to run it and what it leaves out.
  *
  * There are 3F + 1 hospitals, of which F are Byzantine. These sign everything and lead every view, so only the honest replicas have

@@ -1,5 +1,5 @@
 // Shows what the formulas of taka.h achieve, and which attacks succeed against them. They come from a summary of the paper, so none of
-// these tests is a claim about the paper's text. docs/security.md lists the attacks, and what each of them assumes.
+// these tests is a claim about the paper's text. docs/reference/security.md lists the attacks, and what each of them assumes.
 #include "test/published/taka.h"
 
 #include <gtest/gtest.h>

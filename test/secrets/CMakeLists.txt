@@ -1,4 +1,4 @@
-# The job that follows secrets through our code: docs/testing.md, "Secrets". It links the very objects that are shipped.
+# The job that follows secrets through our code: docs/reference/testing.md, "Secrets". It links the very objects that are shipped.
 find_program(VALGRIND valgrind)
 if(NOT CMAKE_BUILD_TYPE STREQUAL Release OR NOT VALGRIND)
   return()

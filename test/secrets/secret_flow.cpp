@@ -1,4 +1,4 @@
-// Runs whatever handles secrets, for valgrind to watch: docs/testing.md, "Secrets".
+// Runs whatever handles secrets, for valgrind to watch: docs/reference/testing.md, "Secrets".
 //
 // A secret's memory is marked as undefined, and valgrind carries the mark along to all that is computed from it. A branch that depends
 // on it, or an address, is reported as one that depends on uninitialised memory: the time that takes, or the cache line, would tell

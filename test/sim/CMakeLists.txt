@@ -87,11 +87,11 @@ foreach(chain sup med both roles)
 endforeach()
 caduceus_check(sim.sup.catches_up_by_blocks SLICE simulators COMMAND ${lab} sim catch-up --blocks 100000)
 caduceus_check(sim.sup.catches_up_by_a_snapshot SLICE simulators COMMAND ${lab} sim catch-up --blocks 100000 --prune)
-# All scenarios of four rounds are a long run: `caduceus-lab sim twins`, docs/testing.md.
+# All scenarios of four rounds are a long run: `caduceus-lab sim twins`, docs/reference/testing.md.
 caduceus_check(sim.twins.three_rounds SLICE simulators COMMAND ${lab} sim twins --rounds 3 --depth 2)
 caduceus_check(sim.twins.three_rounds_at_depth_3 SLICE simulators COMMAND ${lab} sim twins --rounds 3 --sample 19)
 caduceus_check(sim.twins.four_rounds SLICE simulators COMMAND ${lab} sim twins --rounds 4 --sample 149)
-# What a selfish miner earns among real nodes is what docs/evaluation.md's model says, within four standard errors.
+# What a selfish miner earns among real nodes is what docs/paper/evaluation.md's model says, within four standard errors.
 caduceus_check(sim.selfish.fresh_work SLICE simulators COMMAND ${lab} sim selfish --hospitals-first 4 --blocks 100 --games 6)
 
 # injected_bug(SIMULATOR BUG SEED OPTION…): this seed finds the bug, with these options of the simulator.

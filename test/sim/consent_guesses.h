@@ -1,5 +1,5 @@
 // Plays a dishonest reader, who writes guesses into a patient's file to learn what the patient has withheld. Each seed is played twice, with
-// different withheld records, and the reader must see the same in both (docs/testing.md, "The model of consent").
+// different withheld records, and the reader must see the same in both (docs/reference/testing.md, "The model of consent").
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // Draws one patient's history from a seed, plays it on the product's core, and compares each reader's chart and the patient's
-// access history with consent_model.h (docs/testing.md, "The model of consent").
+// access history with consent_model.h (docs/reference/testing.md, "The model of consent").
 #pragma once
 
 #include <array>

@@ -198,7 +198,7 @@ enum class BothPlant : std::uint8_t {
 std::optional<BothPlant> both_plant_named(std::string_view name);
 
 // Contest is a measurement, and no fault: what the last miner earns with a strategy of the model's.
-// docs/measurements.md has the figures.
+// docs/reference/measurements.md has the figures.
 struct Contest {
   sup::AnchorRules rules;  // none: hospitals do not run SUP
   std::uint64_t sup_idle = 2'000;  // ms; T_idle

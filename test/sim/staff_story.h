@@ -1,5 +1,5 @@
 // Draws from a seed what a hospital's clerks and patients do, plays it on the product's core, and compares who has each record
-// with staff_model.h (docs/testing.md, "The model of staff").
+// with staff_model.h (docs/reference/testing.md, "The model of staff").
 #pragma once
 
 #include <array>

@@ -21,7 +21,7 @@ for (const file of await readdir(folder)) {
   });
 }
 
-// docs/translating.md has the term to use instead of each.
+// docs/reference/translating.md has the term to use instead of each.
 const abandoned = [
   "急诊访问 急救访问 紧急授权 急救调阅 紧急调阅 急诊请求 急诊时隐藏 急诊清单 急诊索引 急诊目录 紧急索引",
   "前台 照护团队 医护团队 就诊卡 代办 隐私保护负责人 管理台 工作台页面 院内页面 执照 执业许可",
@@ -32,6 +32,6 @@ test("each concept has one Chinese term", async () => {
   for (const file of [...(await readdir(folder)), "../../../po/zh_CN.po"]) {
     const text = await readFile(new URL(file, folder), "utf8");
     const found = abandoned.filter((term) => text.includes(term));
-    assert.deepEqual(found, [], `${file} has a term that docs/translating.md replaces`);
+    assert.deepEqual(found, [], `${file} has a term that docs/reference/translating.md replaces`);
   }
 });

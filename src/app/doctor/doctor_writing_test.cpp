@@ -1,4 +1,4 @@
-// What a doctor's agent does with files and patients when no hospital answers (docs/commands.md, "A doctor").
+// What a doctor's agent does with files and patients when no hospital answers (docs/reference/commands.md, "A doctor").
 #include "core/crypto/registration.h"
 #include "test/one_hospital.h"
 #include "test/paths.h"

@@ -1,4 +1,4 @@
-// caduceus emr: files become medical records. docs/commands.md
+// caduceus emr: files become medical records. docs/reference/commands.md
 #include <unistd.h>
 
 #include <iostream>

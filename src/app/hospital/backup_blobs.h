@@ -1,4 +1,4 @@
-// Keeps the blobs in a hospital's backup, and the append-only list of their hashes (docs/formats.md, "A hospital's backup").
+// Keeps the blobs in a hospital's backup, and the append-only list of their hashes (docs/reference/formats.md, "A hospital's backup").
 #pragma once
 
 #include <filesystem>

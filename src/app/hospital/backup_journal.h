@@ -1,4 +1,4 @@
-// Connects `hospital backup` with the hospital's journal, which only the main backup changes (docs/backup.md, "Journal").
+// Connects `hospital backup` with the hospital's journal, which only the main backup changes (docs/operate/backup.md, "Journal").
 #pragma once
 
 #include "app/hospital/backup_blobs.h"

@@ -1,4 +1,4 @@
-// What a hospital's backup says of itself: docs/formats.md, "A hospital's backup". It is a list as sha256sum makes it,
+// What a hospital's backup says of itself: docs/reference/formats.md, "A hospital's backup". It is a list as sha256sum makes it,
 // so that `sha256sum -c manifest` checks its files without keys; who has the keys sees by its last line that the
 // hospital wrote it.
 #pragma once

@@ -1,5 +1,5 @@
 // caduceus hospital backup: what a hospital cannot get again from anybody, out of its running node, into a folder on
-// another disk. Secrets stay sealed as they are (docs/backup.md).
+// another disk. Secrets stay sealed as they are (docs/operate/backup.md).
 #include <cerrno>
 #include <optional>
 

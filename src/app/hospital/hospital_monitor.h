@@ -1,4 +1,4 @@
-// Collects a hospital's metrics (docs/monitoring.md). Each is a total that is already kept, so a sample walks no table.
+// Collects a hospital's metrics (docs/operate/monitoring.md). Each is a total that is already kept, so a sample walks no table.
 // Labels have fixed values or name hospitals, and never a patient, a doctor or a record.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Serves /metrics, /healthz and /readyz (docs/monitoring.md). It answers on its own thread from the last sample that the
+// Serves /metrics, /healthz and /readyz (docs/operate/monitoring.md). It answers on its own thread from the last sample that the
 // event loop published, so requests cost the loop nothing, and a loop that hangs is reported.
 #pragma once
 

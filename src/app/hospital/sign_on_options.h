@@ -1,4 +1,4 @@
-// Declares the options of `hospital serve` for a launch from the EHR and for single sign-on (docs/ehr-launch.md).
+// Declares the options of `hospital serve` for a launch from the EHR and for single sign-on (docs/connect/ehr-launch.md).
 #pragma once
 
 #include "client/operation/command.h"

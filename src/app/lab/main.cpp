@@ -49,7 +49,7 @@ CLI::App& add_suite(CLI::App& parent, const std::string& name, const std::string
     std::string filter;
   };
   const auto given = std::make_shared<Given>();
-  CLI::App& suite = *parent.add_subcommand(name, about + ": docs/measurements.md says what each row means");
+  CLI::App& suite = *parent.add_subcommand(name, about + ": docs/reference/measurements.md says what each row means");
   suite.footer("Example: caduceus-lab bench " + name + " --json --filter " + example + " --seconds 5");
   suite.add_flag("--json", given->options.json, "one JSON object a line, not a table");
   suite.add_option("--filter", given->filter, "only rows whose name contains this")->type_name("SUBSTRING");
@@ -99,7 +99,7 @@ void add_bench_store(CLI::App& parent, int& status) {
 
 void add_bench_feed(CLI::App& parent) {
   CLI::App& feed = *parent.add_subcommand("feed", "the import, a POST and a FHIR search, at a small and at a large hospital");
-  feed.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench feed --patients 500");
+  feed.footer("docs/reference/measurements.md says what each row means. Example: caduceus-lab bench feed --patients 500");
   const auto options = std::make_shared<bench::FeedOptions>();
   const auto add = [&](const std::string& name, std::size_t& value, const std::string& about) {
     feed.add_option(name, value, about)->type_name("N")->check(CLI::Range(1, 1'000'000))->capture_default_str();
@@ -114,7 +114,7 @@ void add_bench_feed(CLI::App& parent) {
 
 void add_bench_journal(CLI::App& parent) {
   CLI::App& journal = *parent.add_subcommand("journal", "a write, a fetch and an import, with and without a continuous backup");
-  journal.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench journal --json");
+  journal.footer("docs/reference/measurements.md says what each row means. Example: caduceus-lab bench journal --json");
   const auto options = std::make_shared<bench::FeedOptions>();
   const auto add = [&](const std::string& name, std::size_t& value, const std::string& about) {
     journal.add_option(name, value, about)->type_name("N")->check(CLI::Range(1, 1'000'000))->capture_default_str();
@@ -127,7 +127,7 @@ void add_bench_journal(CLI::App& parent) {
 
 void add_bench_region(CLI::App& parent, int& status) {
   CLI::App& region = *parent.add_subcommand("region", "what one person's work costs in a large network, and in a tenth of it");
-  region.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench region --json");
+  region.footer("docs/reference/measurements.md says what each row means. Example: caduceus-lab bench region --json");
   const auto options = std::make_shared<bench::RegionOptions>();
   const auto add = [&](const std::string& name, std::size_t& value, const CLI::Range& range, const std::string& about) {
     region.add_option(name, value, about)->type_name("N")->check(range)->capture_default_str();
@@ -184,7 +184,7 @@ void add_bench_biometrics(CLI::App& parent) {
 
 void add_bench_fingerprints(CLI::App& parent, int& status) {
   CLI::App& command = *parent.add_subcommand("fingerprints", "error rates on real fingerprints, four touches enrolled and two scanned");
-  command.footer("docs/fingerprints.md says what each figure means. Example: caduceus-lab bench fingerprints DB1_B --json");
+  command.footer("docs/reference/fingerprints.md says what each figure means. Example: caduceus-lab bench fingerprints DB1_B --json");
   const CLI::Option* folder = command.add_option("FOLDER", "pictures named FINGER_TOUCH.ext, six or more of each finger")->required();
   const CLI::Option* json = command.add_flag("--json")->description("one JSON object on one line");
   command.callback([folder, json, &status] {
@@ -232,7 +232,7 @@ void add_bench_selfish(CLI::App& parent) {
   };
   CLI::App& selfish = *parent.add_subcommand("selfish", "what an attacker among MED's miners earns under each rule by which SUP anchors");
   const auto options = std::make_shared<Given>();
-  selfish.footer("docs/evaluation.md says what each column means. Example: caduceus-lab bench selfish --quick --json");
+  selfish.footer("docs/paper/evaluation.md says what each column means. Example: caduceus-lab bench selfish --quick --json");
   CLI::Option& json = *selfish.add_flag("--json", options->is_json, "one JSON object a line, not a table");
   selfish.add_flag("--csv", options->is_csv, "comma-separated values")->excludes(&json);
   selfish.add_flag("--quick", options->quick, "a few cells of the grid");

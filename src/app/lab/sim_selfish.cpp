@@ -125,7 +125,7 @@ int run_selfish(const SelfishOptions& options) {
 
 void add_sim_selfish(CLI::App& sim, int& status) {
   CLI::App& command =
-      *sim.add_subcommand("selfish", "a selfish miner among real nodes earns what `bench selfish` says (docs/evaluation.md)");
+      *sim.add_subcommand("selfish", "a selfish miner among real nodes earns what `bench selfish` says (docs/paper/evaluation.md)");
   command.footer(
       "The last miner plays an attack of the model's over messages, in games of their own seeds; each game counts its share of the final blocks.\n"
       "Exit code: 0, or 2 where the mean is more than four standard errors off the model's, or a game went wrong.\n"

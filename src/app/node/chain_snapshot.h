@@ -1,4 +1,4 @@
-// Both chains in a file, so that a new hospital or miner begins with a disk and not with the network (docs/formats.md,
+// Both chains in a file, so that a new hospital or miner begins with a disk and not with the network (docs/reference/formats.md,
 // "A snapshot of both chains"): SUP's state at a committed block with the proof of that block, and MED's blocks up to
 // the one that it anchors. Whoever has the consortium's genesis can check all of it; nobody who made or carried it is
 // trusted.

@@ -24,7 +24,7 @@ struct ItemOptions : QuestionOptions {
   std::filesystem::path item;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--item", item, "The encoded bundle, call or evidence (docs/formats.md)").required();
+    command.add_option("--item", item, "The encoded bundle, call or evidence (docs/reference/formats.md)").required();
   }
 };
 struct MblockOptions : QuestionOptions {

@@ -24,7 +24,7 @@ struct SubmitOptions : QuestionOptions {
   std::filesystem::path transaction;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--transaction", transaction, "The encoded transaction (docs/formats.md)").required();
+    command.add_option("--transaction", transaction, "The encoded transaction (docs/reference/formats.md)").required();
   }
 };
 struct SblockOptions : QuestionOptions {

@@ -1,4 +1,4 @@
-// What a wallet and a doctor's folder do when none of the hospitals answers (docs/commands.md).
+// What a wallet and a doctor's folder do when none of the hospitals answers (docs/reference/commands.md).
 #include "client/patient/wallet.h"
 
 #include "client/patient/own_records.h"

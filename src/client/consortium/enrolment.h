@@ -1,5 +1,5 @@
 // Holds what lets a newcomer in (docs/protocol.md §2): his token or invitation, and the messages between newcomers,
-// members and the enrolment authority, one request and one answer a frame (docs/formats.md, "Enrolment").
+// members and the enrolment authority, one request and one answer a frame (docs/reference/formats.md, "Enrolment").
 #pragma once
 
 #include <filesystem>
@@ -133,7 +133,7 @@ struct InvitedLicence {
   static auto fields(auto& self, auto visit) { return visit(self.issued, self.expires, self.challenge, self.response); }
 };
 
-// The invitation by which a patient or a doctor starts: one text, as short as a QR code wants it (docs/formats.md,
+// The invitation by which a patient or a doctor starts: one text, as short as a QR code wants it (docs/reference/formats.md,
 // "Invitations"). It has the secret of an enrolment token: it works once, and whoever has it first starts in the
 // newcomer's name.
 struct StartInvitation {

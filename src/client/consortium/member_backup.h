@@ -1,5 +1,5 @@
 // A member's folder in one file, under its passphrase: its keys, what it trusts, and all that it keeps
-// (docs/formats.md, "A member's backup"). The folder remembers where its newest backup lies and which agreements that
+// (docs/reference/formats.md, "A member's backup"). The folder remembers where its newest backup lies and which agreements that
 // one has: what was agreed later is lost with the computer.
 #pragma once
 

@@ -1,4 +1,4 @@
-// caduceus doctor token make, list, revoke: which other programs may ask this agent, and for what (docs/fhir.md).
+// caduceus doctor token make, list, revoke: which other programs may ask this agent, and for what (docs/connect/fhir.md).
 #include "client/doctor/access_tokens.h"
 
 #include <algorithm>

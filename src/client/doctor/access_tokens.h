@@ -1,4 +1,4 @@
-// Tokens by which other programs ask a doctor's agent (docs/fhir.md). Each is a file in FOLDER/tokens, whose name is
+// Tokens by which other programs ask a doctor's agent (docs/connect/fhir.md). Each is a file in FOLDER/tokens, whose name is
 // the token's hash: nobody learns a token from it, and one that is revoked is gone with its file, for whoever looks
 // next. A token that has ended otherwise leaves its file under the name HASH.REASON, so that its holder learns why.
 #pragma once

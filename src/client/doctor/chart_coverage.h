@@ -1,4 +1,4 @@
-// Finds what a doctor's chart covers and lacks at each hospital (docs/chart.md, "Sources").
+// Finds what a doctor's chart covers and lacks at each hospital (docs/reference/chart.md, "Sources").
 #pragma once
 
 #include <functional>

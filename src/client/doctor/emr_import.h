@@ -1,4 +1,4 @@
-// Makes medical records of files, whatever they are: FHIR, documents, pictures (docs/commands.md, "Import").
+// Makes medical records of files, whatever they are: FHIR, documents, pictures (docs/reference/commands.md, "Import").
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// Knows a patient as the doctor's agent does, and judges whether records are that patient's (docs/chart.md, "The right
+// Knows a patient as the doctor's agent does, and judges whether records are that patient's (docs/reference/chart.md, "The right
 // patient"). Commands, web apps and FHIR all write through judge().
 #pragma once
 

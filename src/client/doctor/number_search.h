@@ -1,4 +1,4 @@
-// Finds a patient by medical record number, by asking the doctor's own hospital (docs/record-numbers.md, "Find a patient").
+// Finds a patient by medical record number, by asking the doctor's own hospital (docs/connect/record-numbers.md, "Find a patient").
 // FHIR searches, the patient list and a launch from the EHR all use search_by_number().
 #pragma once
 

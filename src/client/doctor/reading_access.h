@@ -1,5 +1,5 @@
 // Defines what a doctor can do after single sign-on at the staff portal, without the passphrase: read under consent, and ask for it
-// (docs/security.md#single-sign-on).
+// (docs/reference/security.md#single-sign-on).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // Writes and reads the files that hold records on a doctor's computer, in constant memory. The agent's own copies are
-// encrypted (docs/formats.md, "A doctor's copies"); a file that the doctor asked for is plain.
+// encrypted (docs/reference/formats.md, "A doctor's copies"); a file that the doctor asked for is plain.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// Audits the hash chains of a log from the last good result on (docs/audit.md). What it has to remember is in tables of
+// Audits the hash chains of a log from the last good result on (docs/use/privacy-officers.md). What it has to remember is in tables of
 // the auditor's own, so its memory does not grow with the log.
 #pragma once
 

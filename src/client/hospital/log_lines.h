@@ -1,4 +1,4 @@
-// Turns the entries of a hospital's logs into the JSON lines of `hospital follow` (docs/monitoring.md).
+// Turns the entries of a hospital's logs into the JSON lines of `hospital follow` (docs/operate/monitoring.md).
 #pragma once
 
 #include "client/hospital/desk.h"

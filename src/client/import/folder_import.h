@@ -1,4 +1,4 @@
-// Imports a hospital's existing records from a Bulk Data export or a directory of documents (docs/hospital-import.md).
+// Imports a hospital's existing records from a Bulk Data export or a directory of documents (docs/connect/hospital-import.md).
 #pragma once
 
 #include "client/import/import_target.h"

@@ -1,4 +1,4 @@
-// Finds the patient of each FHIR entry of one call (docs/hospital-fhir.md, "Patients").
+// Finds the patient of each FHIR entry of one call (docs/connect/hospital-fhir.md, "Patients").
 #pragma once
 
 #include <set>

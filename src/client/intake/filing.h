@@ -15,7 +15,7 @@ struct Stamp {
   static auto fields(auto& self, auto visit) { return visit(self.updated, self.version); }
 };
 
-// The row of a name (docs/formats.md, "Intake").
+// The row of a name (docs/reference/formats.md, "Intake").
 struct Known {
   static constexpr std::size_t most_text = 900'000, most_aliases = 16, most_users = 64;
   enum class State : std::uint8_t { absent, current, deleted, superseded };

@@ -1,4 +1,4 @@
-// Takes what the hospital's own systems send into its patients' records (docs/hospital-fhir.md). The FHIR server, the
+// Takes what the hospital's own systems send into its patients' records (docs/connect/hospital-fhir.md). The FHIR server, the
 // MLLP listener and `hospital import` all write through this class, which is a client of the hospital's records port.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Follows the merges that Patient resources state, by the rules of an ADT A40 (docs/hospital-fhir.md, "Merges").
+// Follows the merges that Patient resources state, by the rules of an ADT A40 (docs/connect/hospital-fhir.md, "Merges").
 #pragma once
 
 #include "client/intake/sent_entries.h"

@@ -1,4 +1,4 @@
-// Says whom an entry or a document is about, from what the sender stated (docs/hospital-fhir.md, "Patients").
+// Says whom an entry or a document is about, from what the sender stated (docs/connect/hospital-fhir.md, "Patients").
 #pragma once
 
 #include "client/intake/intake.h"

@@ -350,7 +350,7 @@ std::vector<OrderHolder> Versions::in_other_charts(const SentOrder& order, const
   return all;
 }
 
-// Senders reuse numbers, so a number alone moves nothing (docs/hl7v2.md, "The wrong patient").
+// Senders reuse numbers, so a number alone moves nothing (docs/connect/hl7v2.md, "The wrong patient").
 Move Versions::move_by_orders(const SentOrders& orders, const Subject& subject, const Bytes32& person) {
   Move move = Move::none;
   std::map<std::pair<std::string, std::uint64_t>, std::set<std::uint64_t>> moved_parts;  // by a message's name and number of parts

@@ -1,5 +1,5 @@
 // Decides whether what a system sends is new, a repeat, outdated, a correction, or has moved to another patient
-// (docs/hospital-fhir.md, "Versions"). Every resource, document and message of every way in passes Versions::take().
+// (docs/connect/hospital-fhir.md, "Versions"). Every resource, document and message of every way in passes Versions::take().
 #pragma once
 
 #include "client/intake/inherited_labels.h"

@@ -1,4 +1,4 @@
-// Keeps a hospital's consensus keys (docs/formats.md, "Epochs on disk"). The first one is in its keystore. Each later one is
+// Keeps a hospital's consensus keys (docs/reference/formats.md, "Epochs on disk"). The first one is in its keystore. Each later one is
 // a file of DIR/consensus, sealed by a key of the hospital's: its desk adds them, and its running node reads and destroys
 // them.
 #pragma once

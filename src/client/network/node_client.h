@@ -13,7 +13,7 @@
 
 namespace caduceus {
 
-// Holds the rule that this program needs hospitals of release 0.3.0 or later (docs/upgrading.md). `protocol` is the newest one that
+// Holds the rule that this program needs hospitals of release 0.3.0 or later (docs/operate/upgrading.md). `protocol` is the newest one that
 // the hospital's node speaks. Failure: outdated_hospital().
 [[nodiscard]] Result<void> check_release(const Identity& hospital, unsigned protocol);
 // Says that a hospital must be upgraded.

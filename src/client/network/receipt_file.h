@@ -1,4 +1,4 @@
-// Writes and reads receipts as files (docs/formats.md, "Receipts"). They are JSON with hexadecimal digits, so that a
+// Writes and reads receipts as files (docs/reference/formats.md, "Receipts"). They are JSON with hexadecimal digits, so that a
 // program that shares nothing with this one can check them, too.
 #pragma once
 

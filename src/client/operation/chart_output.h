@@ -1,4 +1,4 @@
-// Declares what programs get of a chart, and of the view of one record. docs/chart.md explains the keys.
+// Declares what programs get of a chart, and of the view of one record. docs/reference/chart.md explains the keys.
 #pragma once
 
 #include "client/operation/origin_output.h"

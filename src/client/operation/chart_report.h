@@ -1,4 +1,4 @@
-// Reports a chart, or the view of one record, to programs and people. docs/chart.md has the keys.
+// Reports a chart, or the view of one record, to programs and people. docs/reference/chart.md has the keys.
 #pragma once
 
 #include "client/operation/chart_output.h"

@@ -1,4 +1,4 @@
-// Keeps what today's readers derive from the patient's older records (docs/documents.md, "Older records"). A wallet
+// Keeps what today's readers derive from the patient's older records (docs/connect/documents.md, "Older records"). A wallet
 // that lacks the readers asks the storing hospital.
 #pragma once
 

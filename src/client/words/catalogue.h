@@ -1,4 +1,4 @@
-// Looks up the messages of po/zh_CN.po that have a context (docs/translating.md).
+// Looks up the messages of po/zh_CN.po that have a context (docs/reference/translating.md).
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // Remembers what messages were made of. Operations word their errors and warnings for a terminal. A web app also gets
-// each one's code and values (docs/api.md), and chooses its own words by them.
+// each one's code and values (docs/reference/api.md), and chooses its own words by them.
 #pragma once
 
 #include <map>

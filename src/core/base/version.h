@@ -3,7 +3,7 @@
 
 namespace caduceus {
 
-// The newest protocol that this program speaks with clients (docs/formats.md).
+// The newest protocol that this program speaks with clients (docs/reference/formats.md).
 inline constexpr unsigned char newest_protocol = 4;
 
 // Returns the release: "0.2.0".

@@ -1,5 +1,5 @@
 // A text with its translation. "Allergies"_t is looked up in po/zh_CN.po while compiling, so a program contains only the
-// texts that it uses (docs/translating.md).
+// texts that it uses (docs/reference/translating.md).
 #pragma once
 
 #include <algorithm>

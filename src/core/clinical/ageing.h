@@ -1,4 +1,4 @@
-// Orders a chart's lines by their age (docs/chart.md, "The Summary"). Age never ends an entry and never hides one: an old line only
+// Orders a chart's lines by their age (docs/reference/chart.md, "The Summary"). Age never ends an entry and never hides one: an old line only
 // moves behind the recent ones of its section, where it is shown as running text.
 #pragma once
 

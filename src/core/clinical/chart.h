@@ -1,4 +1,4 @@
-// Turns one patient's records into a chart (docs/chart.md). It reconciles first and filters afterwards, and every
+// Turns one patient's records into a chart (docs/reference/chart.md). It reconciles first and filters afterwards, and every
 // entry has a Fate: nothing clinical is dropped in silence. The order in which records are given does not matter, and
 // the work grows in proportion to their size.
 #pragma once

@@ -1,4 +1,4 @@
-// Checks the chart's promises on seeded random records, and on any folder of bundles (docs/chart.md, "Checks").
+// Checks the chart's promises on seeded random records, and on any folder of bundles (docs/reference/chart.md, "Checks").
 #include <cstdlib>
 #include <iostream>
 #include <map>

@@ -1,4 +1,4 @@
-// Recognises an order not to resuscitate by its words, since wards seldom code one (docs/chart.md, "Sections").
+// Recognises an order not to resuscitate by its words, since wards seldom code one (docs/reference/chart.md, "Sections").
 #pragma once
 
 #include <string>

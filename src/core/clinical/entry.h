@@ -1,4 +1,4 @@
-// Reads the resources of one record as clinical entries (docs/chart.md). Every resource gives an entry, and every
+// Reads the resources of one record as clinical entries (docs/reference/chart.md). Every resource gives an entry, and every
 // modifier element of R4 either changes that entry or is named in `not_understood`.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Writes FHIR's values for people (docs/chart.md, "Doses and values"). It never converts a unit, uses an exponent or
+// Writes FHIR's values for people (docs/reference/chart.md, "Doses and values"). It never converts a unit, uses an exponent or
 // drops a trailing zero, and it rounds only machine fractions.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Decides which entries of one code share a line (docs/chart.md, "Lines and conflicts").
+// Decides which entries of one code share a line (docs/reference/chart.md, "Lines and conflicts").
 #pragma once
 
 #include "core/clinical/chart.h"

@@ -1,5 +1,5 @@
 // Recognises a record that holds a CDA document or an HL7 v2 message beside the FHIR that was derived from it, and gives
-// that original back (docs/formats.md, "Derived records").
+// that original back (docs/reference/formats.md, "Derived records").
 #pragma once
 
 #include <array>

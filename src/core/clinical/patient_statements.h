@@ -1,4 +1,4 @@
-// Puts what the patient has provided or reported beside the clinicians' entries (docs/chart.md, "From the patient").
+// Puts what the patient has provided or reported beside the clinicians' entries (docs/reference/chart.md, "From the patient").
 #pragma once
 
 #include "core/clinical/chart.h"

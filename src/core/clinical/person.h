@@ -1,4 +1,4 @@
-// Decides whose a resource is (docs/chart.md, "The right patient"). Commands, web apps and FHIR all ask compare().
+// Decides whose a resource is (docs/reference/chart.md, "The right patient"). Commands, web apps and FHIR all ask compare().
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// Proposes the records that answer a consent request (docs/chart.md, "Topics"). A sensitive record is never proposed.
+// Proposes the records that answer a consent request (docs/reference/chart.md, "Topics"). A sensitive record is never proposed.
 // Any other record that updates a proposed one is proposed, too.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Compares a result with its reference ranges (docs/chart.md, "Flags and ranges"). It never converts a unit.
+// Compares a result with its reference ranges (docs/reference/chart.md, "Flags and ranges"). It never converts a unit.
 #pragma once
 
 #include "core/clinical/entry.h"

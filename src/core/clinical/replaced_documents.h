@@ -1,4 +1,4 @@
-// Decides what becomes of the entries of a replaced document (docs/chart.md, "Versions"). They end if a successor has
+// Decides what becomes of the entries of a replaced document (docs/reference/chart.md, "Versions"). They end if a successor has
 // entries of its own. Otherwise nothing says which of them still hold, so they stay, and are marked.
 #pragma once
 

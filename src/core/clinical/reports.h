@@ -1,4 +1,4 @@
-// Keeps results with their reports (docs/chart.md, "Results").
+// Keeps results with their reports (docs/reference/chart.md, "Results").
 #pragma once
 
 #include "core/clinical/chart.h"

@@ -1,4 +1,4 @@
-// Applies what an entry's stay, list or prescription says about it (docs/chart.md, "Stays and lists").
+// Applies what an entry's stay, list or prescription says about it (docs/reference/chart.md, "Stays and lists").
 #pragma once
 
 #include "core/clinical/chart.h"

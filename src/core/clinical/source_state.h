@@ -1,5 +1,5 @@
 // Gives each source hospital of a chart one state, and words these states for the web apps, commands, print and FHIR
-// (docs/chart.md, "Sources"). Whoever builds a chart reports findings, and never writes a sentence about missing records.
+// (docs/reference/chart.md, "Sources"). Whoever builds a chart reports findings, and never writes a sentence about missing records.
 #pragma once
 
 #include <optional>

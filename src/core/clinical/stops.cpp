@@ -21,7 +21,7 @@ bool can_be_ended(const Entry& entry) {
          !entry.is_nameless;
 }
 
-// Returns the codes of identity_tag for an entry that was in one of these records (docs/formats.md, "Stops").
+// Returns the codes of identity_tag for an entry that was in one of these records (docs/reference/formats.md, "Stops").
 Texts identities_of(const Chart& chart, const Entry& entry, const Texts& records) {
   const std::string& holder = chart.sources[entry.source].scope();
   const std::string hospital = holder.substr(0, holder.find('#'));  // A wallet adds the version of the hospital's keys.

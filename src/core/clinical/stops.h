@@ -1,4 +1,4 @@
-// Names the entries that a doctor ends, and finds them again in any reader's chart (docs/chart.md, "Stops").
+// Names the entries that a doctor ends, and finds them again in any reader's chart (docs/reference/chart.md, "Stops").
 #pragma once
 
 #include "core/clinical/chart.h"

@@ -1,4 +1,4 @@
-// Chooses the lines of the Summary, which is what a doctor sees first (docs/chart.md, "The Summary").
+// Chooses the lines of the Summary, which is what a doctor sees first (docs/reference/chart.md, "The Summary").
 #pragma once
 
 #include "core/clinical/chart.h"

@@ -1,4 +1,4 @@
-// Checks the Summary's promises on seeded histories, against a model of what may end an entry (docs/chart.md, "Checks").
+// Checks the Summary's promises on seeded histories, against a model of what may end an entry (docs/reference/chart.md, "Checks").
 #include <random>
 #include <set>
 

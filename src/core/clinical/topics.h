@@ -1,4 +1,4 @@
-// Names the topics by which a doctor asks for records (docs/chart.md, "Topics").
+// Names the topics by which a doctor asks for records (docs/reference/chart.md, "Topics").
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// Makes lines of what the emergency index says of records that cannot be had (docs/chart.md, "Unconfirmed lines"). They are no
+// Makes lines of what the emergency index says of records that cannot be had (docs/reference/chart.md, "Unconfirmed lines"). They are no
 // entries of the chart, so they merge with nothing and end nothing.
 #pragma once
 

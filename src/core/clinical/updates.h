@@ -1,4 +1,4 @@
-// Finds the entries that mislead without an entry of another record (docs/chart.md, "Topics"). The wallet's proposal and
+// Finds the entries that mislead without an entry of another record (docs/reference/chart.md, "Topics"). The wallet's proposal and
 // a hospital's coverage of a grant both rest on this.
 #pragma once
 

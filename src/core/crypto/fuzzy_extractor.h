@@ -2,8 +2,8 @@
 // It is a code offset (Juels and Wattenberg) with a code like that of Hao, Anderson and Daugman (2006): an outer Reed–Solomon code over GF(2^7),
 // an inner biorthogonal Hadamard code (64, 7), decoded softly, with unusable bits and the weakest words as erasures.
 //
-// Whoever holds a helper can test guesses of a template without asking anybody; docs/security.md, "Biometrics", says how few it takes. Scans of
-// which 20 % of the bits are wrong, spread over the template, open; docs/measurements.md has the rates.
+// Whoever holds a helper can test guesses of a template without asking anybody; docs/reference/security.md, "Biometrics", says how few it takes. Scans of
+// which 20 % of the bits are wrong, spread over the template, open; docs/reference/measurements.md has the rates.
 #pragma once
 
 #include "core/base/bytes.h"

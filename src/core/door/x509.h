@@ -1,4 +1,4 @@
-// Reads, makes and checks our certificates (docs/formats.md, "Certificates") and uses their Ed25519 keys without
+// Reads, makes and checks our certificates (docs/reference/formats.md, "Certificates") and uses their Ed25519 keys without
 // OpenSSL, which a browser does not have. It reads these profiles, and is no general reader of X.509.
 #pragma once
 

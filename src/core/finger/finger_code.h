@@ -1,5 +1,5 @@
 // Turns touches of a finger into a code. Two codes of one finger differ in at most `tolerance` bits, and codes of two
-// fingers in about half of them: docs/fingerprints.md. The time that this takes depends on the pictures.
+// fingers in about half of them: docs/reference/fingerprints.md. The time that this takes depends on the pictures.
 #pragma once
 
 #include <span>

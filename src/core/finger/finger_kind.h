@@ -1,4 +1,4 @@
-// The constants of a fingerprint's code that the protocol needs. docs/fingerprints.md has the error rates at them.
+// The constants of a fingerprint's code that the protocol needs. docs/reference/fingerprints.md has the error rates at them.
 #pragma once
 
 #include <cstddef>

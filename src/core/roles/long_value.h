@@ -1,4 +1,4 @@
-// Lets a long value of a hospital's tables live in the blob store (docs/formats.md, "Long values"). A step writes the whole
+// Lets a long value of a hospital's tables live in the blob store (docs/reference/formats.md, "Long values"). A step writes the whole
 // value into its row. The host later replaces it by a reference and a summary, which is all that rules need.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Writes and reads the two texts that carry a scan in a QR code or a file (docs/formats.md, "Scans"): the emergency card,
+// Writes and reads the two texts that carry a scan in a QR code or a file (docs/reference/formats.md, "Scans"): the emergency card,
 // and a finger on its way from the front desk to the patient's phone. Both are secrets.
 #pragma once
 

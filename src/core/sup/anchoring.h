@@ -1,6 +1,6 @@
 // Chooses which of MED's branches an Sblock anchors, and up to which block (docs/protocol.md §9, R17). The choice is a
 // function of what SUP has observed up to the block's parent, so that voters compute what the leader computed. The
-// rules are data; docs/evaluation.md has the figures that they were chosen from.
+// rules are data; docs/paper/evaluation.md has the figures that they were chosen from.
 #pragma once
 
 #include <optional>
@@ -33,7 +33,7 @@ struct AnchorRules {
   friend bool operator==(const AnchorRules&, const AnchorRules&) = default;
 };
 
-// These rules were chosen from the figures of docs/evaluation.md (docs/protocol.md R17.5). An honest block is never
+// These rules were chosen from the figures of docs/paper/evaluation.md (docs/protocol.md R17.5). An honest block is never
 // old: a step is at least as long as it takes, at T_idle, from the newest committed Sblock until a block that names it
 // is observed.
 constexpr AnchorRules production_anchoring{.fresh_step = 15'000};  // ¼ of 60 s

@@ -10,7 +10,7 @@ std::optional<VoteRouting> routing_named(std::string_view text) {
 }
 
 VoteRouting routing_for(std::size_t members, std::optional<VoteRouting> chosen) {
-  // A smaller committee would save little, and commit single requests later (docs/measurements.md).
+  // A smaller committee would save little, and commit single requests later (docs/reference/measurements.md).
   // The result enters SUP's state, so another number needs another protocol level.
   constexpr std::size_t fewest_linear = 7;
   if (members > most_voting_to_all) return VoteRouting::linear;

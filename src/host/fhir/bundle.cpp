@@ -106,7 +106,7 @@ Emr visit_record(const std::vector<Accepted>& all, const Visit& visit, std::opti
   return emr;
 }
 
-// Makes records of the resources of one patient (docs/commands.md, "Import").
+// Makes records of the resources of one patient (docs/reference/commands.md, "Import").
 // One for each visit, and one for what belongs to none. Reject::fhir_records.
 Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const References& references, std::optional<std::size_t> patient,
                                      const std::string& members) {

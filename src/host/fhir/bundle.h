@@ -1,4 +1,4 @@
-// Import of FHIR R4 as JSON: one patient's resources, however a file holds them, become medical records. docs/commands.md
+// Import of FHIR R4 as JSON: one patient's resources, however a file holds them, become medical records. docs/reference/commands.md
 #pragma once
 
 #include <filesystem>

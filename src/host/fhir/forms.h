@@ -1,4 +1,4 @@
-// Makes FHIR R4 records of what a doctor types (docs/chart.md, "Notes and forms"). The same input gives the same bytes,
+// Makes FHIR R4 records of what a doctor types (docs/reference/chart.md, "Notes and forms"). The same input gives the same bytes,
 // so a repeated call writes nothing twice. No code is guessed from a name.
 #pragma once
 

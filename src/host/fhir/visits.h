@@ -1,4 +1,4 @@
-// Which resources belong to which visit. docs/commands.md, "Import"
+// Which resources belong to which visit. docs/reference/commands.md, "Import"
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// Reads a ZIP archive as the folder that it was made of (docs/documents.md, "Wrapped documents").
+// Reads a ZIP archive as the folder that it was made of (docs/connect/documents.md, "Wrapped documents").
 #include <algorithm>
 #include <pugixml.hpp>
 

@@ -1,4 +1,4 @@
-// Translates the entries of one section of a CDA document (docs/documents.md, "CDA"). An entry's own class and template
+// Translates the entries of one section of a CDA document (docs/connect/documents.md, "CDA"). An entry's own class and template
 // say what it is; its section decides only where they do not. Nothing ends unless the document says so.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Reads documents of HL7 CDA R2: C-CDA, IHE's and Europe's guides, and China's WS/T 500 (docs/documents.md).
+// Reads documents of HL7 CDA R2: C-CDA, IHE's and Europe's guides, and China's WS/T 500 (docs/connect/documents.md).
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// Reads a stored record with today's readers (docs/documents.md, "Older records").
+// Reads a stored record with today's readers (docs/connect/documents.md, "Older records").
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // Defines what a reader of CDA, HL7 v2 or DICOM yields, and the record that holds it beside the untouched original
-// (docs/formats.md, "Derived records"). Readers only translate to FHIR: core/clinical interprets the result.
+// (docs/reference/formats.md, "Derived records"). Readers only translate to FHIR: core/clinical interprets the result.
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-// Reads the header of a DICOM file: whose it is, and which study it belongs to (docs/documents.md, "DICOM").
+// Reads the header of a DICOM file: whose it is, and which study it belongs to (docs/connect/documents.md, "DICOM").
 #pragma once
 
 #include <optional>

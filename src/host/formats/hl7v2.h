@@ -1,4 +1,4 @@
-// Reads files of HL7 v2 messages (docs/hl7v2.md).
+// Reads files of HL7 v2 messages (docs/connect/hl7v2.md).
 #pragma once
 
 #include <string_view>

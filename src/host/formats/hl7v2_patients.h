@@ -1,4 +1,4 @@
-// Divides an HL7 v2 message by patient, and translates each part to FHIR (docs/hl7v2.md).
+// Divides an HL7 v2 message by patient, and translates each part to FHIR (docs/connect/hl7v2.md).
 #pragma once
 
 #include "host/formats/derived.h"

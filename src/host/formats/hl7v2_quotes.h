@@ -1,5 +1,5 @@
 // Quotes the clinical fields of a segment that no rule translates, so that none is lost from its entry's line
-// (docs/hl7v2.md, "Quoted fields").
+// (docs/connect/hl7v2.md, "Quoted fields").
 #pragma once
 
 #include "host/formats/hl7v2_translation.h"

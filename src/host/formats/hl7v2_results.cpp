@@ -1,5 +1,5 @@
 // Translates orders and their results (OBR, OBX). Each result has versions of its own, so that a message which
-// corrects one leaves the others (docs/hl7v2.md, "Corrections").
+// corrects one leaves the others (docs/connect/hl7v2.md, "Corrections").
 #include <algorithm>
 
 #include "core/base/shown_text.h"

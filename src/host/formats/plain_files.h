@@ -1,5 +1,5 @@
 // Earlier releases stored CDA, HL7 v2 and ZIP files as they were. Such a record is read like an attachment
-// (docs/documents.md, "Older records").
+// (docs/connect/documents.md, "Older records").
 #pragma once
 
 #include <optional>

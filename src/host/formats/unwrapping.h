@@ -1,4 +1,4 @@
-// Reads the documents that a record carries in its attachments (docs/documents.md, "Wrapped documents"). Their entries
+// Reads the documents that a record carries in its attachments (docs/connect/documents.md, "Wrapped documents"). Their entries
 // become part of that record, so they have its labels, and are corrected, withdrawn and erased with it.
 #pragma once
 

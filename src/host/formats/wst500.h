@@ -1,4 +1,4 @@
-// Translates one section of a WS/T 500 document (docs/documents.md, "WS/T 500"). Such a section has data elements of
+// Translates one section of a WS/T 500 document (docs/connect/documents.md, "WS/T 500"). Such a section has data elements of
 // WS 363, and mostly no narrative.
 #pragma once
 

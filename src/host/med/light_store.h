@@ -1,4 +1,4 @@
-// Keeps what a light client of MED has on its disk (docs/formats.md, "A light client on disk"): every header up to the
+// Keeps what a light client of MED has on its disk (docs/reference/formats.md, "A light client on disk"): every header up to the
 // newest anchor, and the certificate of that anchor.
 #pragma once
 

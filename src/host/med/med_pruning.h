@@ -1,4 +1,4 @@
-// Prunes the old final blocks in a store of MED, and reads what is left of them (docs/formats.md, "A pruned store"). A
+// Prunes the old final blocks in a store of MED, and reads what is left of them (docs/reference/formats.md, "A pruned store"). A
 // pruned store keeps all headers and the whole state, and still proves every record.
 #pragma once
 

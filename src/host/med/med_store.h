@@ -1,4 +1,4 @@
-// Keeps what a node has of MED on its disk (docs/formats.md, "MED on disk"). It reads at once, and says what has to be
+// Keeps what a node has of MED on its disk (docs/reference/formats.md, "MED on disk"). It reads at once, and says what has to be
 // written.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Makes and reads the PKG's X.509 certificates, whose name is an identity. docs/formats.md, "Certificates", has their
+// Makes and reads the PKG's X.509 certificates, whose name is an identity. docs/reference/formats.md, "Certificates", has their
 // bytes. core/door/x509.h makes those that need no PKG.
 //
 //   newcomer                        PKG

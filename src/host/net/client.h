@@ -1,4 +1,4 @@
-// Sends a command line's requests and receives the answers, over the frames of docs/formats.md. It blocks.
+// Sends a command line's requests and receives the answers, over the frames of docs/reference/formats.md. It blocks.
 #pragma once
 
 #include <chrono>

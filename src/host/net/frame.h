@@ -1,4 +1,4 @@
-// Cuts a stream of bytes into frames, and makes such a stream (docs/formats.md, "Frames"). A frame is a length (4
+// Cuts a stream of bytes into frames, and makes such a stream (docs/reference/formats.md, "Frames"). A frame is a length (4
 // bytes, big-endian, not 0) and as many bytes.
 #pragma once
 

@@ -1,5 +1,5 @@
 // Counts this process's TLS connections by their key exchange. Only the hybrid group X25519MLKEM768 protects a recorded connection
-// against a later quantum computer (docs/security.md, "Quantum computers").
+// against a later quantum computer (docs/reference/security.md, "Quantum computers").
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Sends frames over TLS 1.3 between holders of the PKG's certificates. docs/formats.md, "Frames", has the bytes.
+// Sends frames over TLS 1.3 between holders of the PKG's certificates. docs/reference/formats.md, "Frames", has the bytes.
 //
 // Of two configured peers the one with the lower identity always dials, so there is one connection and no contest.
 // Clients may have any identity, that of a configured peer too. A command line is a client by host/net/client.h; who

@@ -71,7 +71,7 @@ class Transport {
   virtual void pause(PeerId peer) = 0;
   virtual void resume(PeerId peer) = 0;
 
-  // Returns the newest form of messages that this peer or client understands (docs/formats.md, "Frames"): 2, or 1 for a
+  // Returns the newest form of messages that this peer or client understands (docs/reference/formats.md, "Frames"): 2, or 1 for a
   // program of release 0.1.0 before it. Returns 1 while the peer is not connected, since nobody knows which program
   // comes back.
   [[nodiscard]] virtual unsigned protocol(PeerId peer) const = 0;

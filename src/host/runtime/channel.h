@@ -1,4 +1,4 @@
-// Marks what a node's frames carry: the first byte says what follows, encoded (docs/formats.md).
+// Marks what a node's frames carry: the first byte says what follows, encoded (docs/reference/formats.md).
 #pragma once
 
 #include "core/base/codec.h"

@@ -1,4 +1,4 @@
-// Keeps the ends of the committee's epochs beside a folder's genesis (docs/formats.md, "Epochs on disk"): DIR/epochs/1
+// Keeps the ends of the committee's epochs beside a folder's genesis (docs/reference/formats.md, "Epochs on disk"): DIR/epochs/1
 // has the end of epoch 0, by which epoch 1 begins. A file is never removed, and any proof of an end is as good as
 // another, so several programs may add to one folder. An empty path is no folder: it has nothing, and keeps nothing.
 #pragma once

@@ -52,7 +52,7 @@ template <class T>
 }
 
 // A Generation sets the nodes of a state that is being fetched apart from those in use, so that either can be erased as
-// one range of keys (docs/formats.md, "Trie nodes on disk"). A store begins with generation 0, whose keys are longer.
+// one range of keys (docs/reference/formats.md, "Trie nodes on disk"). A store begins with generation 0, whose keys are longer.
 using Generation = std::uint8_t;
 [[nodiscard]] Bytes node_key(Generation generation, const TrieNodeKey& key);
 // Returns nothing for what is no node's key.

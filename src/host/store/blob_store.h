@@ -100,7 +100,7 @@ enum class BlobAccess : std::uint8_t {
   read_only,  // as shared, but opening changes nothing
 };
 
-// Keeps blobs as files (docs/formats.md, "Blobs"): FOLDER/3f/3fa2…, named by the id in hexadecimal, of mode 0600. A
+// Keeps blobs as files (docs/reference/formats.md, "Blobs"): FOLDER/3f/3fa2…, named by the id in hexadecimal, of mode 0600. A
 // blob is written under FOLDER/unfinished, synced, and renamed to its place.
 // Opens the blobs in this folder. Unless read-only, makes the folder, with all above it, if there is none.
 // Failure: access is exclusive, and another process has the folder open.

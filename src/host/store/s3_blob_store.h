@@ -1,4 +1,4 @@
-// Keeps blobs as objects of an S3 service (docs/formats.md, "Blobs"), each named by its id in hexadecimal. Long ones go
+// Keeps blobs as objects of an S3 service (docs/reference/formats.md, "Blobs"), each named by its id in hexadecimal. Long ones go
 // up in parts and come down in pieces, so that a writer or reader takes a few MiB, however long the blob is. A blob is
 // on disk when the service says so.
 //

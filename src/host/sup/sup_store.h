@@ -1,4 +1,4 @@
-// Keeps what a hospital has of SUP on its disk (docs/formats.md, "SUP on disk"). It reads at once, and says what has to
+// Keeps what a hospital has of SUP on its disk (docs/reference/formats.md, "SUP on disk"). It reads at once, and says what has to
 // be written.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Describes the body of a block of either chain for the explorer, as JSON (docs/api.md, "The explorer").
+// Describes the body of a block of either chain for the explorer, as JSON (docs/reference/api.md, "The explorer").
 //
 // Strangers read this, so it names no doctor and no patient's account, although the chains have them. Of SUP's
 // transactions it names the hospital only where the transaction is about the hospital itself.

@@ -40,7 +40,7 @@ struct PublicPage {
 // Says which blocks have the record of this htxM.
 [[nodiscard]] Result<PublicPage> record_page(const ChainView& view, const TransactionHash& htxm);
 
-// Returns what a receipt of this block lacks until the block is final (docs/formats.md, "Receipts"): `above` and
+// Returns what a receipt of this block lacks until the block is final (docs/reference/formats.md, "Receipts"): `above` and
 // `anchor`.
 [[nodiscard]] Result<PublicPage> receipt_parts(const ChainView& view, Height height);
 

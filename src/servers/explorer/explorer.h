@@ -1,4 +1,4 @@
-// Serves both chains to everybody, as a page and as JSON (docs/commands.md, "The chains"). It is safe before strangers:
+// Serves both chains to everybody, as a page and as JSON (docs/reference/commands.md, "The chains"). It is safe before strangers:
 // it only reads, from snapshots of the nodes' stores, on one thread of its own; it knows nothing of records; and
 // whatever is asked of it, its memory stays bounded.
 //

@@ -1,4 +1,4 @@
-# FHIR R4 on a doctor's agent (docs/fhir.md).
+# FHIR R4 on a doctor's agent (docs/connect/fhir.md).
 caduceus_library(fhir_service
   HEADERS agent_resources.h fhir_answer.h fhir_reader.h fhir_request.h fhir_search.h fhir_server.h fhir_writer.h record_resources.h
           fhir_listener.h conditional_writes.h doctor_service.h portal_fhir.h public_answers.h

@@ -1,4 +1,4 @@
-// Evaluates the conditional creates and conditional references in what is posted to a doctor's agent (docs/fhir.md).
+// Evaluates the conditional creates and conditional references in what is posted to a doctor's agent (docs/connect/fhir.md).
 #pragma once
 
 #include "servers/fhir_service/fhir_writer.h"

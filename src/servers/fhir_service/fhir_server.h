@@ -1,4 +1,4 @@
-// Serves FHIR R4 to other programs, under /fhir/R4 (docs/fhir.md): a hospital's own software reads and writes what this
+// Serves FHIR R4 to other programs, under /fhir/R4 (docs/connect/fhir.md): a hospital's own software reads and writes what this
 // doctor may, by a token that he made for it. Without a token there is only /fhir/R4/metadata, which names nobody.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Serves FHIR reading at the staff portal (docs/fhir.md). A token says which doctor is meant. The hospital has that
+// Serves FHIR reading at the staff portal (docs/connect/fhir.md). A token says which doctor is meant. The hospital has that
 // doctor's keys only while the doctor is signed in, so the token works no longer than that.
 #pragma once
 

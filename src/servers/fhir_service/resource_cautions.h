@@ -1,4 +1,4 @@
-// Decides which served resources carry a caution (docs/fhir.md, "Reading and writing").
+// Decides which served resources carry a caution (docs/connect/fhir.md, "Reading and writing").
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-# The hospital's inbound FHIR R4 interface (docs/hospital-fhir.md).
+# The hospital's inbound FHIR R4 interface (docs/connect/hospital-fhir.md).
 caduceus_library(hospital_fhir
   HEADERS feed_call.h feed_server.h system_tokens.h
   SOURCES feed_members.cpp feed_server.cpp feed_writes.cpp system_tokens.cpp

@@ -1,4 +1,4 @@
-// Serves the hospital's inbound FHIR R4 interface (docs/hospital-fhir.md). It only writes. Without a token there is only
+// Serves the hospital's inbound FHIR R4 interface (docs/connect/hospital-fhir.md). It only writes. Without a token there is only
 // `metadata`, and no body is accepted.
 #pragma once
 

@@ -1,5 +1,5 @@
 // Keeps the links between doctors of the staff portal and their accounts at the identity provider, each with the doctor's keys for
-// reading (docs/security.md#single-sign-on). A link is one file in the doctor's directory, encrypted under a key of the hospital's.
+// reading (docs/reference/security.md#single-sign-on). A link is one file in the doctor's directory, encrypted under a key of the hospital's.
 // No backup has it. Any thread may use this class.
 #pragma once
 

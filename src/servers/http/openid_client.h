@@ -1,5 +1,5 @@
 // Talks to the one identity provider and EHR that the staff portal is configured for: the authorization code flow of OpenID Connect with
-// PKCE, to which SMART App Launch adds two parameters and a patient (docs/ehr-launch.md).
+// PKCE, to which SMART App Launch adds two parameters and a patient (docs/connect/ehr-launch.md).
 // It calls only addresses that the settings or their discovery documents name, follows no redirect, and keeps no token.
 #pragma once
 

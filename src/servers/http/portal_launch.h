@@ -1,4 +1,4 @@
-// Answers the staff portal's requests for a launch from the EHR, for single sign-on, and for linking an account (docs/ehr-launch.md).
+// Answers the staff portal's requests for a launch from the EHR, for single sign-on, and for linking an account (docs/connect/ehr-launch.md).
 //
 //   GET  /launch?iss=…&launch=…              → the identity provider; without parameters it only signs in
 //   GET  /launch/back?state=…&code=…         → /chart#/launch/TICKET, /, /house#link=TICKET, or a page that names the refusal

@@ -1,4 +1,4 @@
-# A hospital's listener for HL7 v2 (docs/hl7v2.md).
+# A hospital's listener for HL7 v2 (docs/connect/hl7v2.md).
 caduceus_library(mllp
   HEADERS acknowledgement.h framer.h listener.h receiver.h
   SOURCES acknowledgement.cpp framer.cpp listener.cpp receiver.cpp

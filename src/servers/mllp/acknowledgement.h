@@ -1,4 +1,4 @@
-// Writes the acknowledgement of an HL7 v2 message, in original or enhanced mode (docs/hl7v2.md, "Acknowledgements").
+// Writes the acknowledgement of an HL7 v2 message, in original or enhanced mode (docs/connect/hl7v2.md, "Acknowledgements").
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Decides what becomes of an HL7 v2 message, and stores it in the hospital's node (docs/hl7v2.md).
+// Decides what becomes of an HL7 v2 message, and stores it in the hospital's node (docs/connect/hl7v2.md).
 #pragma once
 
 #include "client/hospital/own_node.h"

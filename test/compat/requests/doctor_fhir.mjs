@@ -1,4 +1,4 @@
-// The requests of docs/fhir.md, to the agent of a doctor whose hospital has declared no identifier system.
+// The requests of docs/connect/fhir.md, to the agent of a doctor whose hospital has declared no identifier system.
 import { gzipSync } from 'node:zlib';
 import { resourcesOf } from '../../e2e/fhir/agent.mjs';
 import { bundle, entriesWith, fhirClientOf, just, refused, since020, since030, unreleased, waits } from './table.mjs';

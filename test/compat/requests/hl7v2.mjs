@@ -1,4 +1,4 @@
-// The messages of docs/hl7v2.md, to the MLLP listener of a hospital. An answer is MSA-1 and the beginning of MSA-3.
+// The messages of docs/connect/hl7v2.md, to the MLLP listener of a hospital. An answer is MSA-1 and the beginning of MSA-3.
 import { connect } from 'node:net';
 import { exchangeOn, framed, message, order, oru, pid, result } from '../../e2e/feeds/hl7v2.mjs';
 import { just, since020, since030, waits } from './table.mjs';

@@ -1,4 +1,4 @@
-// The requests of docs/hospital-fhir.md and docs/integration.md, to the FHIR interface of a hospital.
+// The requests of docs/connect/hospital-fhir.md and docs/connect/first-result.md, to the FHIR interface of a hospital.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

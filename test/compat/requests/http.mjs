@@ -1,4 +1,4 @@
-// The requests of docs/api.md and docs/monitoring.md, of the staff portal, and of a health link.
+// The requests of docs/reference/api.md and docs/operate/monitoring.md, of the staff portal, and of a health link.
 import { scaled } from '../../../tools/devnet/patience.mjs';
 import { clientOf, fhirClientOf, refused, since020, since030, waits } from './table.mjs';
 

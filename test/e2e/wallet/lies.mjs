@@ -58,7 +58,7 @@ export async function curious(net, { tab: she, code }) {
   }
 }
 
-// A sealed frame has its kind, 16 bytes of its session, its sender, and 4 bytes of its number (docs/formats.md).
+// A sealed frame has its kind, 16 bytes of its session, its sender, and 4 bytes of its number (docs/reference/formats.md).
 function changed(message, at, by = 1) {
   const body = Buffer.from(message.body);
   body[at] += by;

@@ -1,4 +1,4 @@
-// docs/protocol.md §13, "Kinds and locks" and "Lookup", and the codes of docs/formats.md, "Scans".
+// docs/protocol.md §13, "Kinds and locks" and "Lookup", and the codes of docs/reference/formats.md, "Scans".
 
 import { argon2id } from '@noble/hashes/argon2.js';
 import { sign } from './certificateless.mjs';

@@ -97,7 +97,7 @@ function holder(label, name, issuer) {
   return { name, seed, certificate: sequence(signed, algorithm, bits(ed25519.sign(signed, issuer?.seed ?? seed))) };
 }
 
-/** A browser's session, with certificates as docs/formats.md has them. */
+/** A browser's session, with certificates as docs/reference/formats.md has them. */
 export function session() {
   const authority = holder('the authority', '');
   const server = holder('h1', 'caduceus:hospital:h1:1', authority), client = holder('a patient', 'caduceus:patient:abc:1', authority);

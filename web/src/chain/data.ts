@@ -1,4 +1,4 @@
-// What the hospital's door answers (docs/commands.md, "The chains"). Times are milliseconds since 1970.
+// What the hospital's door answers (docs/reference/commands.md, "The chains"). Times are milliseconds since 1970.
 import { useEffect, useState } from "preact/hooks";
 import { problemOf } from "../api.ts";
 import { formatAge } from "../format.ts";

@@ -156,7 +156,7 @@ export interface LaterParts {
   epochs?: string[]; // an answer that a browser has kept from an older program has none
 }
 
-// Completes a receipt that was saved before its block was final (docs/formats.md, "Receipts").
+// Completes a receipt that was saved before its block was final (docs/reference/formats.md, "Receipts").
 // Returns the text of the whole receipt. One of epoch 0 has no list of epochs.
 export function completed(text: string, { above, anchor, epochs = [] }: LaterParts): string {
   const file = { ...JSON.parse(text), epoch: epochs.length, above, anchor, epochs: epochs.length > 0 ? epochs : undefined };

@@ -1,4 +1,4 @@
-// What a patient's pages ask her wallet for (docs/commands.md has the same as `--json`). Times are milliseconds since
+// What a patient's pages ask her wallet for (docs/reference/commands.md has the same as `--json`). Times are milliseconds since
 // 1970, days are "2026-11-30", a record's name is "h2:1.2".
 import { client } from "../api.ts";
 import type * as Api from "../api_types.ts";

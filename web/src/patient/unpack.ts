@@ -4,7 +4,7 @@ import { BlobReader, type FileEntry, Uint8ArrayWriter, ZipReader } from "@zip.js
 
 type Contents = Map<number, Uint8Array<ArrayBuffer>>;
 
-// Encodes `ExportFiles` (docs/formats.md, "Error reports and documents").
+// Encodes `ExportFiles` (docs/reference/formats.md, "Error reports and documents").
 function encoded(entries: FileEntry[], contents: Contents): File {
   const u32 = (value: number) => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
   const sized = (bytes = new Uint8Array()) => [u32(bytes.length), bytes];

@@ -1,4 +1,4 @@
-// The app's folders in the browser's storage, one for each person (docs/formats.md, "A browser's storage").
+// The app's folders in the browser's storage, one for each person (docs/reference/formats.md, "A browser's storage").
 import { Fault, type Note } from "./messages.ts";
 
 // Browsers refuse this in most private windows.

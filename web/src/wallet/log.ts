@@ -1,4 +1,4 @@
-// Keeps entries in two files of the browser's storage (docs/formats.md, "A browser's storage"). An entry is flushed before
+// Keeps entries in two files of the browser's storage (docs/reference/formats.md, "A browser's storage"). An entry is flushed before
 // append() returns. After a crash at any point the log has every entry that was flushed, and of the next one all or
 // nothing. One file is in use; rewrite() fills the other one, and the higher generation counts once it is whole.
 import { Fault } from "./messages.ts";

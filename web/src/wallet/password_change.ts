@@ -1,5 +1,5 @@
 // Changes the one secret that unlocks everybody's folders, so that after a crash at any point exactly one of the two opens them all
-// (docs/formats.md, "A browser's storage").
+// (docs/reference/formats.md, "A browser's storage").
 
 export interface Folder {
   ask(name: string, input?: string, passphrase?: string): Promise<unknown>;

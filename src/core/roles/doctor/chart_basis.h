@@ -48,7 +48,7 @@ struct HospitalBasis {
   bool is_listed_in_emergency = false;
   bool lacks_grant = false;  // a consent names it, and that grant has not arrived
   std::uint16_t topics = 0;  // that are followed
-  std::optional<Time> cutoff{};  // records after it are not included (docs/chart.md)
+  std::optional<Time> cutoff{};  // records after it are not included (docs/reference/chart.md)
   std::uint32_t unreadable = 0;
   std::optional<Identity> successor{};  // has its records since it closed, and does not serve its grants
   HoldGaps hold_gaps{};  // `has_unseen` only of grants that do not follow

@@ -1,4 +1,4 @@
-// Turns the requests of request_list.h and their answers into the bytes of a hospital's records port, and back (docs/formats.md,
+// Turns the requests of request_list.h and their answers into the bytes of a hospital's records port, and back (docs/reference/formats.md,
 // "Records"). Released programs wrap many of them in envelopes, which no other code needs to know.
 #pragma once
 

@@ -19,7 +19,7 @@ struct NetworkFiles {
   static constexpr std::size_t most_bytes = 1U << 20U;  // of each
 
   Blob<1, most_bytes> genesis;  // who asks knows its hash already
-  Blob<1, most_bytes> network;  // docs/formats.md, "Files of the command line"; nobody trusts it
+  Blob<1, most_bytes> network;  // docs/reference/formats.md, "Files of the command line"; nobody trusts it
   static auto fields(auto& self, auto visit) { return visit(self.genesis, self.network); }
 };
 

@@ -248,7 +248,7 @@ struct SealedReading {
   static auto fields(auto& self, auto visit) { return visit(self.version, self.sealed); }
 };
 
-// Returns one of the caller's records as the hospital's readers derive it today (docs/documents.md, "Older records").
+// Returns one of the caller's records as the hospital's readers derive it today (docs/connect/documents.md, "Older records").
 struct AskReading {
   RecordPlace place{};
   Bytes32 nonce{};  // fresh

@@ -1,6 +1,6 @@
 // Lists every request that a hospital serves to callers with a certificate, with who may send it and what it always has to wait for.
 // host/hospital/request_gate.h enforces each row. A handler adds the conditions that depend on a request's content, and can only narrow its
-// row. docs/requests.md is generated from this file, and docs/architecture.md shows how to add a request.
+// row. docs/reference/requests.md is generated from this file, and docs/reference/architecture.md shows how to add a request.
 #pragma once
 
 #include "core/roles/messages/audit.h"

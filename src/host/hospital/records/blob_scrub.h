@@ -1,5 +1,5 @@
 // Reads all of a hospital's blobs at a limited rate, repairs those that it or a reader finds damaged, and keeps the table of records
-// that are beyond repair (docs/storage.md, "Damage").
+// that are beyond repair (docs/operate/storage.md, "Damage").
 #pragma once
 
 #include <deque>

@@ -1,4 +1,4 @@
-// Logs which blobs a record store has gained and lost, so that a backup reads only what is new (docs/formats.md, "Records
+// Logs which blobs a record store has gained and lost, so that a backup reads only what is new (docs/reference/formats.md, "Records
 // on disk").
 #pragma once
 

@@ -1,5 +1,5 @@
 // Stands between a node and its blob store. It lets the node start while the store's service is down, and refuses a
-// database that is older than the blobs (docs/formats.md, "Records on disk").
+// database that is older than the blobs (docs/reference/formats.md, "Records on disk").
 #pragma once
 
 #include <optional>

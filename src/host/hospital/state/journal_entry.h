@@ -1,4 +1,4 @@
-// Defines the entries of a hospital's continuous backup, and how they lie at its destination (docs/formats.md, "Journal").
+// Defines the entries of a hospital's continuous backup, and how they lie at its destination (docs/reference/formats.md, "Journal").
 // The destination also has the blobs of records, byte for byte, under their own ids.
 #pragma once
 

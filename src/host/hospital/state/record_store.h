@@ -1,4 +1,4 @@
-// The bodies of a hospital's records at rest (docs/protocol.md §5; docs/formats.md, "Records on disk"). Each record has a key of its own,
+// The bodies of a hospital's records at rest (docs/protocol.md §5; docs/reference/formats.md, "Records on disk"). Each record has a key of its own,
 // under which its body is a STREAM among the blobs. The key stands with the record's salt in the store, sealed under the hospital's record
 // key, and nowhere else: without it the blob is noise, whoever has a copy of it.
 //

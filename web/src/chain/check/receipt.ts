@@ -1,4 +1,4 @@
-// Checks a receipt (docs/formats.md, "Receipts") with nothing but a genesis. It shares no code with the program that
+// Checks a receipt (docs/reference/formats.md, "Receipts") with nothing but a genesis. It shares no code with the program that
 // makes receipts, and asks nobody.
 import { type Commit, type Committee, committeeAfter, epochOf, readCommit, readEpochEnd, signersOf } from "./committee.ts";
 import type { Genesis } from "./genesis.ts";

@@ -1,4 +1,4 @@
-// Brings the indexes that the admin console searches up to date (docs/formats.md, "The admin console"). Each request does a bounded
+// Brings the indexes that the admin console searches up to date (docs/reference/formats.md, "The admin console"). Each request does a bounded
 // amount of that work, so the data of any earlier release is covered without a migration.
 #pragma once
 

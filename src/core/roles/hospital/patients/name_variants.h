@@ -1,4 +1,4 @@
-// Tells another spelling of a patient's name from the name of a twin (docs/hospital-fhir.md, "Patients").
+// Tells another spelling of a patient's name from the name of a twin (docs/connect/hospital-fhir.md, "Patients").
 #pragma once
 
 #include <span>

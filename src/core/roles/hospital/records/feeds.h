@@ -1,4 +1,4 @@
-// Keeps the counts, the journal and the limit of silence of each system that sends to a hospital (docs/monitoring.md, "Feeds").
+// Keeps the counts, the journal and the limit of silence of each system that sends to a hospital (docs/operate/monitoring.md, "Feeds").
 #pragma once
 
 #include "core/roles/hospital_condition.h"

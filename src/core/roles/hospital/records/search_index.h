@@ -1,4 +1,4 @@
-// Indexes a hospital's records by time, author and patient, and its patients by name (docs/formats.md, "Search
+// Indexes a hospital's records by time, author and patient, and its patients by name (docs/reference/formats.md, "Search
 // indexes"). Every change is indexed in its own step. build_search_index() adds what was there before.
 #pragma once
 
