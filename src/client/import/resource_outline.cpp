@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/bounded_json.h"
+#include "host/fhir/json_edit.h"
 
 namespace caduceus::importing {
 namespace {
@@ -75,7 +76,7 @@ std::vector<std::string> references_in(std::string_view resource) {
     const std::string_view string = resource.substr(at, end - at);
     const bool is_attachment = previous == R"("url")" && (string.starts_with("\"urn:") || string.find("Binary") != std::string_view::npos);
     if (previous == R"("reference")" || is_attachment) {
-      if (const json value = parse_json(string); value.is_string()) references.push_back(value.get<std::string>());
+      if (auto reference = fhir::unquoted_json(string)) references.push_back(*std::move(reference));
     }
     previous = string;
     at = resource.find('"', end);

@@ -67,16 +67,9 @@ std::optional<std::string_view> find_member(const std::vector<Member>& members, 
   return found == members.end() ? std::nullopt : std::optional(found->value);
 }
 
-// What a JSON text says, if it is a string.
-std::optional<std::string> string_in(std::string_view text) {
-  if (!text.starts_with('"')) return {};
-  const auto value = parse_json(text);
-  return value.is_string() ? std::optional(value.get<std::string>()) : std::nullopt;
-}
-
 std::optional<std::string> string_of(std::string_view object, std::string_view name) {
   const auto members = members_named(object, {&name, 1});
-  return members ? string_in(find_member(*members, name).value_or("")) : std::nullopt;
+  return members ? unquoted_json(find_member(*members, name).value_or("")) : std::nullopt;
 }
 
 // R4's uri; an empty one stands for none.
@@ -159,14 +152,14 @@ Checked<void> BundleReader::take_bundle(std::string_view text, std::size_t part,
   entries_ += entries->size();
   if (entries_ > most_entries) return reject(Reject::fhir_resources);
 
-  const std::string type = string_in(find_member(members, "type").value_or("")).value_or("");
+  const std::string type = unquoted_json(find_member(members, "type").value_or("")).value_or("");
   if (type == "document") {
     const std::string outer = parts_[part].labels;
     part = parts_.size();
     parts_.emplace_back();
     parts_.back().is_document = true;
     parts_.back().members = members_of_document(text);
-    parts_.back().timestamp = string_in(find_member(members, "timestamp").value_or("")).value_or("");
+    parts_.back().timestamp = unquoted_json(find_member(members, "timestamp").value_or("")).value_or("");
     inherit_labels(parts_.back(), outer);
   }
   // Its records stay sensitive when a bundle is split by visit.
@@ -218,7 +211,7 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
     warn(entry, "OperationOutcome", "the server's remarks on the search were not imported");
     return {};
   }
-  const auto full_url = string_in(find_member(*members, "fullUrl").value_or(R"("")"));
+  const auto full_url = unquoted_json(find_member(*members, "fullUrl").value_or(R"("")"));
   if (!full_url || !is_uri(*full_url)) {
     ++imported_.resources;
     refuse(*resource, entry, "", part, {{"value", "its fullUrl is not a URI", place + ".fullUrl"}});

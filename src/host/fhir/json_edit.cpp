@@ -15,12 +15,17 @@ std::string_view member_json(std::string_view object, std::string_view name) {
   return members && !members->empty() ? members->front().value : std::string_view();
 }
 
-std::string text_member(std::string_view object, std::string_view name) {
-  const std::string_view value = member_json(object, name);
-  if (!value.starts_with('"')) return {};
-  const auto text = parse_json(value);
-  return text.is_string() ? text.get<std::string>() : std::string();
+std::optional<std::string> unquoted_json(std::string_view value) {
+  if (value.size() < 2 || !value.starts_with('"')) return std::nullopt;
+  // Most names and references are plain ASCII, and need no parser.
+  const std::string_view inner = value.substr(1, value.size() - 2);
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  if (value.ends_with('"') && std::ranges::all_of(inner, is_plain)) return std::string(inner);
+  const json text = parse_json(value);
+  return text.is_string() ? std::optional(text.get<std::string>()) : std::nullopt;
 }
+
+std::string text_member(std::string_view object, std::string_view name) { return unquoted_json(member_json(object, name)).value_or(""); }
 
 std::string members_without(std::string_view object, std::initializer_list<std::string_view> names) {
   std::string kept;
@@ -41,8 +46,8 @@ std::string with_references(std::string_view text, const Renamed& renamed) {
     const std::string_view token = text.substr(at, end - at);
     const bool is_name = is_text && end < text.size() && text[end] == ':', is_address = name == R"("url")";
     const bool refers = is_text && !is_name && (is_address || name == R"("reference")");
-    const json said = refers ? parse_json(token) : json();
-    const std::optional<std::string> other = said.is_string() ? renamed(said.get<std::string>(), is_address) : std::nullopt;
+    const std::optional<std::string> said = refers ? unquoted_json(token) : std::nullopt;
+    const std::optional<std::string> other = said ? renamed(*said, is_address) : std::nullopt;
     if (other) {
       out += json(*other).dump();
     } else {

@@ -10,6 +10,8 @@ namespace caduceus::fhir {
 
 // Returns a member's JSON; empty when there is none.
 [[nodiscard]] std::string_view member_json(std::string_view object, std::string_view name);
+// Returns the text that a JSON string stands for; nothing for any other value, and for a malformed one.
+[[nodiscard]] std::optional<std::string> unquoted_json(std::string_view value);
 // Returns what an object has under this name, if that is a text.
 [[nodiscard]] std::string text_member(std::string_view object, std::string_view name);
 // Returns the other members in their order, with a comma before each.

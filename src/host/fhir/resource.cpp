@@ -92,6 +92,7 @@ void walk(const json& node, Resource& read) {
     if (child.is_structured()) walk(child, read);
     if (child.is_string() && std::ranges::find(refers, name) != refers.end()) read.references.push_back(child.get<std::string>());
   }
+  if (node.is_array()) return;
   if (const std::string type = text_at(node, "/resourceType"); !type.empty()) add_patients(node, type, read.patients);
 }
 
@@ -131,6 +132,9 @@ void for_each_at(const json& value, std::string_view path, const std::function<v
 const json& other_versions() { return tables().versions; }
 
 std::string text_at(const json& value, const char* pointer) {
+  // Most members are absent, and making a json_pointer takes longer than seeing that.
+  const std::string_view path(pointer);
+  if (value.is_object() && !path.empty() && !value.contains(path.substr(1, path.find('/', 1) - 1))) return {};
   const json::json_pointer place(pointer);
   return value.contains(place) && value.at(place).is_string() ? value.at(place).get<std::string>() : std::string();
 }

@@ -32,16 +32,32 @@ using Adapter = valijson::adapters::NlohmannJsonAdapter;
 constexpr std::size_t most_issues = 20;
 constexpr std::string_view not_lexical = "not a valid ";
 
+// Matches a whole text. The usual engine is many times as quick, but it recurses for each character, and a string of 100 KB overflows
+// the stack. The other one takes time in proportion to the text.
+class LexicalForm {
+ public:
+  explicit LexicalForm(const std::string& pattern)
+      : for_short_(pattern), for_long_(pattern, std::regex::ECMAScript | std::regex_constants::__polynomial) {}
+
+  [[nodiscard]] bool matches(const std::string& text) const {
+    constexpr std::size_t longest_short = 128;
+    return std::regex_match(text, text.size() <= longest_short ? for_short_ : for_long_);
+  }
+
+ private:
+  std::regex for_short_, for_long_;
+};
+
 // How a primitive type is written: tools/fhir_schema.mjs.
 class Lexical final : public valijson::constraints::PolyConstraint {
  public:
-  Lexical(std::string type, std::shared_ptr<const std::regex> form) : type_(std::move(type)), form_(std::move(form)) {}
+  Lexical(std::string type, std::shared_ptr<const LexicalForm> form) : type_(std::move(type)), form_(std::move(form)) {}
 
   bool validate(const valijson::adapters::Adapter& target, const std::vector<std::string>& context,
                 valijson::ValidationResults* results) const override {
     if (!target.isString()) return true;
     const std::string text = target.asString();
-    if (text.size() <= most_string_size && std::regex_match(text, *form_)) return true;
+    if (text.size() <= most_string_size && form_->matches(text)) return true;
     if (results != nullptr) results->pushError(context, std::string(not_lexical) + type_);
     return false;
   }
@@ -52,7 +68,7 @@ class Lexical final : public valijson::constraints::PolyConstraint {
   [[nodiscard]] std::size_t sizeOf() const override { return sizeof *this; }
 
   std::string type_;
-  std::shared_ptr<const std::regex> form_;
+  std::shared_ptr<const LexicalForm> form_;
 };
 
 class LexicalBuilder final : public valijson::ConstraintBuilder {
@@ -61,15 +77,12 @@ class LexicalBuilder final : public valijson::ConstraintBuilder {
     const std::string text = value.asString();
     const std::size_t space = text.find(' ');
     auto& form = forms_[text];
-    // The usual engine recurses for each character, and a string of 100 KB overflows the stack; this one takes time in
-    // proportion to it.
-    constexpr auto linear = std::regex::ECMAScript | std::regex_constants::__polynomial;
-    if (!form) form = std::make_shared<const std::regex>(text.substr(space + 1), linear);
+    if (!form) form = std::make_shared<const LexicalForm>(text.substr(space + 1));
     return std::make_unique<Lexical>(text.substr(0, space), form).release();  // valijson deletes it
   }
 
  private:
-  mutable std::map<std::string, std::shared_ptr<const std::regex>> forms_;
+  mutable std::map<std::string, std::shared_ptr<const LexicalForm>> forms_;
 };
 
 struct R4 {
@@ -272,16 +285,28 @@ Examined malformed(std::string_view said) {
   return unreadable("structure", shown_text(said.substr(said.find("] ") == std::string_view::npos ? 0 : said.find("] ") + 2), 200));
 }
 
+// Counts a tree as count_values() counts a text, in which the name of a member is a string.
+std::size_t count_parsed_values(const json& value) {
+  if (!value.is_structured()) return 1;
+  std::size_t count = 1 + (value.is_object() ? value.size() : 0);
+  for (const json& child : value) count += count_parsed_values(child);
+  return count;
+}
+
 Examined examine(std::string_view text) {
-  if (count_values(text) > most_resource_values) {
+  const std::size_t values = count_values(text);
+  if (values > most_resource_values) {
     return unreadable("too-costly", "more than " + std::to_string(most_resource_values) + " values in one resource");
   }
   try {
-    MemberNames names;
-    if (const auto read = parse_json_events(text, names); !read)
-      return malformed(names.error().value_or(std::string(explain(read.error()))));
     json resource = parse_json(text);
-    if (names.twice()) return unreadable("structure", "an object with two members '" + shown_text(*names.twice(), 64) + "'");
+    // A tree keeps only one of two members of one name. A second pass is needed only to say what is wrong.
+    if (resource.is_discarded() || count_parsed_values(resource) != values) {
+      MemberNames names;
+      if (const auto read = parse_json_events(text, names); !read)
+        return malformed(names.error().value_or(std::string(explain(read.error()))));
+      if (names.twice()) return unreadable("structure", "an object with two members '" + shown_text(*names.twice(), 64) + "'");
+    }
     if (!resource.is_object()) return unreadable("structure", "a resource must be a JSON object");
     Validation validation;
     validation.resource(resource, "");

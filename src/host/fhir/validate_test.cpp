@@ -52,6 +52,26 @@ TEST(validate, what_is_no_resource) {
   EXPECT_EQ(verdict(R"({"resourceType":"Patient","name":[{"family":"a","family":"b"}]})"), "structure ");
 }
 
+TEST(validate, two_members_of_one_name_are_found_however_they_are_written) {
+  for (const char* const more : {R"("id":"a","\u0069d":"a")", R"("meta":{},"meta":{})", R"("note":[],"note":[{"text":"a"}])",
+                                 R"("id":null , "id" : null)", R"("note":[{"text":"a"},{"text":"\"","text":"b"}])"}) {
+    const Examined examined = examine_resource(observation(more));
+    ASSERT_FALSE(examined.is_readable()) << more;
+    EXPECT_TRUE(examined.issues.front().diagnostics.starts_with("an object with two members")) << more;
+  }
+  EXPECT_EQ(verdict("\xef\xbb\xbf" + observation(R"("note":[{"text":"a"},{"text":"\"text\":"}])")), "valid");
+}
+
+TEST(validate, short_and_long_strings_have_the_same_form) {
+  for (const std::size_t size : {1U, 124U, 125U, 126U, 127U, 128U, 129U, 1000U}) {
+    const auto language = [&](const char* end) {
+      return verdict(R"({"resourceType":"Patient","language":")" + std::string(size, 'a') + end + "\"}");
+    };
+    for (const char* const end : {"", " b", "é"}) EXPECT_EQ(language(end), "valid") << size;
+    for (const char* const end : {" ", "  b", "\\n"}) EXPECT_EQ(language(end), "value Patient.language") << size;
+  }
+}
+
 // The processor's time is measured: others may use it meanwhile.
 TEST(validate, time_grows_with_a_list_and_not_with_its_square) {
   const auto time_of = [](std::size_t items) {
