@@ -74,8 +74,9 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   if (is_desk_notice(notice.terms.doctor) && notice.title.value == standing_title && step.get(hospital_cursors, from))
     compare_soon(step, from);
   const bool is_labelled = !moved && notice.emr && clinical::security_labels(as_text(notice.emr->value)).awaits_release;
-  // Only its hospital can say whether a record without its bytes was held.
-  if (!moved && !notice.emr && step.get(hospital_cursors, from)) compare_soon(step, from);
+  // An import mails only the last record of a batch. Only its hospital can say whether a record without its bytes was held.
+  const bool skips_records = notice.place.index > 1 && !step.get(batch_sizes, batch);
+  if (!moved && (skips_records || !notice.emr) && step.get(hospital_cursors, from)) compare_soon(step, from);
   if (notice.emr) step.put(record_bytes, htxm, *std::exchange(notice.emr, std::nullopt));
   step.put(batch_sizes, batch, notice.batch_size);
   step.put(records_by_hash, htxm, name);

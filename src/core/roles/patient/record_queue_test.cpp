@@ -108,6 +108,19 @@ TEST_F(PagingWallet, compares_when_a_hospital_may_have_stopped_mailing) {
   EXPECT_TRUE(is_catch_up_due(view(), hospital_id, Sharing::now));
 }
 
+TEST_F(PagingWallet, compares_when_only_the_last_record_of_a_batch_is_mailed) {
+  change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, Sharing::now, {}}); });
+  const auto is_due_after = [&](RecordPlace place) {
+    RecordNotice mailed = notice(place, 2);
+    mailed.terms.written = mailed.terms.written + (2 * place.batch) + place.index;
+    change([&](WriteSet& one) { EXPECT_EQ(take_notice(one, hospital_id, mailed), true); });
+    return is_catch_up_due(view(), hospital_id, Sharing::now);
+  };
+  EXPECT_FALSE(is_due_after({1, 1}));
+  EXPECT_FALSE(is_due_after({1, 2}));
+  EXPECT_TRUE(is_due_after({2, 2}));
+}
+
 TEST_F(PagingWallet, compares_without_reading_old_records) {
   const auto rows_read = [&](std::uint32_t count) {
     queue(count);

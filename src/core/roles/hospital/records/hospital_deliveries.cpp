@@ -96,6 +96,7 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
   const std::uint32_t batch = next_batch(step, patient);
   const auto n = static_cast<std::uint32_t>(records.size());
   std::uint64_t bytes = 0;
+  std::optional<TransactionHash> mailed_for_batch;
   for (std::uint32_t i = 0; i < n; ++i) {
     const IncomingRecord& one = records[i];
     const RecordPlace place{batch, i + 1};
@@ -107,10 +108,17 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     if (one.upload.digest) step.put(record_digests, htxm, *one.upload.digest);
     step.erase(bodies_in_doubt, one.upload.body);
     place_hold(step, htxm, held, one.upload.asked);
-    if (!is_held(step, htxm)) mail_record(step, htxm, held);
+    if (!is_held(step, htxm)) {
+      if (is_mailed_by_batch(step, htxm, patient)) {
+        mailed_for_batch = htxm;
+      } else {
+        mail_record(step, htxm, held);
+      }
+    }
     if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
     bytes += one.upload.size;
   }
+  if (mailed_for_batch) mail_record(step, *mailed_for_batch, step.get(held_records, *mailed_for_batch).value());
   step.put(batches_of_patients, patient, batch);
   count(step, [&](HospitalCounts& counts) {
     counts.records += n;

@@ -2,6 +2,7 @@
 
 #include "core/roles/desk_notice.h"
 #include "core/roles/hospital/mail/notifications.h"
+#include "core/roles/hospital/records/intake.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/record_origin.h"
 
@@ -63,6 +64,11 @@ void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& 
     announce(step, {record.patient, NewRecord{htxm}}, NotificationKind::record);
   }
   if (record.note.value) notify(step, {record.patient, NewNote{htxm}});
+}
+
+// A copy in the mailbox would outlive a restore of the hospital, but so does the export.
+bool is_mailed_by_batch(const WriteSet& step, const TransactionHash& htxm, const Identity& patient) {
+  return step.get(imported_records, htxm) && loads_pages(step, patient);
 }
 
 }  // namespace caduceus::roles

@@ -14,5 +14,7 @@ void set_loads_pages(WriteSet& step, const Identity& patient, bool does);
 [[nodiscard]] bool is_left_to_pages(const WriteSet& step, std::uint64_t notice);
 // Queues the messages about a new record, unless the wallet is to load it in a page.
 void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& record);
+// Says whether a new record is one of those of which only the batch's last is mailed: it was imported, and the wallet loads pages.
+[[nodiscard]] bool is_mailed_by_batch(const WriteSet& step, const TransactionHash& htxm, const Identity& patient);
 
 }  // namespace caduceus::roles
