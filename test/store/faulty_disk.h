@@ -59,6 +59,7 @@ class SlowStore final : public Store {
   [[nodiscard]] Result<void> for_each_back_from(Column column, std::optional<ByteView> last, const Visit& visit) const override {
     return store_.for_each_back_from(column, last, visit);
   }
+  [[nodiscard]] Result<std::unique_ptr<const Store>> snapshot() const override { return store_.snapshot(); }
 
  private:
   void set(bool held) {

@@ -248,6 +248,11 @@ class RocksStore final : public Store {
   // Puts what was in memory into a table, so that the log goes. Then it writes the tables that hold the key anew,
   // without the key.
   [[nodiscard]] Result<void> rewrite_without(Column column, ByteView key) override {
+    // RocksDB would copy the value into the new tables for a snapshot that is older than the erasure.
+    const std::uint64_t erased = database_.rocks->GetLatestSequenceNumber();
+    std::uint64_t oldest = 0;  // RocksDB gives 0 if there is no snapshot
+    while (database_.rocks->GetIntProperty(rocksdb::DB::Properties::kOldestSnapshotSequence, &oldest) && oldest != 0 && oldest < erased)
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
     rocksdb::CompactRangeOptions all_levels;
     all_levels.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
     const rocksdb::Slice only = slice(key);

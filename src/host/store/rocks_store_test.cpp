@@ -10,6 +10,7 @@
 #include <array>
 #include <csignal>
 #include <fstream>
+#include <future>
 #include <map>
 #include <thread>
 
@@ -410,6 +411,21 @@ TEST_F(rocks_store, no_file_holds_what_was_destroyed) {
   }
   store.reset();
   EXPECT_EQ(read_entries(*open())->size(), 9U);
+}
+
+TEST_F(rocks_store, a_snapshot_keeps_no_destroyed_value_in_a_file) {
+  const std::string value = "the key of an erased record";
+  const auto store = open();
+  Batch batch;
+  batch.put(blocks_column, big_endian(1), as_bytes(value));
+  ASSERT_TRUE(store->write(batch));
+  auto snapshot = store->snapshot().value();
+  auto destroyed = std::async(std::launch::async, [&] { return store->destroy(blocks_column, big_endian(1)).has_value(); });
+  destroyed.wait_for(std::chrono::milliseconds(200));  // A store that did not wait for the snapshot would be done.
+  EXPECT_TRUE(snapshot->get(blocks_column, big_endian(1)).value());
+  snapshot.reset();
+  ASSERT_TRUE(destroyed.get());
+  for (const auto& [name, bytes] : read_files(folder)) EXPECT_EQ(bytes.find(value), std::string::npos) << name;
 }
 
 TEST_F(rocks_store, is_open_once) {

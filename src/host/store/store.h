@@ -102,7 +102,7 @@ class Store {
 
   // Erases a key for what must not be found any more: no file of the store holds its value when this returns. Other
   // files than those that the store writes to, and a disk's own copies, are out of its reach. After a crash or a
-  // Failure during this call, call it again. It is slow.
+  // Failure during this call, call it again. It is slow, and waits until the earlier snapshots are gone.
   [[nodiscard]] Result<void> destroy(Column column, ByteView key);
 
  protected:

@@ -23,7 +23,21 @@ void RecordAnalyses::begin_next() {
   if (queue.empty() || running >= most_at_once) return;
   const Identity patient = std::move(queue.front());
   queue.pop_front();
-  advance(patient, std::make_shared<roles::FileAnalysis>(context_.step(), context_.self(), patient, context_.now()));
+  // A worker sees only what is on disk. When this empty step is there, all records and facts before it are.
+  context_.write(context_.step(), [this, patient] { read_file(patient); });
+}
+
+// Reading a long file from the tables takes as long as analysing its new record, and would hold up the event loop.
+void RecordAnalyses::read_file(const Identity& patient) {
+  context_.work(
+      [this, patient, now = context_.now()](RecordContext::Worker& /*own*/) {
+        std::shared_ptr<roles::FileAnalysis> analysis;
+        const auto read = context_.read_snapshot([&](const roles::WriteSet& tables) {
+          analysis = std::make_shared<roles::FileAnalysis>(tables, context_.self(), patient, now);
+        });
+        return read ? analysis : nullptr;
+      },
+      [this, patient](const std::shared_ptr<roles::FileAnalysis>& analysis) { advanced(patient, analysis, analysis != nullptr); });
 }
 
 void RecordAnalyses::advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis) {

@@ -29,6 +29,7 @@ class RecordAnalyses {
   static constexpr std::size_t most_at_once = 2, most_slow = 4;  // bound the memory
 
   void begin_next();
+  void read_file(const Identity& patient);
   void advance(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis);
   void advanced(const Identity& patient, const std::shared_ptr<roles::FileAnalysis>& analysis, bool has_advanced);
   void end(const Identity& patient, bool has_succeeded);

@@ -122,6 +122,14 @@ RecordContext::RecordContext(Runtime& runtime, const sup::Genesis& genesis, Hosp
   }
 }
 
+Result<void> RecordContext::read_snapshot(const std::function<void(const roles::WriteSet&)>& read) const {
+  TRY(const auto snapshot, store_.snapshot());
+  // Constant tables never write to their store.
+  const SealedTables tables(const_cast<store::Store&>(*snapshot), tables_column, keys_.tables.copy(), runtime_.random());
+  read(roles::WriteSet(tables));
+  return {};
+}
+
 void RecordContext::start(Transport& transport) {
   transport_ = &transport;
   held_transport_.emplace(

@@ -216,6 +216,9 @@ class RecordContext {
 
   // A step that sees all that was written here, on disk or not.
   [[nodiscard]] roles::WriteSet step() const { return roles::WriteSet(tables_); }
+  // Lets a worker read the tables as they are on disk at one moment. `read` has to be brief, since the destruction of a key waits for it.
+  // Failure: as Store::snapshot().
+  [[nodiscard]] Result<void> read_snapshot(const std::function<void(const roles::WriteSet&)>& read) const;
   // The tables are as after this step from now on; `then` comes when it is on disk, and all before it.
   template <class Then>
   void write(const roles::WriteSet& step, Then then) {
