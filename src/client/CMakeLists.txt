@@ -141,13 +141,13 @@ caduceus_library(intake
 
 find_package(ZLIB REQUIRED)
 caduceus_library(import
-  HEADERS import/document_import.h import/folder_import.h import/import_journal.h import/import_run.h import/import_tally.h
-          import/import_target.h import/input_file.h import/resource_import.h import/resource_outline.h import/spool.h
-  SOURCES import/document_import.cpp import/folder_import.cpp import/import_journal.cpp import/import_tally.cpp
+  HEADERS import/batch_queue.h import/document_import.h import/folder_import.h import/import_journal.h import/import_run.h
+          import/import_tally.h import/import_target.h import/input_file.h import/resource_import.h import/resource_outline.h import/spool.h
+  SOURCES import/batch_queue.cpp import/document_import.cpp import/folder_import.cpp import/import_journal.cpp import/import_tally.cpp
           import/import_target.cpp import/input_file.cpp import/resource_import.cpp import/resource_outline.cpp import/spool.cpp
   USES intake formats hospital_client
   PRIVATE_USES ZLIB::ZLIB)
-caduceus_test(import SOURCES import/folder_import_test.cpp import/spool_test.cpp USES import ZLIB::ZLIB)
+caduceus_test(import SOURCES import/batch_queue_test.cpp import/folder_import_test.cpp import/spool_test.cpp USES import ZLIB::ZLIB)
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp

@@ -113,6 +113,30 @@ async function documentsAreImportedAndTheRestIsExplained() {
   assert.deepEqual(['Draft letter', 'Final letter', 'CT HEAD'].map(statuses), [['corrected'], ['current'], ['current']]);
 }
 
+// Each bundle is a batch, and all of them bring the same new Practitioner.
+async function batchesOfTwoPatientsShareAResourceAndSendOneMessageEach() {
+  const files = {};
+  for (let batch = 0; batch < 6; ++batch) {
+    const person = everyone[batch % 2];
+    const stay = { status: 'finished', class: { code: 'AMB' }, participant: [{ individual: { reference: 'Practitioner/lee' } }] };
+    const stays = Array.from({ length: 5 }, (_, n) => about(person, 'Encounter', `stay-${batch}-${n}`, stay));
+    const resources = [patientOf(person), { resourceType: 'Practitioner', id: 'lee', name: [{ text: 'Dr Lee' }] }, ...stays];
+    const entry = resources.map((resource) => ({ resource }));
+    files[`${batch}.json`] = JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry });
+  }
+  const sync = ({ wallet }) => net.of(wallet, 'patient', 'sync');
+  for (const person of [nora, jose]) await sync(person);
+  const folder = writeFiles(net.path('stays'), files);
+  const { records, written, repeated } = await h1('import', folder);
+  assert.deepEqual([records, written, repeated], [30, 31, 11]);
+  await untilPublished(net, 'h1');
+  for (const person of [nora, jose]) {
+    const synced = await sync(person);
+    assert.deepEqual([synced.letters, synced.records], [3, 15]);
+  }
+  assert.equal((await h1('import', folder)).records, 0);
+}
+
 // Writes visits in bundles, of which each is a call to the node, and in NDJSON. Returns the members' visits.
 function writeVisits(round) {
   const files = {};
@@ -218,6 +242,7 @@ await runAndReset(net, async () => {
     anExportIsImportedAsPatientsJoin,
     anOlderExportLeavesLiveDataAlone,
     documentsAreImportedAndTheRestIsExplained,
+    batchesOfTwoPatientsShareAResourceAndSendOneMessageEach,
     killsLoseAndDoubleNothing,
   ]) {
     await step();

@@ -1,5 +1,6 @@
 // Runs `caduceus hospital import` (client/import/folder_import.h).
 #include <fstream>
+#include <thread>
 
 #include "app/hospital/hospital_commands.h"
 #include "app/party_commands.h"
@@ -43,9 +44,11 @@ Result<void> run_hospital_import(const HospitalImportOptions& options) {
     details = [&](const std::string& line) { report << line << '\n'; };
   }
   importing::Tally tally(desk->language(), [&](const std::string& line) { desk->tell(line); }, details);
-  importing::NodeTarget node(desk->records(), desk->self(), {options.source, true, desk->language()}, tally);
+  importing::NodeTarget node(*desk, {options.source, true, desk->language()}, tally);
   const std::filesystem::path journal = state / to_hex(sha256(as_bytes(options.source)));
-  TRY_VOID(importing::import_folder({options.input, options.scratch.empty() ? state : options.scratch, journal}, node, tally));
+  // A thread waits for the node about half of its time. More than eight would only queue at the node's event loop, ahead of doctors.
+  const std::size_t threads = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
+  TRY_VOID(importing::import_folder({options.input, options.scratch.empty() ? state : options.scratch, journal}, node, tally, threads));
   TRY(Report summary, untyped<importing::FolderImportOutput>(tally.report()));
   if (!report.flush()) summary.missing = desk->say(Failure("cannot write {0}: is the disk full?", {options.report.string()}));
   return show_report(options.json, summary);

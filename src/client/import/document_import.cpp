@@ -73,7 +73,8 @@ Result<void> DocumentImport::send() {
     TRY(const Spool::Fields fields, run_.lists.read(owner));
     TRY_VOID(send_member(fields.front()));
   }
-  return batch_.send();
+  TRY_VOID(batch_.send());
+  return run_.queue.finish();
 }
 
 Result<void> DocumentImport::send_member(const std::string& member) {
@@ -121,6 +122,7 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
   }
   // Within one call, a replaced document would never become a record of the patient's history.
   if (std::ranges::any_of(reading->headings, is_replacement)) TRY_VOID(batch_.send());
+  TRY_VOID(batch_.begin_part(member));
   for (IntakeDocument& document : documents_of(*std::move(reading))) {
     if (is_warned) document.is_partly_unread = false;
     const auto* const content = std::get_if<Bytes>(&document.record.content);
@@ -128,7 +130,9 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
     batch_.add(std::move(document), name, size);
   }
   batch_.end_part(digest);
-  return is_study || batch_.is_full() ? batch_.send() : Result<void>();
+  if (is_study || batch_.is_full()) TRY_VOID(batch_.send());
+  // A study's archive vanishes when this function returns.
+  return is_study ? run_.queue.finish() : Result<void>();
 }
 
 }  // namespace caduceus::importing

@@ -130,7 +130,7 @@ class FolderImport {
 
 }  // namespace
 
-Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally) {
+Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads) {
   std::error_code error;
   const fs::path input = fs::canonical(paths.input, error);
   if (error) return failure("cannot open {0}: {1}", {paths.input.string(), Failure(error.message())});
@@ -139,7 +139,8 @@ Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tall
   TRY(Spool lists, Spool::create(paths.scratch));
   TRY(Spool index, Spool::create(paths.scratch));
   TRY(Journal journal, Journal::open(paths.journal, paths.scratch));
-  Run run{is_directory ? input : input.parent_path(), paths.scratch, target, tally, std::move(journal), std::move(lists), std::move(index)};
+  const fs::path root = is_directory ? input : input.parent_path();
+  Run run{root, paths.scratch, target, tally, std::move(journal), std::move(lists), std::move(index), BatchQueue(threads)};
   FolderImport folder(run);
   TRY_VOID(folder.list(is_directory ? fs::path() : input.filename()));
   TRY_VOID(folder.import());

@@ -12,7 +12,7 @@ struct ImportPaths {
 };
 
 // A bad file or resource is counted in the tally, and stops nothing else. Failure: the input is missing or empty, or the
-// target or the scratch directory failed.
-[[nodiscard]] Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally);
+// target or the scratch directory failed. So many `threads` send batches, while the caller's reads and sorts the files.
+[[nodiscard]] Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads);
 
 }  // namespace caduceus::importing

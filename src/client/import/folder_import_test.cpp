@@ -5,6 +5,7 @@
 #include <zlib.h>
 
 #include <fstream>
+#include <latch>
 #include <set>
 
 #include "client/import/resource_outline.h"
@@ -37,6 +38,8 @@ struct NotingTarget final : Target {
   std::vector<std::string> dates;
   std::size_t matches = 0;
   std::size_t most_calls = SIZE_MAX;
+  std::function<void(const Ids&)> before_call = [](const Ids& /*ids*/) {};
+  static inline std::mutex mutex;
 
   Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) override {
     ++matches;
@@ -49,19 +52,24 @@ struct NotingTarget final : Target {
     return all;
   }
   Result<std::vector<IntakeOutcome>> take(std::span<const IntakeEntry> entries) override {
-    if (calls.size() == most_calls) return failure("down");
-    Ids& ids = calls.emplace_back();
+    Ids ids;
     std::vector<IntakeOutcome> all(entries.size());
     for (std::size_t i = 0; i < all.size(); ++i) {
       const bool is_bad = *ids.insert(Outline(entries[i].resource).text("id")) == "bad";
       all[i].status = is_bad ? IntakeOutcome::Status::refused : IntakeOutcome::Status::written;
     }
+    before_call(ids);
+    const std::scoped_lock lock(mutex);
+    if (calls.size() == most_calls) return failure("down");
+    calls.push_back(std::move(ids));
     return all;
   }
   Result<std::vector<IntakeOutcome>> take(std::span<const IntakeDocument> documents) override {
+    const std::scoped_lock lock(mutex);
     for (const IntakeDocument& one : documents) dates.push_back(one.record.date);
     return std::vector<IntakeOutcome>(documents.size(), {IntakeOutcome::Status::written});
   }
+  [[nodiscard]] std::uint64_t records_written() const override { return 0; }
 };
 
 struct folder_import : testing::Test {
@@ -86,8 +94,11 @@ struct folder_import : testing::Test {
   bool run(std::size_t most_calls = SIZE_MAX) {
     target = {};
     target.most_calls = most_calls;
+    return run_on_threads(1);
+  }
+  bool run_on_threads(std::size_t threads) {
     tally = Tally(Language::english);
-    return import_folder({input.path(), state.path(), state.path() / "journal"}, target, tally).has_value();
+    return import_folder({input.path(), state.path(), state.path() / "journal"}, target, tally, threads).has_value();
   }
   [[nodiscard]] Counts skipped() const {
     Counts counts;
@@ -210,6 +221,40 @@ TEST_F(folder_import, resumes_with_what_is_unfinished_changed_or_refused) {
   EXPECT_TRUE(target.calls.at(0).contains("new"));
   EXPECT_EQ(skipped(), (Counts{{"not_member", 9900}, {"refused", 1}}));
   EXPECT_TRUE(fs::is_empty(state.path()));
+}
+
+TEST_F(folder_import, resumes_after_threads_have_stopped_halfway) {
+  put_population(2000);
+  target.most_calls = 2;
+  ASSERT_FALSE(run_on_threads(4));
+  const std::vector<Ids> stored = std::exchange(target, {}).calls;
+  ASSERT_TRUE(run_on_threads(4));
+  std::set<std::string> all;
+  for (const std::vector<Ids>& calls : {stored, target.calls}) {
+    for (const Ids& call : calls) all.insert(call.begin(), call.end());
+  }
+  EXPECT_EQ(all.size(), 2000U) << "a Patient has the id of one of its results";
+  EXPECT_EQ(tally.totals.repeated + tally.totals.written, 2200U);
+}
+
+// The second patient's batch opens the gate, so it has to overtake both of the first patient's, and the third patient's.
+TEST_F(folder_import, a_batch_waits_only_for_its_patient_and_for_the_shared_resources_that_it_needs) {
+  const std::string by_lee = refers("performer", "Practitioner/lee");
+  std::string text = patient("a", "m1") + patient("c", "m3") + patient("b", "m2") + resource("Practitioner", "lee");
+  for (int i = 0; i < 4100; ++i) text += result("early", "a", refers("encounter", "Encounter/" + std::to_string(i)) + by_lee);
+  for (int i = 0; i < 1000; ++i) text += result("needs-lee", "c", by_lee);
+  put("all.ndjson", text + result("free", "b"));
+  std::latch gate(1);
+  target.before_call = [&](const Ids& ids) {
+    if (ids.count("early") > 1000) gate.wait();
+    if (ids.contains("free")) gate.count_down();
+  };
+  ASSERT_TRUE(run_on_threads(2));
+  std::erase_if(target.calls, [](const Ids& ids) { return ids.contains("free"); });
+  ASSERT_EQ(target.calls.size(), 3U);
+  EXPECT_GT(target.calls.front().count("early"), 1000U);
+  for (const Ids& call : target.calls) EXPECT_NE(call.contains("a"), call.contains("c")) << "the rest of a history goes by itself";
+  EXPECT_EQ(tally.totals.written, 5105U);
 }
 
 TEST_F(folder_import, asks_the_node_in_proportion_to_the_members) {

@@ -1,6 +1,7 @@
 // Holds what the importers of resources and of documents share, and sends their items in batches.
 #pragma once
 
+#include "client/import/batch_queue.h"
 #include "client/import/import_journal.h"
 #include "client/import/import_target.h"
 
@@ -14,6 +15,7 @@ struct Run {
   Journal journal;
   Spool lists;  // has many items for each key
   Spool index;  // has few items for each key
+  BatchQueue queue;
   std::uint64_t queued = 0;  // items in `lists` that are to be sent
   std::uint64_t dequeued = 0;
 
@@ -24,7 +26,8 @@ struct Run {
   }
 };
 
-// Collects the inputs of one call of Intake. They come in parts, which the journal knows by their digests.
+// Collects the inputs of one call of Intake. They come in parts, which are each about one patient, and which the journal knows by
+// their digests.
 template <class Input>
 class Batch {
  public:
@@ -33,43 +36,70 @@ class Batch {
 
   explicit Batch(Run& run) : run_(run) {}
 
+  // `member` is empty if only the node can tell. A batch that continues a patient gets no other patient, who would have to wait with it.
+  [[nodiscard]] Result<void> begin_part(const std::string& member) {
+    const bool is_same = std::exchange(last_member_, member) == member;
+    if (!is_same && is_continuation_) TRY_VOID(send());
+    if (inputs_.empty()) is_continuation_ = is_same;
+    keys_.members.insert(member);
+    return {};
+  }
+  // Notes that the part needs a Patient or a shared resource. Returns false if the batch has it already.
+  [[nodiscard]] bool share(std::uint64_t serial, bool is_first_use) {
+    if (is_first_use) keys_.introduced.insert(serial);
+    return keys_.shared.insert(serial).second;
+  }
   // An input with an empty `where` has been counted before.
   void add(Input input, std::string where, std::size_t bytes) {
     inputs_.push_back(std::move(input));
-    places_.push_back(std::move(where));
+    receipt_.places.push_back(std::move(where));
     bytes_ += bytes;
   }
-  void end_part(const Bytes32& digest) { parts_.emplace_back(inputs_.size(), digest); }
+  void end_part(const Bytes32& digest) { receipt_.parts.emplace_back(inputs_.size(), digest); }
   [[nodiscard]] bool is_full() const { return bytes_ >= full_bytes || inputs_.size() >= full_inputs; }
 
-  // Journals only the parts that the node has whole, so that a resumed import reports the others again.
+  // Passes the batch to the queue. The node has it after BatchQueue::finish().
   [[nodiscard]] Result<void> send() {
     if (inputs_.empty()) return {};
-    TRY(const auto outcomes, run_.target.take(std::span<const Input>(inputs_)));
-    std::size_t i = 0;
-    for (const auto& [end, digest] : parts_) {
-      bool is_whole = true;
-      for (; i < end; ++i) {
-        if (!places_[i].empty()) run_.tally.count(outcomes[i], places_[i]);
-        is_whole = is_whole && outcomes[i].status <= IntakeOutcome::Status::repeat;
-      }
-      if (is_whole) TRY_VOID(run_.journal.add(digest));
-    }
-    const std::uint64_t percent = 100 * run_.dequeued / std::max(run_.queued, std::uint64_t{1});
-    run_.tally.tell(Phrase::bulk_storing, {std::to_string(percent), std::to_string(run_.tally.totals.records)});
-    inputs_.clear();
-    places_.clear();
-    parts_.clear();
     bytes_ = 0;
-    return {};
+    receipt_.percent = 100 * run_.dequeued / std::max(run_.queued, std::uint64_t{1});
+    auto job = [&run = run_, inputs = std::exchange(inputs_, {}), receipt = std::exchange(receipt_, {})]() -> Result<BatchQueue::Count> {
+      TRY(auto outcomes, run.target.take(std::span<const Input>(inputs)));
+      return BatchQueue::Count([&run, receipt, answered = std::move(outcomes)] { return receipt.count(run, answered); });
+    };
+    return run_.queue.add(std::exchange(keys_, {}), std::move(job));
   }
 
  private:
+  struct Receipt {
+    std::vector<std::string> places{};
+    std::vector<std::pair<std::size_t, Bytes32>> parts{};  // each one's end among the inputs, and its digest
+    std::uint64_t percent = 0;
+
+    // Journals only the parts that the node has whole, so that a resumed import reports the others again.
+    [[nodiscard]] Result<void> count(Run& run, std::span<const IntakeOutcome> outcomes) const {
+      std::size_t i = 0;
+      for (const auto& [end, digest] : parts) {
+        bool is_whole = true;
+        for (; i < end; ++i) {
+          if (!places[i].empty()) run.tally.count(outcomes[i], places[i]);
+          is_whole = is_whole && outcomes[i].status <= IntakeOutcome::Status::repeat;
+        }
+        if (is_whole) TRY_VOID(run.journal.add(digest));
+      }
+      run.tally.totals.records = run.target.records_written();
+      run.tally.tell(Phrase::bulk_storing, {std::to_string(percent), std::to_string(run.tally.totals.records)});
+      return {};
+    }
+  };
+
   Run& run_;
   std::vector<Input> inputs_;
-  std::vector<std::string> places_;
-  std::vector<std::pair<std::size_t, Bytes32>> parts_;  // each one's end among the inputs, and its digest
+  Receipt receipt_;
+  BatchKeys keys_;
   std::size_t bytes_ = 0;
+  std::optional<std::string> last_member_;
+  bool is_continuation_ = false;  // the batch begins with the patient with whom the one before it ends
 };
 
 }  // namespace caduceus::importing

@@ -1,5 +1,7 @@
 #include "client/import/import_tally.h"
 
+#include <mutex>
+
 #include "client/hospital/patient_numbers.h"
 #include "core/base/shown_text.h"
 
@@ -69,6 +71,8 @@ void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
 }
 
 void Tally::tell(Phrase phrase, std::initializer_list<std::string> with) {
+  static std::mutex terminal;
+  const std::scoped_lock lock(terminal);
   const auto now = std::chrono::steady_clock::now();
   if (!progress_ || (phrase == last_phrase_ && now < last_told_ + std::chrono::seconds(1))) return;
   last_phrase_ = phrase;

@@ -54,6 +54,7 @@ class Tally {
   // REQUIRES: the status is not `try_again`.
   void count(const IntakeOutcome& outcome, const std::string& where);
 
+  // Is the only function that other threads may call.
   void tell(Phrase phrase, std::initializer_list<std::string> with = {});
   [[nodiscard]] Reported<FolderImportOutput> report() const;
 

@@ -1,7 +1,5 @@
 #include "client/import/import_target.h"
 
-#include <thread>
-
 #include "client/intake/sent_documents.h"
 
 namespace caduceus::importing {
@@ -28,14 +26,22 @@ Result<std::vector<roles::NumberMatch>> NodeTarget::match(std::span<const clinic
   return with_retries(tally_, [&] { return numbers_.match(people); });
 }
 
+RecordsClient& NodeTarget::own_connection() {
+  const std::scoped_lock lock(mutex_);
+  const std::thread::id thread = std::this_thread::get_id();
+  if (!connections_.contains(thread)) connections_.try_emplace(thread, desk_.network(), desk_.member().credentials());
+  return connections_.at(thread);
+}
+
 // Repeats the whole call, because its entries refer to each other. The first answer about each input counts.
 template <class Input>
 Result<std::vector<IntakeOutcome>> NodeTarget::take_all(const IntakeSource& source, std::span<const Input> inputs) {
   constexpr auto unanswered = IntakeOutcome::Status::try_again;
   std::vector<IntakeOutcome> outcomes(inputs.size());
   TRY_VOID(with_retries(tally_, [&]() -> Result<void> {
-    std::vector<IntakeOutcome> latest = intake_.take(source, inputs);
-    tally_.totals.records = intake_.records_written();
+    Intake call({own_connection(), desk_.self()});
+    std::vector<IntakeOutcome> latest = call.take(source, inputs);
+    records_written_ += call.records_written();
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
       if (outcomes[i].status == unanswered) outcomes[i] = std::move(latest[i]);
       if (outcomes[i].code == "patient_moved") outcomes[i].status = IntakeOutcome::Status::refused;  // that may take days

@@ -1,12 +1,18 @@
 // Connects an import to the hospital's node.
 #pragma once
 
+#include <atomic>
+#include <mutex>
+#include <thread>
+
+#include "client/hospital/desk.h"
 #include "client/hospital/patient_numbers.h"
 #include "client/import/import_tally.h"
 
 namespace caduceus::importing {
 
 // Each call answers for every input, in order, and never with `try_again`. A failure ends the import.
+// Several threads may call take() at once, and beside them one thread calls the other functions.
 class Target {
  public:
   virtual ~Target() = default;
@@ -14,27 +20,33 @@ class Target {
   [[nodiscard]] virtual Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) = 0;
   [[nodiscard]] virtual Result<std::vector<IntakeOutcome>> take(std::span<const IntakeEntry> entries) = 0;
   [[nodiscard]] virtual Result<std::vector<IntakeOutcome>> take(std::span<const IntakeDocument> documents) = 0;
+  [[nodiscard]] virtual std::uint64_t records_written() const = 0;
 };
 
-// Waits up to two minutes for a node that is busy or restarts, and counts the stored records in the tally.
+// Waits up to two minutes for a node that is busy or restarts, and tells the tally so.
 class NodeTarget final : public Target {
  public:
-  // REQUIRES: the client and the tally outlive this.
-  NodeTarget(RecordsClient& node, const Identity& hospital, IntakeSource source, Tally& tally)
-      : numbers_(node, hospital), intake_({node, hospital}), source_(std::move(source)), tally_(tally) {}
+  // REQUIRES: the desk has a node. It and the tally outlive this.
+  NodeTarget(Desk& desk, IntakeSource source, Tally& tally)
+      : desk_(desk), numbers_(desk.records(), desk.self()), source_(std::move(source)), tally_(tally) {}
 
   Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) override;
   Result<std::vector<IntakeOutcome>> take(std::span<const IntakeEntry> entries) override;
   Result<std::vector<IntakeOutcome>> take(std::span<const IntakeDocument> documents) override;
+  [[nodiscard]] std::uint64_t records_written() const override { return records_written_; }
 
  private:
   template <class Input>
   Result<std::vector<IntakeOutcome>> take_all(const IntakeSource& source, std::span<const Input> inputs);
+  [[nodiscard]] RecordsClient& own_connection();
 
+  const Desk& desk_;
   NumbersClient numbers_;
-  Intake intake_;
   IntakeSource source_;
   Tally& tally_;
+  std::atomic<std::uint64_t> records_written_ = 0;
+  std::mutex mutex_;  // guards connections_
+  std::map<std::thread::id, RecordsClient> connections_;
 };
 
 }  // namespace caduceus::importing

@@ -213,7 +213,8 @@ Result<void> ResourceImport::send() {
   TRY_VOID(match_patients());
   TRY(const Items groups, run_.lists.find(resource_groups));
   for (const Spool::Item& group : groups) TRY_VOID(send_group(group));
-  TRY_VOID(flush());
+  TRY_VOID(batch_.send());
+  TRY_VOID(run_.queue.finish());
   for (const auto& [type, count] : unused_) run_.tally.skip(Skip::unused, {type, std::to_string(count)}, count);
   return {};
 }
@@ -261,7 +262,7 @@ Result<void> ResourceImport::send_group(const Spool::Item& listed) {
   Group group{fields.at(1)};
   TRY(const bool is_wanted, identify(group, {fields.at(2), fields.at(3), true}, items));
   if (!is_wanted) return {};
-  if (std::exchange(batch_scope_, group.scope) != group.scope) TRY_VOID(flush());
+  if (std::exchange(batch_scope_, group.scope) != group.scope) TRY_VOID(batch_.send());
 
   Part part;
   for (std::size_t i = 0; i < items.size(); ++i) {
@@ -298,17 +299,18 @@ Result<void> ResourceImport::send_part(const Group& group, Part part) {
   Bytes32 digest = sha256(as_bytes(group.member));
   for (const Located& one : part.resources) digest = hash({digest, sha256(as_bytes(one.entry.resource))});
   TRY(const bool is_done, run_.journal.has(digest));
+  if (!is_done) TRY_VOID(batch_.begin_part(group.member));
   for (Located& one : part.resources) {
     TRY(const bool counts, is_first_use(one));
     if (is_done) {
       run_.tally.totals.repeated += counts ? 1 : 0;
-    } else if (one.serial == 0 || batch_serials_.insert(one.serial).second) {
+    } else if (one.serial == 0 || batch_.share(one.serial, counts)) {
       const std::size_t bytes = one.entry.resource.size();
       batch_.add(std::move(one.entry), counts ? std::move(one.where) : "", bytes);
     }
   }
   if (!is_done) batch_.end_part(digest);
-  return batch_.is_full() ? flush() : Result<void>();
+  return batch_.is_full() ? batch_.send() : Result<void>();
 }
 
 Result<bool> ResourceImport::is_first_use(const Located& one) {
@@ -316,11 +318,6 @@ Result<bool> ResourceImport::is_first_use(const Located& one) {
   TRY(const bool is_first, run_.index.mark("used " + std::to_string(one.serial)));
   if (is_first) --unused_[fhir::type_of(one.entry.resource)];
   return is_first;
-}
-
-Result<void> ResourceImport::flush() {
-  batch_serials_.clear();
-  return batch_.send();
 }
 
 }  // namespace caduceus::importing

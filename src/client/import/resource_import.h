@@ -54,12 +54,10 @@ class ResourceImport {
   Result<void> extend(Part& part, const Scope& scope, Located one) const;
   Result<void> send_part(const Group& group, Part part);
   Result<bool> is_first_use(const Located& one);
-  Result<void> flush();
 
   Run& run_;
   Batch<IntakeEntry> batch_;
   Scope batch_scope_;
-  std::set<std::uint64_t> batch_serials_;
   std::vector<Located> unmatched_;  // Patients
   std::map<std::string, std::uint64_t> unused_;  // by type
   // In the index, a Patient who is no member has the NumberVerdict as its rank, and any other resource its serial.
