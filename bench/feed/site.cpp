@@ -12,6 +12,7 @@
 #include "client/doctor/known_patient.h"
 #include "client/doctor/readable_records.h"
 #include "client/hospital/patient_numbers.h"
+#include "core/clinical/dates.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/hospital/records/service_records.h"
 #include "host/store/rocks_store.h"
@@ -33,6 +34,14 @@ std::size_t append_response(const char* bytes, std::size_t /*one*/, std::size_t 
 }
 
 double seconds_in(const timeval& time) { return static_cast<double>(time.tv_sec) + (static_cast<double>(time.tv_usec) / 1e6); }
+
+// Gives each result an hour of its own. Results of one time may be versions of each other, so the node would read them all again.
+std::string time_of_post(std::size_t number) {
+  constexpr clinical::Seconds first_day = 1'577'836'800;  // 2020-01-01, after the invented visits
+  const std::size_t hour = number % 24;
+  return clinical::day_at(first_day + (static_cast<clinical::Seconds>(number / 24) * 86'400)) + (hour < 10 ? "T0" : "T") +
+         std::to_string(hour) + ":00:00Z";
+}
 
 // Stops the hospital, and stores its service signer's key. This network has no authority that could enrol the signer.
 void give_signer_key(Devnet& net) {
@@ -109,11 +118,15 @@ nlohmann::ordered_json Site::import() {
   std::filesystem::remove_all(export_folder());
   const json report = json::parse(line);
   const double records = report["records"];
+  const double resources = report["written"];
+  const double import_seconds = seconds_in(usage.ru_utime) + seconds_in(usage.ru_stime);
   return {{"patients", report["patients"]},
           {"records", report["records"]},
           {"resources", report["written"]},
           {"records_per_s", rounded(1e6 * records / us)},
-          {"import_cpu_ms", rounded(1e3 * (seconds_in(usage.ru_utime) + seconds_in(usage.ru_stime)) / records)},
+          {"resources_per_s", rounded(1e6 * resources / us)},
+          {"resources_per_cpu_s", rounded(resources / (import_seconds + node_seconds))},
+          {"import_cpu_ms", rounded(1e3 * import_seconds / records)},
           {"node_cpu_ms", rounded(1e3 * node_seconds / records)},
           {"import_peak_mib", usage.ru_maxrss / 1024},
           {"node_mib", rounded(net_->hospitals().footprint(Devnet::keeper).mib)}};
@@ -161,7 +174,9 @@ void Site::settle() {
 void Site::post() {
   const std::size_t number = posts_++;
   constexpr std::size_t stride = 7919;  // a prime, which spreads the requests over all patients
-  request(hospital_fhir_, "/Observation", 201, invented_result(number * stride % cards_.size(), "live-" + std::to_string(number)).dump());
+  json result = invented_result(number * stride % cards_.size(), "live-" + std::to_string(number));
+  result["effectiveDateTime"] = time_of_post(number);
+  request(hospital_fhir_, "/Observation", 201, result.dump());
 }
 
 double Site::fetch() { return must(share_ms(*net_, 0)); }
