@@ -31,6 +31,8 @@ double taka_us(const std::string& row, double seconds);
 [[nodiscard]] Result<std::vector<Fields>> emergency_rows(Devnet& net, double seconds);
 // Measures emergency.whole, on a network of its own.
 [[nodiscard]] Result<Fields> whole_emergency_row();
+// Returns the floors of bench/emergency.mjs for a card, or else for a finger.
+[[nodiscard]] Fields confirmed_floors(bool is_card);
 // Measures hospital.throughput and wire.
 [[nodiscard]] Result<std::vector<Fields>> throughput_rows(Devnet& net, double seconds);
 // Measures the same for `seconds`, and what memory and descriptors each hospital's process takes.

@@ -5,6 +5,7 @@
 
 #include "app/try/example_network.h"
 #include "bench/share/share.h"
+#include "core/crypto/keystore.h"
 #include "core/finger/invented_finger.h"
 #include "core/threshold/lock_slot.h"
 #include "host/picture/picture_file.h"
@@ -118,6 +119,27 @@ double servers_cpu_ms(const ExampleNetwork& network, bool of_doctor) {
 }
 
 }  // namespace
+
+// Counts what cannot be done before the doctor confirms: the PIN's Argon2id, the comparison by two holders and its verification, and one
+// answer from each hospital. By the clock, all but Argon2id can be shared among the cores.
+Fields confirmed_floors(bool is_card) {
+  using namespace threshold;
+  SeededRng rng(1);
+  const Vaulted world(1, Template::bits, rng);
+  const Scan scan = is_card ? Scan::of({ScanKind::card, 1}, rng.bytes<card_bits / 8>())
+                            : Scan::of({ScanKind::finger, 0}, world.templates.front().value.expose());
+  const LoadedSlot loaded = world.load(world.locked_by({&scan}, rng), scan.lock).value();
+  const PendingGuess pending = make_guess(loaded, the_doctor, scan.templates, rng).value();
+  const auto least_of_three = [](const std::function<void()>& work) {
+    return std::min({cpu_ms_of(work), cpu_ms_of(work), cpu_ms_of(work)});
+  };
+  const SecretBytes pin(as_bytes("135790"));
+  const double argon2 = least_of_three([&] { CHECK(!seal_keystore(pin, pin, Argon2Cost{}, rng).empty()); });
+  const double proof = least_of_three([&] { CHECK(!prove_scan(loaded, pending, rng).signs.items.empty()); });
+  const double opening = least_of_three([&] { CHECK(Compared(world.holders, {1, 2}, loaded, pending, rng).outcome.has_value()); });
+  const double rest = opening - proof + whole_hospitals * taka_us("taka.share", 0.2) / 1000;
+  return {{"cpu_ms", rounded(argon2 + rest)}, {"wall_ms", rounded(argon2 + rest / std::max(1U, std::thread::hardware_concurrency()))}};
+}
 
 Result<Fields> whole_emergency_row() {
   ChildProcess::use_program(std::filesystem::canonical("/proc/self/exe").replace_filename("caduceus"));

@@ -10,6 +10,7 @@
 #include <ostream>
 #include <thread>
 
+#include "bench/floor.h"
 #include "bench/sup/abuse.h"
 #include "host/store/durable_file.h"
 #include "test/temporary_folder.h"
@@ -150,6 +151,17 @@ double disk_sync_ms(const std::filesystem::path& folder) {
   return each.quantile(0.5);
 }
 
+// Returns the least that a hospital spends on a signed request, when it verifies 32 of them together. Each has its own w, so each
+// takes a hash to the curve, two decoded points, a multiplication by its weight and a Miller loop.
+double request_floor_ms() {
+  constexpr std::size_t batch = 32;
+  const Case verifying{
+      recipe_floor(
+          {.g1_multiplications = batch, .pairings = {batch + 2}, .g1_hashes = batch, .g1_decodings = batch, .g2_decodings = batch}),
+      {}};
+  return measure({&verifying, 1}, 0.3).front().operation / 1000 / batch;
+}
+
 void measure_real(const SupBenchOptions& options, const TemporaryFolder& folder, Cluster& cluster, RealClient& client, std::ostream& out) {
   constexpr std::size_t requests = 200;
   const Meter meter(cluster);
@@ -167,6 +179,11 @@ void measure_real(const SupBenchOptions& options, const TemporaryFolder& folder,
   figures["outstanding"] = options.outstanding;
   LoadFigures load = client.load(options.outstanding, options.seconds);
   add_load(figures, load);
+  const double each_hospital = 1000 * load.cpu_replicas / static_cast<double>(load.commands * cluster.size());
+  const double floor = request_floor_ms();
+  figures["cpu_ms.each_hospital"] = in_hundredths(each_hospital);
+  figures["floor_ms"] = in_hundredths(floor);
+  figures["ratio"] = in_hundredths(each_hospital / floor);
   print(figures, options.json, out);
 
   figures = heading(options, "real.leader_killed");

@@ -78,7 +78,7 @@ caduceus_library(doctor_client
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_chart.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
-          doctor/page_input.h doctor/index_reader.h
+          doctor/page_input.h doctor/index_reader.h doctor/pin_keys.h doctor/prepared_unlock.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/renamed_patients.h doctor/readable_records.h doctor/catalogue_client.h
           doctor/hospital_watch.h doctor/doctor_renewals.h doctor/stored_copies.h doctor/record_copies.h doctor/reason_input.h
           doctor/grant_givers.h doctor/chart_coverage.h doctor/chart_refresh.h
@@ -91,7 +91,7 @@ caduceus_library(doctor_client
           doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/emergency_handover.cpp doctor/referrals.cpp doctor/request_notifications.cpp
           doctor/case_numbers.cpp doctor/doctor_holds.cpp
           doctor/emergency_case.cpp doctor/emr_chart.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
-          doctor/index_reader.cpp
+          doctor/index_reader.cpp doctor/pin_keys.cpp doctor/prepared_unlock.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/renamed_patients.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/catalogue_client.cpp doctor/chart_coverage.cpp doctor/chart_refresh.cpp
           doctor/care_team.cpp doctor/older_hospital_client.cpp
@@ -152,7 +152,7 @@ caduceus_test(import SOURCES import/batch_queue_test.cpp import/folder_import_te
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
           doctor/doctor_folder_test.cpp doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
-          doctor/emr_import_test.cpp doctor/received_content_test.cpp
+          doctor/emr_import_test.cpp doctor/pin_keys_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp hospital/staff_accounts_test.cpp operation/results_report_test.cpp operation/message_codes_test.cpp
           operation/chart_report_test.cpp

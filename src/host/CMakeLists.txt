@@ -108,7 +108,7 @@ caduceus_test(net
 
 caduceus_library(runtime
   HEADERS runtime/channel.h runtime/door_sessions.h runtime/endpoints_file.h runtime/epoch_files.h runtime/fair_share.h
-          runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h runtime/timed_blobs.h
+          runtime/all_cores.h runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h runtime/timed_blobs.h
           runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h runtime/guarded_clock.h
   SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp runtime/timed_blobs.cpp
           runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/guarded_clock.cpp runtime/wall_clock.cpp

@@ -80,6 +80,9 @@ function unpackProgram(release, deb, dir) {
   return build;
 }
 
+/** Unpacks only a release's program into a folder, and returns the folder that has it. Exits as unpackRelease() does. */
+export const programOf = (release, dir) => unpackProgram(release, findPackage(release), dir);
+
 /**
  * Unpacks a release's network and program into a new temporary folder, and gives the network ports of its own. Exits with status 77 if
  * a program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.

@@ -83,7 +83,7 @@ stories_of(faults blob_outage damage following reader_agreement hospital_fhir ml
 stories_of(faults each_host_down restored_mailbox import moved_ports stalled_med)
 stories_of(faults keyslot_change standby)
 stories_of(faults backup_mishaps large_exports PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
-stories_of(faults kills trips emergency_scan ${heavy})
+stories_of(faults kills trips emergency_scan prepared_unlock ${heavy})
 set(journal_on_ceph ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- ${NODE} ${here}/journal_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(ceph.journal SLICE ceph COMMAND ${journal_on_ceph})
 caduceus_check(ceph.journal.full SLICE full COMMAND ${CMAKE_COMMAND} -E env CADUCEUS_SIZE=full ${journal_on_ceph})

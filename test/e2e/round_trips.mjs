@@ -3,11 +3,11 @@
 // The relays work in rounds. Answers to what is sent in one round are held until the next, which begins when the command
 // can do nothing more without them. So the count is never below the longest chain of dependent requests. It can be above
 // that, if a server is very slow. A new connection costs one further round, for TCP's handshake.
-import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { defaultPatience, scaled } from '../../tools/devnet/patience.mjs';
 
 function isAsleep(pid) {
@@ -67,21 +67,30 @@ export class RoundTrips {
     this.#release();
   }
 
-  /** Runs a command that prints JSON. Returns its output, its round trips, and the hospitals that it connected to. */
-  async count(program, args, timeout = defaultPatience) {
-    [this.#round, this.#links] = [0, []];
-    let outcome;
-    const { pid } = execFile(program, args, { timeout: scaled(timeout) }, (error, out) => {
-      outcome = { error, out };
+  /** Counts what a process waits for until `work` is done. Its open connections cost no handshake. Returns the work's result, too. */
+  async during(pid, work) {
+    this.#round = 0;
+    for (const link of this.#links) link.due = 0;
+    let isDone = false;
+    const result = work().finally(() => {
+      isDone = true;
     });
-    while (!outcome) {
+    result.catch(() => {}); // It is awaited below.
+    while (!isDone) {
       this.#poll(pid);
       await sleep(scaled(15)); // The limit for an answer counts in polls.
     }
     const trips = this.#round;
     this.#round = Infinity;
     this.#release();
-    assert.ifError(outcome.error);
-    return { output: JSON.parse(outcome.out), trips, hospitals: [...new Set(this.#links.map((link) => link.hospital))].sort() };
+    return { trips, result: await result };
+  }
+
+  /** Runs a command that prints JSON. Returns its output, its round trips, and the hospitals that it connected to. */
+  async count(program, args, timeout = defaultPatience) {
+    this.#links = [];
+    const running = promisify(execFile)(program, args, { timeout: scaled(timeout) });
+    const { trips, result } = await this.during(running.child.pid, () => running);
+    return { output: JSON.parse(result.stdout), trips, hospitals: [...new Set(this.#links.map((link) => link.hospital))].sort() };
   }
 }

@@ -24,7 +24,7 @@ else()
   target_link_libraries(caduceus-lab PRIVATE bench e2e)
 endif()
 target_sources(caduceus-lab PRIVATE ${commands})
-add_dependencies(caduceus-lab caduceus cheap_argon2)  # benchmarks run these
+add_dependencies(caduceus-lab caduceus caduceus-demo cheap_argon2)  # benchmarks run these
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 set(lab ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -P)
@@ -35,7 +35,8 @@ caduceus_check(lab.bench_feed SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:c
 caduceus_check(lab.bench_journal SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench journal --patients 10 --rounds 10)
 caduceus_check(lab.bench_region SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench region --records 1000 --patients 100 --emergencies 10 --rounds 1)
 caduceus_check(lab.bench_history SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench history --records 30,300 --grants 20 --days 3)
+caduceus_check(lab.bench_emergency SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench emergency --records 6 --times 1)
 caduceus_check(lab.bench_selfish SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench selfish --quick --blocks 4000 --trial 1000 --json)
 set_tests_properties(lab.bench_selfish PROPERTIES PASS_REGULAR_EXPRESSION "\"rules\":\"fresh k=0\",\"sblocks_an_mblock\":30,\"means\":\"lying leader\"")
 set_tests_properties(lab.bench_prints_json_lines lab.bench_share lab.bench_feed lab.bench_journal lab.bench_region lab.bench_history
-  ${heavy})
+  lab.bench_emergency ${heavy})

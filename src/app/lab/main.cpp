@@ -144,20 +144,32 @@ void add_bench_region(CLI::App& parent, int& status) {
   });
 }
 
-// The script has the options and the help, and calls `history-step` for what needs the product's libraries.
-void add_bench_history(CLI::App& parent, int& status) {
-  CLI::App& history = *parent.add_subcommand("history", "an old patient, an old doctor and an old chain");
-  history.prefix_command()->set_help_flag();
-  history.callback([&history, &status] {
-    std::vector<std::string> words = history.remaining();
+// Adds a suite whose script has the options and the help.
+void add_script_suite(CLI::App& parent, const char* name, const char* about, const char* script, int& status) {
+  CLI::App& suite = *parent.add_subcommand(name, about);
+  suite.prefix_command()->set_help_flag();
+  suite.callback([&suite, script, &status] {
+    std::vector<std::string> words = suite.remaining();
     const std::string build = std::filesystem::canonical("/proc/self/exe").parent_path();
-    words.insert(words.begin(), {"node", checkout_path("bench/history/history.mjs"), build});
+    words.insert(words.begin(), {"node", checkout_path(script), build});
     std::vector<char*> arguments(words.size() + 1);
     std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
     ::execvp("node", arguments.data());
     status = complain("this benchmark needs Node.js", 1);
   });
+}
 
+void add_bench_emergency(CLI::App& parent, int& status) {
+  add_script_suite(parent, "emergency", "from a doctor's confirmation to the allergy, by card and by finger", "bench/emergency.mjs",
+                   status);
+  CLI::App& floor = *parent.add_subcommand("emergency-floor")->group("");
+  const CLI::Option* kind = floor.add_option("KIND")->required()->check(CLI::IsMember({"card", "finger"}));
+  floor.callback([kind] { std::cout << bench::confirmed_floors(kind->as<std::string>() == "card").dump() << '\n'; });
+}
+
+// The script calls `history-step` for what needs the product's libraries.
+void add_bench_history(CLI::App& parent, int& status) {
+  add_script_suite(parent, "history", "an old patient, an old doctor and an old chain", "bench/history/history.mjs", status);
   CLI::App& steps = *parent.add_subcommand("history-step")->group("")->require_subcommand(1);
   const auto add = [&](const char* name, void (*work)(const std::filesystem::path&)) {
     CLI::App& step = *steps.add_subcommand(name);
@@ -268,6 +280,7 @@ int run_lab(int argc, char** argv) {
   add_bench_feed(benchmarks);
   add_bench_journal(benchmarks);
   add_bench_region(benchmarks, status);
+  add_bench_emergency(benchmarks, status);
   add_bench_history(benchmarks, status);
   add_bench_biometrics(benchmarks);
   add_bench_fingerprints(benchmarks, status);

@@ -137,7 +137,10 @@ Result<Reported<ChosenPinOutput>> choose_pin(DoctorSession& session, const PinIn
 }  // namespace
 
 Result<sup::Committed> back(DoctorSession& session, HospitalWatch& watch, const EmergencyTerms& terms, const PinOptions& pin) {
-  TRY(const auto outcomes, back_together(session, watch.lease(session.self().hospital()).client, {&terms, 1}, pin));
+  const Identity& home = session.self().hospital();
+  const auto back_over = [&](RecordsClient& client) { return back_together(session, client, {&terms, 1}, pin); };
+  // A running agent is connected already, while the watch may still be in its handshakes.
+  TRY(const auto outcomes, session.hospitals().is_reached(home) ? back_over(session.hospitals()) : back_over(watch.lease(home).client));
   return outcomes.front();
 }
 
@@ -152,6 +155,14 @@ std::vector<Result<sup::Committed>> back_all(DoctorSession& session, std::span<c
     if (some) outcomes.insert(outcomes.end(), some->begin(), some->end());
   }
   return outcomes;
+}
+
+void keep_pin_key(DoctorSession& session, const TransactionHash& of_case, const PinOptions& pin) {
+  if (pin.typed && pin.key) session.pin_keys().keep(of_case, hash_of_key(session.step()), *pin.typed, *pin.key, session.now());
+}
+
+void recall_pin_key(DoctorSession& session, const TransactionHash& of_case, const PinOptions& pin) {
+  if (pin.typed) pin.key = session.pin_keys().take(of_case, hash_of_key(session.step()), *pin.typed, session.now());
 }
 
 bool is_pin_wanted(const roles::WriteSet& view) { return view.get(refused_keys, Byte{0}) == hash_of_key(view); }

@@ -28,6 +28,11 @@ struct PinOptions {
 [[nodiscard]] std::vector<Result<sup::Committed>> back_all(DoctorSession& session, std::span<const EmergencyTerms> requests,
                                                            const PinOptions& pin);
 
+// Keeps the key that the PIN has opened, if it has, for the next read of this case.
+void keep_pin_key(DoctorSession& session, const TransactionHash& of_case, const PinOptions& pin);
+// Gives `pin` that key, if the same PIN was typed again.
+void recall_pin_key(DoctorSession& session, const TransactionHash& of_case, const PinOptions& pin);
+
 // Whether the doctor's hospital refused him an emergency that no PIN confirmed, and he has chosen none since.
 [[nodiscard]] bool is_pin_wanted(const roles::WriteSet& view);
 

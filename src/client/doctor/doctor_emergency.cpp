@@ -1,6 +1,5 @@
 // caduceus doctor emergency: a patient who cannot consent (docs/protocol.md §7). All of it lies on SUP before anything
 // is shown, and the patient sees it when she wakes.
-#include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_chart.h"
@@ -12,15 +11,13 @@
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
 #include "client/doctor/index_reader.h"
+#include "client/doctor/prepared_unlock.h"
 #include "client/doctor/reason_input.h"
 #include "client/operation/chart_report.h"
 #include "client/operation/operation.h"
-#include "client/scan/scan_input.h"
 #include "client/scan/touch_operation.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
-#include "core/roles/scan_codes.h"
-#include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
@@ -93,19 +90,13 @@ struct CaseReading {
 };
 
 struct OpenInput {
-  CardInput patient;
-  ScanInput scan;
-  std::filesystem::path card;
+  PresentedInput presented;
   ReasonInput reason;
   TypedPin pin;
   PageInput page;
 
   void declare(const Command& command) {
-    patient.declare(command);
-    const Option by_scan = scan.declare(command);
-    command.add_option("--card", card, "A file with the emergency card's code, which also identifies the patient")
-        .excludes(by_scan)
-        .is_secret();
+    presented.declare(command);
     reason.declare(command);
     pin.declare(command);
     page.declare(command);
@@ -210,26 +201,9 @@ ScanComparison comparison_of(const MatchingReport& matching) {
   return made;
 }
 
-// Returns whose index is to be opened, and by what.
-Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& session, const OpenInput& input) {
-  if (input.card.empty()) {
-    if (input.scan.paths.empty()) return session.fail(Phrase::card_or_scan);
-    TRY(Identity patient, input.patient.given_identity(session));
-    TRY(threshold::Scan scan, input.scan.read(session, finger::Use::open));
-    return std::pair(std::move(patient), std::move(scan));
-  }
-  if (!input.patient.card.empty() || !input.patient.known.empty()) return session.fail(Phrase::card_or_scan);
-  if (std::error_code unknown; std::filesystem::file_size(input.card, unknown) > roles::longest_code && !unknown)
-    return session.fail(Phrase::card_file_is_long, {input.card.string()});
-  TRY(const SecretBytes code, read_whole(input.card, roles::longest_code));
-  const auto card = roles::read_card_code(code.expose());
-  if (card) return std::pair(card->patient, card->scan());
-  return card.error() == Reject::scan_kind ? session.fail(Phrase::not_an_emergency_card) : session.refused(Phrase::lock_card, card.error());
-}
-
 Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput& input) {
   TRY(const std::uint16_t reason, input.reason.read(session));
-  TRY(const auto shown, presented(session, input));
+  TRY(Presented shown, input.presented.read(session));
   const auto has_expired = [&] { return session.self().licence.licence.expires <= session.now(); };
   if (has_expired()) static_cast<void>(take_renewals(session));
   if (has_expired()) return session.refused(session.say(Phrase::the_licence), Reject::licence_expired);
@@ -237,7 +211,9 @@ Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput&
   HospitalWatch watch(session.chains());
   MatchingReport matching;
   TRY(const roles::EmergencyCase opened,
-      open_case(session, {shown.first, shown.second, reason, pin, watch, input.page.extent()}, matching));
+      open_case(session, {shown.patient, shown.scan, reason, pin, watch, input.page.extent(), shown.guess ? &*shown.guess : nullptr},
+                matching));
+  keep_pin_key(session, opened.htxu(), pin);
   auto report = case_report(session, opened, matching.unlisted);
   if (!matching.quorum.empty()) report.output.comparison = comparison_of(matching);
   report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
@@ -372,9 +348,11 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
     TRY_VOID(list_case(session, opened, {.extent = input.page.extent()}));
   TRY(const PlacesByHospital wanted, input.page.is_set ? Result<PlacesByHospital>() : choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
+  recall_pin_key(session, opened.htxu(), pin);
   PageProgress progress;
   TRY(const Reading reading,
       input.page.is_set ? read_case_page(session, opened, input.out, pin, progress) : read_case(session, opened, wanted, input.out, pin));
+  keep_pin_key(session, opened.htxu(), pin);
   Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}, {progress}});
   for (const TransactionHash& htxu : reading.htxus) report.output.htxu.push_back(to_hex(htxu));
   if (!input.page.is_set) report.output.summary = add_chart(session, *chart_of(session, opened.patient, opened.htxu()), report);

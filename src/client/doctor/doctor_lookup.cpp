@@ -1,9 +1,9 @@
 // Finds a patient who has no card with them, and says what opens a patient's index (docs/protocol.md §13, "Lookup").
 #include <nlohmann/json.hpp>
 
-#include "client/doctor/card_input.h"
 #include "client/doctor/doctor_matching.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/prepared_unlock.h"
 #include "client/doctor/reason_input.h"
 #include "client/network/custody_reader.h"
 #include "client/scan/lock_words.h"
@@ -106,7 +106,7 @@ class Lookup {
 };
 
 Result<std::vector<threshold::LockName>> locks_of_patient(DoctorSession& session, HospitalWatch& watch, const Identity& patient) {
-  TRY(const KnownVault vault, find_vault(session, patient));
+  TRY(KnownVault vault, find_vault(session, patient));
   return locks_of(session, watch, vault);
 }
 
@@ -145,12 +145,10 @@ Result<Reported<FoundPatients>> find_patient(DoctorSession& session, const FindI
   return report;
 }
 
-Result<Reported<PatientLocks>> show_locks(DoctorSession& session, const CardInput& input) {
-  TRY(const Identity patient, input.given_identity(session));
-  HospitalWatch watch(session.chains());
-  TRY(const auto locks, locks_of_patient(session, watch, patient));
-  Reported report(PatientLocks{to_string(patient), lock_keys(locks)});
-  report.say(session.say(Phrase::locks_label), locks_in_words(session.language(), locks));
+Result<Reported<PatientLocks>> show_locks(DoctorSession& session, const PresentedInput& input) {
+  TRY(const auto prepared, prepare_unlock(session, input));
+  Reported report(PatientLocks{to_string(prepared->vault.patient), lock_keys(prepared->locks)});
+  report.say(session.say(Phrase::locks_label), locks_in_words(session.language(), prepared->locks));
   return report;
 }
 

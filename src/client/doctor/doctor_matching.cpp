@@ -46,6 +46,34 @@ Result<void> read_from_sup(DoctorSession& session, KnownVault& vault) {
   });
 }
 
+Result<std::vector<LockName>> locks_in_slot(const DoctorSession& session, const Identity& patient, const roles::EncodedSlot& slot) {
+  const auto all = roles::locks_of(slot);
+  if (!all) return session.refused(session.say(Phrase::the_patient, {to_string(patient)}), all.error());
+  return all->names();
+}
+
+// Leaves out the proof. What fails here costs no request.
+Result<VaultOpening::CommittedGuess> guess_at(DoctorSession& session, const KnownVault& vault, roles::EncodedSlot encoded,
+                                              const threshold::Scan& scan) {
+  TRY(const std::vector<LockName> all, locks_in_slot(session, vault.patient, encoded));
+  TRY(const LockName lock, lock_for(session, all, scan.lock));
+  auto slot = roles::load_slot_of(session.self().ppub, vault.patient, vault.key_hash, encoded, lock, side_by_side);
+  if (slot && slot->holders_key != vault.custody.value().vault().public_key()) slot = reject(Reject::keyslot_key);
+  if (!slot) return session.refused(session.say(Phrase::the_patient, {to_string(vault.patient)}), slot.error());
+  const std::size_t enrolled = slot->usable.items.size();
+  if (scan.templates.size() != enrolled)
+    return session.fail(Phrase::other_scan_count, {std::to_string(enrolled), std::to_string(scan.templates.size())});
+  auto pending = threshold::make_guess(*slot, session.self().identity(), scan.templates, session.random());
+  if (!pending) return session.refused(Phrase::the_scan, Reject::template_unusable);
+  return VaultOpening::CommittedGuess{std::move(encoded), *std::move(slot), *std::move(pending), {}, {}};
+}
+
+// Any thread may call it.
+void add_proof(VaultOpening::CommittedGuess& guess) {
+  SystemRandom random;
+  guess.proof = threshold::prove_scan(guess.slot, guess.pending, random, side_by_side);
+}
+
 class Matching {
  public:
   // REQUIRES: the hospitals hold the vault's key.
@@ -55,6 +83,11 @@ class Matching {
   // Returns whether the slot is of version 3 or 4. If the scan fits an older slot, a keeper that stays busy does not bar that way.
   Result<bool> fetch(bool fits_older_slot = false) {
     constexpr int most_retries = 3;
+    if (vault_.fetched) {
+      guess_.encoded = vault_.fetched->slot;
+      unhelpful_ = vault_.fetched->unhelpful;
+      return true;
+    }
     // A keeper that waits for its shares is no holder, and gives the slot all the same.
     std::vector<Identity> places = order();
     for (const Identity& keeper : keepers()) {
@@ -83,18 +116,14 @@ class Matching {
   }
 
   // REQUIRES, as does the next: fetch() has returned true.
-  [[nodiscard]] Result<std::vector<LockName>> locks() const {
-    const auto all = roles::locks_of(guess_.encoded);
-    if (!all) return session_.refused(session_.say(Phrase::the_patient, {to_string(vault_.patient)}), all.error());
-    return all->names();
-  }
+  [[nodiscard]] KnownVault::Fetched fetched() && { return {std::move(guess_.encoded), std::move(unhelpful_)}; }
 
   Result<OpenedVault> open(const WantedVault& wanted, MatchingReport& report) {
-    TRY_VOID(guess(wanted.scan));
+    const bool is_proven = wanted.guess != nullptr && wanted.guess->slot.hash == vault_.slot.slot;
+    TRY(guess_, is_proven ? std::exchange(*wanted.guess, {}) : guess_at(session_, vault_, std::move(guess_.encoded), wanted.scan));
     auto committed = [&] {
-      const std::jthread prover([this] {
-        SystemRandom random;
-        guess_.proof = threshold::prove_scan(guess_.slot, guess_.pending, random, side_by_side);
+      const std::jthread prover([&] {
+        if (!is_proven) add_proof(guess_);
       });
       return commit_opening(session_, wanted, vault_, threshold::opening_nonce(guess_.slot.lock, guess_.pending.guess.id()));
     }();
@@ -142,23 +171,6 @@ class Matching {
     if (roles::hash_of_slot(slot) != vault_.slot.slot)
       return unhelpful_.push_back({holder, HolderTrouble::Kind::lied, Refusal::of(Reject::keyslot_other)});
     guess_.encoded = std::move(slot);
-  }
-
-  // What fails here costs no request.
-  Result<void> guess(const threshold::Scan& scan) {
-    TRY(const std::vector<LockName> all, locks());
-    TRY(const LockName lock, lock_for(session_, all, scan.lock));
-    auto slot = roles::load_slot_of(session_.self().ppub, vault_.patient, vault_.key_hash, guess_.encoded, lock, side_by_side);
-    if (slot && slot->holders_key != custody_.vault().public_key()) slot = reject(Reject::keyslot_key);
-    if (!slot) return session_.refused(session_.say(Phrase::the_patient, {to_string(vault_.patient)}), slot.error());
-    guess_.slot = *std::move(slot);
-    const std::size_t enrolled = guess_.slot.usable.items.size();
-    if (scan.templates.size() != enrolled)
-      return session_.fail(Phrase::other_scan_count, {std::to_string(enrolled), std::to_string(scan.templates.size())});
-    auto pending = threshold::make_guess(guess_.slot, session_.self().identity(), scan.templates, session_.random());
-    if (!pending) return session_.refused(Phrase::the_scan, Reject::template_unusable);
-    guess_.pending = *std::move(pending);
-    return {};
   }
 
   Result<VaultKey> compare(MatchingReport& report) {
@@ -286,8 +298,9 @@ std::string HolderTalks::in_words(const roles::HolderTrouble& trouble) const {
   return session_.say(RecordsClient::unexpected(trouble.holder, trouble.refusal).value());
 }
 
-Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient) {
-  KnownVault vault{patient, med_account(session.self().net, patient), {}, {}, 0, {}};
+Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient, const KnownVault* before) {
+  const bool is_known = before != nullptr && before->patient == patient;
+  KnownVault vault{patient, is_known ? before->account : med_account(session.self().net, patient), {}, {}, 0, {}};
   const std::array key{med::StateKey::storage(med::emr_index_name, med::index_record_key(vault.account.name.value))};
   auto on_med = std::async(std::launch::async, [&] { return session.med().states(key); });
   TRY_VOID(read_from_sup(session, vault));
@@ -298,14 +311,23 @@ Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient) {
   if (!record->slot) return session.refused(session.say(Phrase::no_biometrics), Reject::keyslot_unknown);
   vault.slot = *std::move(record->slot);
   vault.entries = record->entries;
+  if (is_known && before->slot.slot == vault.slot.slot) vault.fetched = before->fetched;
   return vault;
 }
 
-Result<std::vector<LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault) {
+Result<std::vector<LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, KnownVault& vault) {
   if (!vault.custody) return std::vector{LockName()};
   Matching matching(session, watch, vault);
   TRY(const bool is_matching, matching.fetch());
-  return is_matching ? matching.locks() : std::vector{LockName()};
+  if (!is_matching) return std::vector{LockName()};
+  vault.fetched = std::move(matching).fetched();
+  return locks_in_slot(session, vault.patient, vault.fetched->slot);
+}
+
+Result<VaultOpening::CommittedGuess> proven_guess(DoctorSession& session, const KnownVault& vault, const threshold::Scan& scan) {
+  TRY(VaultOpening::CommittedGuess guess, guess_at(session, vault, vault.fetched.value().slot, scan));
+  add_proof(guess);
+  return guess;
 }
 
 Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,

@@ -50,11 +50,22 @@ struct KnownVault {
   med::SetSlot slot;
   std::uint32_t entries = 0;
   std::optional<sup::Custody> custody;
+
+  struct Fetched {
+    roles::EncodedSlot slot;
+    std::vector<roles::HolderTrouble> unhelpful;  // these did not give it
+  };
+  std::optional<Fetched> fetched{};  // see locks_of()
 };
-// Reads both chains side by side. Failure: nobody has this identity; the patient has set up no emergency access.
-[[nodiscard]] Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient);
-// Says what opens a vault. Nothing is committed. Failure: no hospital gives the slot.
-[[nodiscard]] Result<std::vector<threshold::LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault);
+// Reads both chains side by side. What is known of the same patient from `before` is not computed or fetched again: the account, which takes
+// an Argon2id, and the keyslot if MED still names it.
+// Failure: nobody has this identity; the patient has set up no emergency access.
+[[nodiscard]] Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient, const KnownVault* before = nullptr);
+// Says what opens a vault, and keeps a keyslot of version 3 or 4 in it. Nothing is committed. Failure: no hospital gives the slot.
+[[nodiscard]] Result<std::vector<threshold::LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, KnownVault& vault);
+// Makes a guess with its proof, and asks nobody. REQUIRES: the vault has its keyslot. Failure: it has no lock that the scan fits.
+[[nodiscard]] Result<roles::VaultOpening::CommittedGuess> proven_guess(DoctorSession& session, const KnownVault& vault,
+                                                                       const threshold::Scan& scan);
 
 struct OpenedVault {
   roles::EmergencyCase opened;  // committed, and without entries

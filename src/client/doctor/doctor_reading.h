@@ -9,6 +9,7 @@
 #include "client/doctor/page_input.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/vault_opening.h"
 #include "core/threshold/scan_kind.h"
 
 namespace caduceus {
@@ -58,6 +59,7 @@ struct WantedVault {
   const PinOptions& pin;
   HospitalWatch& watch;
   roles::agent::Extent extent = roles::agent::Extent::everything;  // of the hospitals' lists
+  roles::VaultOpening::CommittedGuess* guess = nullptr;  // made from the scan ahead of time; an unlock of its keyslot uses it up
 };
 
 // Opens a patient's index: the hospital's backing, SUP, the keyslot, the entries, the lists. The case is kept for a day.

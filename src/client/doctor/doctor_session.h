@@ -11,6 +11,7 @@
 
 #include "client/directory/directory_cache.h"
 #include "client/doctor/chart_cache.h"
+#include "client/doctor/pin_keys.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/network/post.h"
@@ -22,6 +23,7 @@
 namespace caduceus {
 
 class IndexReader;
+struct PreparedUnlock;
 
 class DoctorSession final : public Session {
  public:
@@ -89,6 +91,10 @@ class DoctorSession final : public Session {
   // Collects and reads the mail, as Post::collect(). A letter that is refused is told of (tell()), dropped, and not counted.
   [[nodiscard]] Result<Collected> collect(Polling polling = Polling::when_due);
 
+  // These two make an emergency access quicker, and never reach the disk. Only the network's thread uses them.
+  [[nodiscard]] std::shared_ptr<PreparedUnlock>& prepared_unlock() { return prepared_unlock_; }
+  [[nodiscard]] PinKeys& pin_keys() { return pin_keys_; }
+
   ChartCache charts;
   PersonCache persons;
   OpenCharts open_charts;
@@ -117,6 +123,8 @@ class DoctorSession final : public Session {
   std::deque<roles::DoctorSelf> selves_;  // one for each licence
   std::atomic<const roles::DoctorSelf*> self_ = nullptr;  // the newest
   std::unique_ptr<TableFolder> tables_;
+  std::shared_ptr<PreparedUnlock> prepared_unlock_;
+  PinKeys pin_keys_;
 };
 
 // "1.2"

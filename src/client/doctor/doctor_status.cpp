@@ -9,6 +9,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_renewals.h"
 #include "client/doctor/index_reader.h"
+#include "client/doctor/prepared_unlock.h"
 #include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
@@ -184,6 +185,8 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 }
 
 Result<Reported<DoctorRound>> sync_round(DoctorSession& session, roles::agent::Extent extent, Polling polling) {
+  expire_prepared_unlock(session);
+  session.pin_keys().expire(session.now());
   TRY_VOID(read_overdue_indexes(session, extent));
   // Rights end at other hospitals even while the one that keeps the mail is down.
   const RecordsClient::Sparing sparing(session.hospitals());

@@ -4,6 +4,7 @@
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emergency_handover.h"
 #include "client/doctor/index_reader.h"
+#include "client/doctor/prepared_unlock.h"
 #include "core/crypto/vault.h"
 #include "core/roles/doctor/chart_basis.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -128,12 +129,12 @@ class CaseReader {
   }
 
   // An emergency gets a withdrawn or damaged record as one that is not there, and only the catalogue says why.
-  Result<Reading> finish() && {
+  // After a complete read, a catalogue that is younger than `fresh_for` ms is not asked for again.
+  Result<Reading> finish(std::uint64_t fresh_for) && {
     std::vector<roles::agent::Right> rights = roles::agent::rights_of(session_.step(), opened_.patient);
     std::erase_if(rights, [&](const roles::agent::Right& one) {
-      constexpr std::uint64_t just_listed = 3000;  // ms
       const bool is_known = reading_.missing.empty() && !one.listing.is_older &&
-                            (one.listing.is_loading() || distance(one.listing.as_of, session_.now()) < just_listed);
+                            (one.listing.is_loading() || distance(one.listing.as_of, session_.now()) < fresh_for);
       return is_known || !answered_.contains(one.key) || one.listing.contact == roles::agent::Contact::failed;
     });
     // The chart names a hospital that does not answer.
@@ -258,6 +259,21 @@ class CaseReader {
   std::set<roles::agent::RightKey> answered_;
 };
 
+constexpr std::uint64_t just_listed = 3000;  // ms
+// The first page follows the unlock's listing, however slow the link is. The doctor sees it first, and the agent's next round lists again.
+constexpr std::uint64_t listed_by_unlock = 30'000;  // ms
+
+Result<Reading> read_wanted(DoctorSession& session, const roles::EmergencyCase& opened, const PlacesByHospital& wanted,
+                            const std::filesystem::path& out, const PinOptions& pin, std::uint64_t fresh_for) {
+  session.tell(session.say(Phrase::records_are_asked_for));
+  CaseReader reader(session, opened, out, pin);
+  for (std::vector<Group>& page : reader.paged(wanted)) {
+    reader.drop_hopeless(page);
+    TRY_VOID(reader.read(page));
+  }
+  return std::move(reader).finish(fresh_for);
+}
+
 // Holds one hospital's part of an emergency's summary.
 struct CaseShare {
   roles::agent::Right right{};
@@ -322,21 +338,28 @@ Result<UnlockedIndex> unlock_index(DoctorSession& session, const WantedVault& wa
   return UnlockedIndex{std::move(vault.opened), std::move(index)};
 }
 
-// A change of the patient's locks may become final in the middle of an unlock, which then starts over with the new keyslot.
+// A change of the patient's locks may become final after the preparation or in the middle of an unlock, which then starts over with the new keyslot.
 Result<UnlockedIndex> unlock_present_index(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+  const auto prepared = prepared_for(session, wanted.patient);
+  // The connection for the index is made while the guess is committed and compared.
+  if (prepared) session.med().connect_ahead(session.self().hospital());
   // Nothing is committed for a patient who has no index that could be opened.
-  TRY(const KnownVault known, find_vault(session, wanted.patient));
+  TRY(const KnownVault known, prepared ? prepared->vault : find_vault(session, wanted.patient));
   auto unlocked = unlock_index(session, wanted, known, report);
   if (unlocked) return unlocked;
-  const auto newer = find_vault(session, wanted.patient);
+  const auto newer = find_vault(session, wanted.patient, &known);
   if (!newer || newer->slot.slot == known.slot.slot) return unlocked;
+  session.prepared_unlock().reset();
   return unlock_index(session, wanted, *newer, report);
 }
 
 }  // namespace
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+  // A prepared unlock can be over before a distant hospital has answered the watch, which would make it seem unreachable.
+  const auto answers_due = std::chrono::steady_clock::now() + std::chrono::seconds(1);
   TRY(UnlockedIndex unlocked, unlock_present_index(session, wanted, report));
+  session.prepared_unlock().reset();
   roles::EmergencyCase opened = std::move(unlocked.opened);
   IndexReader& index = unlocked.index;
   roles::WriteSet change = session.step();
@@ -346,6 +369,9 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
       change, opened.terms.ts3,
       {roles::AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, wanted.reason, {}, {}});
   TRY_VOID(session.write(change));
+  std::vector<Identity> storing;
+  for (const roles::agent::Right& right : roles::agent::rights_of_case(session.step(), opened)) storing.push_back(right.key.hospital);
+  wanted.watch.wait_for(storing, answers_due);
   const ListingOptions options{
       .unreachable = wanted.watch.unreachable(opened.committed.value()), .watch = &wanted.watch, .extent = wanted.extent};
   TRY(report.unlisted, list_case(session, opened, options));
@@ -357,13 +383,7 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
 
 Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& opened, const PlacesByHospital& wanted,
                           const std::filesystem::path& out, const PinOptions& pin) {
-  session.tell(session.say(Phrase::records_are_asked_for));
-  CaseReader reader(session, opened, out, pin);
-  for (std::vector<Group>& page : reader.paged(wanted)) {
-    reader.drop_hopeless(page);
-    TRY_VOID(reader.read(page));
-  }
-  return std::move(reader).finish();
+  return read_wanted(session, opened, wanted, out, pin, just_listed);
 }
 
 Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out,
@@ -388,7 +408,8 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
     if (share.page.empty() && share.wanted > 0) idle.push_back(share.right);
   }
   TRY_VOID(list_rights(session, std::move(idle), one_page));
-  TRY(Reading reading, read_case(session, opened, wanted, out, pin));
+  TRY(Reading reading, read_wanted(session, opened, wanted, out, pin, is_first ? listed_by_unlock : just_listed));
+  if (is_first) session.rights_asked = {};
   for (const auto& [hospital, share] : shares) {
     const auto arrived = std::ranges::count(reading.records, hospital, &FetchedRecord::hospital);
     progress.add(share.loaded, share.wanted, share.page.size(), static_cast<std::uint64_t>(arrived));

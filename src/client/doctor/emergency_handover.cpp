@@ -122,6 +122,7 @@ Result<roles::EmergencyCase> accept_handover(DoctorSession& session, const Accep
   roles::WriteSet kept = session.step();
   roles::keep_handed_case(kept, session.self(), handed, opened, session.random());
   TRY_VOID(session.write(kept));
+  keep_pin_key(session, opened.htxu(), pin);
   if (const auto posted = session.post(nullptr, &handed.from.relay); !posted) session.tell(session.say(posted.error()));
   return opened;
 }

@@ -107,6 +107,14 @@ std::set<Identity> HospitalWatch::late() {
   return all;
 }
 
+void HospitalWatch::wait_for(const std::vector<Identity>& hospitals, Clock::time_point until) {
+  const auto is_awaited = [&](const auto& one) {
+    return !one.second.answer && !one.second.is_over && std::ranges::count(hospitals, one.first) > 0;
+  };
+  std::unique_lock lock(mutex_);
+  changed_.wait_until(lock, until, [&] { return std::ranges::none_of(standings_, is_awaited); });
+}
+
 std::set<Identity> HospitalWatch::unreachable(const sup::Committed& block) {
   constexpr std::uint64_t far = 10'000;  // ms
   const std::scoped_lock lock(mutex_);

@@ -31,6 +31,8 @@ class HospitalWatch {
   // Returns the hospitals in their order, but first those that have SUP's block of this height. Waits until `count` of them
   // have it, and then a little longer for any that the order prefers.
   [[nodiscard]] std::vector<Identity> ready_first(std::vector<Identity> hospitals, std::size_t count, Height height);
+  // Waits until each of these hospitals has answered or failed, or until that moment.
+  void wait_for(const std::vector<Identity>& hospitals, std::chrono::steady_clock::time_point until);
   // Returns the hospitals that have not answered at all, or whose SUP is far behind this block.
   [[nodiscard]] std::set<Identity> unreachable(const sup::Committed& block);
   // Waits for one answer, and a little longer for the others. Returns the hospitals that have neither answered nor failed.

@@ -56,8 +56,9 @@ Checked<G1> verify_slot_of(const G1& ppub, const Identity& patient, const Bytes3
   return decoded.holders_key;
 }
 
-Checked<threshold::LoadedSlot> reload_slot_of(const Identity& patient, const EncodedSlot& slot, const threshold::LockName& lock) {
-  if (is_lock_slot(slot)) return threshold::reload_lock(patient, decode<LockSlot>(slot.value).value(), lock);
+Checked<threshold::LoadedSlot> reload_slot_of(const Identity& patient, const EncodedSlot& slot, const threshold::LockName& lock,
+                                              const threshold::Spread& spread) {
+  if (is_lock_slot(slot)) return threshold::reload_lock(patient, decode<LockSlot>(slot.value).value(), lock, spread);
   if (lock.kind != threshold::ScanKind::file) return reject(Reject::scan_kind);
   return threshold::reload_slot(patient, decode<MatchingSlot>(slot.value).value());
 }

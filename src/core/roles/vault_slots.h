@@ -34,6 +34,7 @@ using EncodedSlot = Blob<1, most_slot_bytes>;
 [[nodiscard]] Checked<G1> verify_slot_of(const G1& ppub, const Identity& patient, const Bytes32& key_hash, const EncodedSlot& slot);
 // Decodes one lock. REQUIRES: verify_slot_of() has accepted the slot. Errors: as threshold::check_has().
 [[nodiscard]] Checked<threshold::LoadedSlot> reload_slot_of(const Identity& patient, const EncodedSlot& slot,
-                                                            const threshold::LockName& lock);
+                                                            const threshold::LockName& lock,
+                                                            const threshold::Spread& spread = threshold::in_turn);
 
 }  // namespace caduceus::roles

@@ -2,7 +2,7 @@
 // "The comparison"). The doctor gets x·C at the true distance, and random points at all others.
 //
 // Comparison has the arithmetic and the doctor's side. A holder answers through begin_comparison() and
-// finish_comparison() only.
+// finish_comparison() only. No part of a Spread draws randomness, so the answers do not depend on how it runs them.
 #pragma once
 
 #include "core/threshold/guess.h"
@@ -50,16 +50,17 @@ struct Comparison {
   [[nodiscard]] static Checked<Comparison> of(const SharedSecret& secret, const LoadedSlot& slot, const Guess& guess);
 
   // Returns a holder's first message, and its points. REQUIRES: there is a fresh factor for each score.
-  [[nodiscard]] std::pair<Blinding, Row> blind(const KeyShare& share, const SecretScalars& factors, Rng& rng) const;
+  [[nodiscard]] std::pair<Blinding, Row> blind(const KeyShare& share, const SecretScalars& factors, Rng& rng,
+                                               const Spread& spread = in_turn) const;
   // Errors: Reject::holder_unknown, blinding_proof; as G1::decode().
   [[nodiscard]] Checked<Row> verify(const Blinding& blinding) const;
 
   // Returns a holder's second message. REQUIRES: the holder's row is that of the factors, which answer nothing else.
   // Errors: Reject::holder_unknown, holders_too_few.
-  [[nodiscard]] Checked<OpeningPart> answer(const KeyShare& share, const SecretScalars& factors, std::span<const Row> blindings,
-                                            Rng& rng) const;
+  [[nodiscard]] Checked<OpeningPart> answer(const KeyShare& share, const SecretScalars& factors, std::span<const Row> blindings, Rng& rng,
+                                            const Spread& spread = in_turn) const;
   // Errors: Reject::holder_unknown, holders_too_few, opening_share; as G1::decode().
-  [[nodiscard]] Checked<Row> verify(const OpeningPart& part, std::span<const Row> blindings) const;
+  [[nodiscard]] Checked<Row> verify(const OpeningPart& part, std::span<const Row> blindings, const Spread& spread = in_turn) const;
 
   // Returns VK from the verified parts of all who blinded. Every distance is tried, so the time does not tell the true
   // one. Errors: Reject::holder_unknown, holders_too_few, biometrics_differ.
@@ -101,10 +102,12 @@ struct ComparisonSession {
 // REQUIRES: caller, licence, age and daily limits are checked as in §7; MED names the slot; `rng` never repeats.
 // Errors: Reject::emergency_other_request, emergency_parties, emergency_used; as verify_scan() and Comparison::of().
 [[nodiscard]] Checked<ComparisonSession> begin_comparison(const SharedSecret& secret, const KeyShare& share, const LoadedSlot& slot,
-                                                          CommittedOpening& committed, const OpeningRequest& request, Rng& rng);
+                                                          CommittedOpening& committed, const OpeningRequest& request, Rng& rng,
+                                                          const Spread& spread = in_turn);
 
 // Answers the second round. The session is used up, whatever the outcome.
 // Errors: Reject::nonce_unknown, holder_unknown, holders_too_few, blinding_proof; as G1::decode().
-[[nodiscard]] Checked<OpeningPart> finish_comparison(const KeyShare& share, ComparisonSession& session, const Blindings& quorum, Rng& rng);
+[[nodiscard]] Checked<OpeningPart> finish_comparison(const KeyShare& share, ComparisonSession& session, const Blindings& quorum, Rng& rng,
+                                                     const Spread& spread = in_turn);
 
 }  // namespace caduceus::threshold

@@ -109,7 +109,7 @@ ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& r
   return proof;
 }
 
-Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const ScanProof& proof) {
+Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const ScanProof& proof, const Spread& spread) {
   if (guess.slot != slot.hash) return reject(Reject::keyslot_other);
   TRY(const Ciphertexts chosen, ciphertexts_at(slot, guess.compared));
   const std::vector<Scalar>& f = proof.signs.items;
@@ -119,10 +119,11 @@ Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const Scan
   const std::vector<Scalar> weights = weights_of(id, f.size());
   Scalar squares;
   for (std::size_t i = 0; i < f.size(); ++i) squares += weights[i] * (f[i] - c) * (f[i] + c);
-  const std::array commitments{public_combination(f, chosen.u) + proof.randomness * G1::generator() - c * guess.u,
-                               public_combination(f, chosen.w) + proof.randomness * slot.holders_key - c * guess.w,
-                               proof.reply_secret * G1::generator() - c * guess.reply_key,
-                               pedersen(squares, proof.opening) - c * proof.cross_term};
+  std::array<G1, 2> sums;
+  spread(sums.size(), [&](std::size_t i) { sums.at(i) = public_combination(f, i == 0 ? chosen.u : chosen.w); });
+  const std::array commitments{
+      sums[0] + proof.randomness * G1::generator() - c * guess.u, sums[1] + proof.randomness * slot.holders_key - c * guess.w,
+      proof.reply_secret * G1::generator() - c * guess.reply_key, pedersen(squares, proof.opening) - c * proof.cross_term};
   if (std::ranges::any_of(commitments, &G1::is_identity) || scan_challenge(id, proof.cross_term, commitments) != c)
     return reject(Reject::scan_proof);
   return {};

@@ -53,6 +53,6 @@ struct ScanProof {
 // REQUIRES: the guess was made for this slot.
 ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& rng, const Spread& spread = in_turn);
 // Errors: Reject::keyslot_other, scan_positions, scan_proof.
-[[nodiscard]] Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const ScanProof& proof);
+[[nodiscard]] Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const ScanProof& proof, const Spread& spread = in_turn);
 
 }  // namespace caduceus::threshold

@@ -114,10 +114,12 @@ Checked<LoadedSlot> load_lock(const G1& ppub, const VerificationKey& patient, co
   return loaded_lock(patient.identity, slot, name, std::move(u), std::move(w));
 }
 
-Checked<LoadedSlot> reload_lock(const Identity& patient, const LockSlot& slot, const LockName& name) {
+Checked<LoadedSlot> reload_lock(const Identity& patient, const LockSlot& slot, const LockName& name, const Spread& spread) {
   TRY_VOID(check_has(slot.locks.names(), name));
   const auto decoded = [&](const auto& bits) {
-    return loaded_lock(patient, slot, name, decode_accepted_points(bits.u.items), decode_accepted_points(bits.w.items));
+    std::array<std::vector<G1>, 2> lists;
+    spread(lists.size(), [&](std::size_t i) { lists.at(i) = decode_accepted_points((i == 0 ? bits.u : bits.w).items); });
+    return loaded_lock(patient, slot, name, std::move(lists[0]), std::move(lists[1]));
   };
   return name.kind == ScanKind::file ? decoded(slot.locks.of_files.value()) : decoded(lock_named(slot, name).bits);
 }

@@ -60,6 +60,7 @@ LockSlot make_slot(const G1& ppub, const SigningKey& patient, const G1& holders_
 [[nodiscard]] Checked<LoadedSlot> load_lock(const G1& ppub, const VerificationKey& patient, const LockSlot& slot, const LockName& name,
                                             const Spread& spread = in_turn);
 // Decodes a lock. REQUIRES: load_lock() has accepted every lock of the slot. Errors: as check_has().
-[[nodiscard]] Checked<LoadedSlot> reload_lock(const Identity& patient, const LockSlot& slot, const LockName& name);
+[[nodiscard]] Checked<LoadedSlot> reload_lock(const Identity& patient, const LockSlot& slot, const LockName& name,
+                                              const Spread& spread = in_turn);
 
 }  // namespace caduceus::threshold

@@ -41,6 +41,31 @@ TEST_F(lock_slot, each_lock_opens_up_to_the_tolerance_of_its_own_kind) {
   EXPECT_THAT(open(slot, card, 1), refused_as(Reject::biometrics_differ));
 }
 
+TEST_F(lock_slot, a_holder_answers_the_same_however_its_work_is_spread) {
+  const LockSlot slot = ann.locked_by({&finger}, rng);
+  std::size_t most_parts = 0;
+  const Spread backwards = [&](std::size_t parts, const std::function<void(std::size_t)>& work) {
+    most_parts = std::max(most_parts, parts);
+    while (parts-- > 0) work(parts);
+  };
+  const LoadedSlot lock = reload_lock(the_patient, slot, finger.lock, backwards).value();
+  const PendingGuess pending = guess_at(lock, finger, 0);
+  const OpeningRequest request{pending.guess, prove_scan(lock, pending, rng)};
+  const auto answer_by = [&](const Spread& spread) {
+    SeededRng same(7);
+    std::vector<ComparisonSession> sessions;
+    Blindings quorum;
+    for (const HolderNumber holder : Numbers{1, 2}) {
+      CommittedOpening committed = committed_for(pending.guess, lock.lock);
+      sessions.push_back(begin_comparison(ann.holders.secret, ann.holders.of(holder), lock, committed, request, same, spread).value());
+      quorum.items.push_back(sessions.back().blinding);
+    }
+    return encode(std::pair(quorum, finish_comparison(ann.holders.of(1), sessions.front(), quorum, same, spread).value()));
+  };
+  EXPECT_EQ(answer_by(backwards), answer_by(in_turn));
+  EXPECT_GE(most_parts, 16U);
+}
+
 TEST_F(lock_slot, a_card_alone_takes_less_than_nine_kilobytes) { EXPECT_LT(encode(ann.locked_by({&card}, rng)).size(), 9000U); }
 
 TEST_F(lock_slot, a_new_card_and_vault_key_keep_the_finger_and_the_scan_file) {

@@ -10,11 +10,11 @@ import { readFileSync } from 'node:fs';
 export const hasOldestAllergy = ({ allergies }) => allergies.some((one) => /Penicillin/.test(one.name));
 
 export class DoctorApp {
-  /** Runs `work` with a new agent, which makes no rounds after its first. */
-  static async during(net, doctor, work) {
+  /** Runs `work` with a new agent, which makes no rounds after its first. `env` is added to its environment. */
+  static async during(net, doctor, work, env = {}) {
     const daemon = net.daemon(`${doctor}.agent`);
     try {
-      await daemon.start(net.program, ['doctor', 'serve', '--dir', net.path(doctor), '--every', '86400', '--json', ...net.words]);
+      await daemon.start(net.program, ['doctor', 'serve', '--dir', net.path(doctor), '--every', '86400', '--json', ...net.words], { env });
       const link = new URL(readFileSync(net.path(doctor, 'page-link'), 'utf8').trim());
       const cookie = (await fetch(link, { redirect: 'manual' })).headers.get('set-cookie').split(';')[0];
       const app = Object.assign(new DoctorApp(), { net, pid: daemon.pid, origin: link.origin, cookie });
@@ -44,11 +44,24 @@ export class DoctorApp {
     return report;
   }
 
+  /**
+   * Uploads the files of an emergency card or a finger, and returns the input that names them. One call uses them up.
+   * @param {{ card?: string, known?: string, scan?: string[] }} shown
+   */
+  async present({ card, known, scan }) {
+    const upload = async (path) => (await this.#post('files?name=shown', readFileSync(path))).file;
+    return card ? { card: await upload(card) } : { known, scan: await Promise.all(scan.map(upload)) };
+  }
+
   /** @returns {Promise<Loading>} */
-  async unlock(cardFile) {
+  unlock(cardFile) {
+    return this.unlockBy({ card: cardFile });
+  }
+
+  /** @returns {Promise<Loading>} */
+  async unlockBy(shown) {
     const { pin } = this.net;
-    const { file } = await this.#post('files?name=card', readFileSync(cardFile));
-    const { case: id } = await this.call('emergency-open', { card: file, reason: 'unconscious', pin, page: true });
+    const { case: id } = await this.call('emergency-open', { ...(await this.present(shown)), reason: 'unconscious', pin, page: true });
     const input = { case: id, out: `emergency-${id.slice(0, 16)}`, pin, page: true };
     return { scope: { case: id }, loadPage: async () => (await this.call('emergency-read', input)).has_more };
   }

@@ -93,11 +93,26 @@ async function keyOf(who: Identified, touches: readonly File[], finger?: Lock) {
   return { known: who.patient, finger, scan: await Promise.all(touches.map((touch) => upload(touch))) };
 }
 
+// Has the agent prepare the unlock while the doctor enters reason and PIN. The unlock itself reports any failure.
+function prepare(who: Identified, touches: readonly File[] = [], finger?: Lock): void {
+  keyOf(who, touches, finger)
+    .then((key) => call("emergency-locks", key))
+    .catch(() => {});
+}
+
 function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
   const [text, setText] = useState("");
   const [touches, setTouches] = useState<File[]>([]);
   const [finger, setFinger] = useState<Lock>();
   const needsFinger = who ? !who.code : text.trim() !== "" && !emergencyCardIn(text);
+  useEffect(() => {
+    if (who && (who.code || touches.length > 1)) prepare(who, touches, finger);
+  }, [who, touches, finger]);
+  // A typed code names the patient before its secret digits begin.
+  const typed = /:\d+:/.test(text) && emergencyCardIn(text)?.patient;
+  useEffect(() => {
+    if (typed) prepare({ patient: typed });
+  }, [typed]);
   // Among namesakes a finger that does not fit is no reason to scan again.
   const adviceAfter = (reason: Error, tried: Identified): string => {
     if (reason.message.includes("--finger")) return say("still_missing", { what: say("a_finger") });

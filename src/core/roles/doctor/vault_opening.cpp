@@ -140,7 +140,7 @@ void VaultOpening::hear_parts(std::span<const Heard> answers, const threshold::S
   std::vector<std::optional<Row>> verified(answers.size());
   spread(answers.size(), [&](std::size_t i) {
     const auto part = message_of<OpeningPart>(answers[i], blindings[i].holder, Reject::opening_share);
-    if (auto row = part ? comparison_->verify(*part, blindings) : reject(part.error())) verified[i] = *std::move(row);
+    if (auto row = part ? comparison_->verify(*part, blindings, spread) : reject(part.error())) verified[i] = *std::move(row);
   });
   std::vector<Row> parts;
   for (std::size_t i = 0; i < answers.size(); ++i) {

@@ -12,6 +12,7 @@
 #include "host/hospital/consent/record_access.h"
 #include "host/hospital/emergency/keyslot_changes.h"
 #include "host/hospital/emergency/lookups.h"
+#include "host/runtime/all_cores.h"
 
 namespace caduceus {
 namespace {
@@ -26,7 +27,7 @@ constexpr std::size_t most_watched = 64;  // patients at a time
 Checked<const threshold::LoadedSlot*> KeptSlot::loaded(const threshold::LockName& lock) {
   const std::scoped_lock guard(mutex_);
   if (const auto found = loaded_.find(lock); found != loaded_.end()) return &found->second;
-  TRY(threshold::LoadedSlot decoded, roles::reload_slot_of(patient_, encoded_, lock));
+  TRY(threshold::LoadedSlot decoded, roles::reload_slot_of(patient_, encoded_, lock, on_all_cores));
   return &loaded_.emplace(lock, std::move(decoded)).first->second;
 }
 
@@ -316,7 +317,7 @@ void RecordComparisons::blind(const RecordCall& call, const std::shared_ptr<Atte
         TRY(const threshold::LoadedSlot* const lock, attempt->slot->loaded(threshold::lock_in(attempt->begin.request.scope.nonce)));
         threshold::CommittedOpening committed{attempt->view.committed->doctor, attempt->view.committed->hur, attempts_before};
         return threshold::begin_comparison(attempt->shares->custody.vault(), attempt->shares->vault, *lock, committed,
-                                           attempt->begin.opening, own.random);
+                                           attempt->begin.opening, own.random, on_all_cores);
       },
       [this, call, attempt](Checked<threshold::ComparisonSession> session) {
         session ? wait(call, *attempt, *std::move(session)) : context_.refuse(call, session.error());
@@ -349,7 +350,7 @@ void RecordComparisons::on(const RecordCall& call, roles::FinishComparison finis
   if (!shares) return context_.refuse(call, shares.error());
   context_.work(
       [waiting, held = *shares](RecordContext::Worker& own) {
-        return threshold::finish_comparison(held->vault, waiting->session, waiting->quorum, own.random);
+        return threshold::finish_comparison(held->vault, waiting->session, waiting->quorum, own.random, on_all_cores);
       },
       [this, call, waiting](const Checked<threshold::OpeningPart>& part) {
         if (!part) return context_.refuse(call, part.error());
