@@ -32,9 +32,18 @@ foreach(language en zh)
 endforeach()
 add_custom_target(wallet_words DEPENDS ${WALLET_WORDS})
 
+# The curve's operations, natively and as the module has them.
+if(has_tests AND CADUCEUS_WALLET_BUILD STREQUAL browser)
+  add_executable(native_curve test/browser/curve.c)
+  target_link_libraries(native_curve PRIVATE blst)
+  add_custom_target(wallet_curves ALL COMMAND ${CMAKE_COMMAND} --build ${browser} --target curve portable_curve
+    DEPENDS wallet_module native_curve)
+endif()
+
 # Core's vectors and unit tests, compiled as the module is.
 if(CMAKE_BUILD_TYPE STREQUAL Release AND has_tests)
-  add_custom_target(wallet_tests ALL COMMAND ${CMAKE_COMMAND} --build ${browser} --target tests DEPENDS wallet_module)
+  add_custom_target(wallet_tests ALL COMMAND ${CMAKE_COMMAND} --build ${browser} --target tests DEPENDS wallet_curves)
   caduceus_check(browser.core SLICE webassembly
     COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/run.mjs ${browser}/test/tests.wasm --gtest_filter=-vault.biometrics_*)
+  caduceus_check(browser.curve SLICE webassembly SEEDED COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/curve_test.mjs ${CMAKE_BINARY_DIR} @SEED@)
 endif()

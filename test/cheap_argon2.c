@@ -2,11 +2,24 @@
 //
 // The key still depends on the passphrase, the salt and the cost, but it is not Argon2id's. So such a test cannot share keystores or index
 // keys with a process that runs without this library, such as the browser wallet.
+//
+// If CADUCEUS_ARGON2_LOG names a file, each run appends a line with its memory in KiB, so that a test can count them.
 #include <argon2.h>
 #include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+static void log_run(uint64_t kibibytes) {
+  const char* const path = getenv("CADUCEUS_ARGON2_LOG");
+  FILE* const log = path == NULL ? NULL : fopen(path, "a");
+  if (log == NULL) return;
+  fprintf(log, "%llu\n", (unsigned long long)kibibytes);
+  fclose(log);
+}
 
 static int derive(uint64_t passes, uint64_t kibibytes, uint64_t lanes, const void* passphrase, size_t passphrase_size, const void* salt,
                   size_t salt_size, void* key, size_t key_size) {
+  log_run(kibibytes);
   const uint64_t parameters[] = {passes, kibibytes, lanes, passphrase_size, salt_size};
   crypto_generichash_state state;
   if (crypto_generichash_init(&state, NULL, 0, key_size) != 0) return -1;

@@ -1,5 +1,7 @@
 // Gives the client what host/net gives it on a computer. A connection is a session (core/door/session.h) whose frames are
 // posted to a gateway.
+#include "browser/connection.h"
+
 #include <algorithm>
 
 #include "browser/gateways.h"
@@ -11,6 +13,19 @@
 #include "host/runtime/system.h"
 
 namespace caduceus {
+namespace {
+
+door::Batch closing_frames;  // of sessions whose servers are yet to be told
+
+}  // namespace
+
+void browser::end_closed_sessions() {
+  if (closing_frames.items.empty()) return;
+  constexpr int patience = 1000;  // ms
+  const Bytes batch = encode(std::exchange(closing_frames, {}));
+  const int size = worker::post(door::batch_name.data(), door::batch_name.size(), batch.data(), batch.size(), patience);
+  if (size > 0) worker::take(static_cast<std::size_t>(size));
+}
 
 struct Client::State {
   using Patience = std::chrono::milliseconds;
@@ -35,7 +50,8 @@ struct Client::State {
   static inline std::weak_ptr<Ahead> ahead;
 
   ~State() {
-    if (session) static_cast<void>(exchange(session->seal({}), Patience(1000)));  // frees the place at the server
+    if (session) closing_frames.items.push_back({{to}, {encode(door::Request(session->seal({})))}});
+    if (closing_frames.items.size() == door::most_in_batch) browser::end_closed_sessions();
   }
 
   template <class T>

@@ -2,6 +2,7 @@
 // `caduceus patient serve` have, and the ways into a wallet.
 #include <nlohmann/json.hpp>
 
+#include "browser/connection.h"
 #include "browser/family.h"
 #include "browser/fhir_definitions.h"
 #include "browser/folder.h"
@@ -64,14 +65,14 @@ Report standing() {
   return report;
 }
 
-Result<Report> open(SecretBytes passphrase, Language language) {
+Result<Report> open(Passphrase passphrase, Language language) {
   TRY(wallet, Wallet::open(folder, std::move(passphrase), language));
   wallet->on_progress(tell);
   offer_gateways(*wallet);
   return standing();
 }
 
-Result<Report> start(std::string_view text, SecretBytes passphrase, Language language) {
+Result<Report> start(std::string_view text, const SecretBytes& passphrase, Language language) {
   const Speaker speaker(language, tell);
   const auto invitation = read_invitation(text);
   if (!invitation) return speaker.refuse(Phrase::the_invitation, invitation.error());
@@ -83,21 +84,25 @@ Result<Report> start(std::string_view text, SecretBytes passphrase, Language lan
   TRY_VOID(start_patient(*invitation, folder, SecretBytes(passphrase.expose()), speaker));
   TRY_VOID(write_durably(code_due_file, {}, IfExists::replace));
   erase(invitation_file);
-  return open(std::move(passphrase), language);
+  return open(passphrase, language);
 }
 
-Result<Report> recover(ByteView text, SecretBytes passphrase, Language language) {
+// The screen waits for this, so the next recovery backup is left to the first whole round of sync.
+Result<Report> recover(ByteView text, const SecretBytes& passphrase, Language language) {
   const auto when_found = [&]() -> Result<SecretBytes> {
     clear_folder();  // has no keys, but perhaps a part of an earlier attempt
     ask_about_lost_device();
     return SecretBytes(passphrase.expose());
   };
-  TRY_VOID(recover_wallet(roles::read_recovery_text(text), folder, {language, tell, when_found}));
-  return open(std::move(passphrase), language);
+  TRY(RestoredByCode restored, restore_by_code(roles::read_recovery_text(text), folder, {language, tell, when_found}));
+  TRY(Report report, open(std::move(restored.passphrase), language));
+  wallet->chains().sup().client().connect_ahead();  // for the first round, together with the hospitals' handshakes
+  ask_for_lost_records(*wallet, restored.troubles);  // The summary names each hospital that does not answer.
+  return report;
 }
 
 // The input is the file's password, a zero byte, and the file.
-Result<Report> restore_from_file(ByteView input, SecretBytes passphrase, Language language) {
+Result<Report> restore_from_file(ByteView input, Passphrase passphrase, Language language) {
   const std::size_t end = as_text(input).find('\0');
   CHECK(end != std::string_view::npos && !has_keys());
   clear_folder();
@@ -166,15 +171,15 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   return done;
 }
 
-Result<Report> call(std::string_view name, ByteView input, SecretBytes passphrase, Language language) {
+Result<Report> call(std::string_view name, ByteView input, const SecretBytes& passphrase, Language language) {
   if (name == "words") return take_words(input), Report();
   if (name == "standing") return standing();
   if (name == "prepare") return load<sup::Genesis>(std::string(folder) + "/genesis", "a genesis").map([](const auto&) { return Report(); });
   if (name == "peek") return untyped(peek_invitation(as_text(input), Speaker(language)));
-  if (name == "start") return start(as_text(input), std::move(passphrase), language);
-  if (name == "recover") return recover(input, std::move(passphrase), language);
-  if (name == "restore") return restore_from_file(input, std::move(passphrase), language);
-  if (name == "open") return open(std::move(passphrase), language);
+  if (name == "start") return start(as_text(input), passphrase, language);
+  if (name == "recover") return recover(input, passphrase, language);
+  if (name == "restore") return restore_from_file(input, passphrase, language);
+  if (name == "open") return open(passphrase, language);
   if (name == "password-commit" || name == "password-drop") return settle_password(name == "password-commit").map(standing);
   CHECK(wallet);
   wallet->speak(language);
@@ -205,6 +210,7 @@ __attribute__((export_name("call"))) void exported_call(std::size_t name_size, s
   const SecretBytes name = worker::take(name_size), input = worker::take(input_size);
   const MessageTrace trace;
   const auto done = call(as_text(name.expose()), input.expose(), worker::take(passphrase_size), language);
+  end_closed_sessions();
   nlohmann::json answer = done ? page_answer(*done) : nlohmann::json{{"error", in_words(language, done.error())}};
   answer["writes"] = std::exchange(has_written, false);
   worker::give(Gift::answer, as_bytes(json_line(with_message_codes(std::move(answer)))));

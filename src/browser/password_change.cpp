@@ -20,16 +20,16 @@ std::vector<std::string> possible_keystores() {
 
 }  // namespace
 
-Result<void> stage_password(ByteView label, const SecretBytes& present, const SecretBytes& next) {
+Result<void> stage_password(ByteView label, const Passphrase& present, const Passphrase& next) {
   erase_folder(staged_folder);
   TRY_VOID(write_durably(staged_label_file, label, IfExists::replace));
   SystemRandom random;
   for (const std::string& file : possible_keystores()) {
     const auto sealed = read_whole(file, SIZE_MAX);
     if (!sealed) continue;
-    const auto content = open_keystore(sealed->expose(), present);
+    const auto content = present.open(sealed->expose());
     if (!content) return tl::unexpected(Failure::of(content.error()));
-    TRY_VOID(write_durably(std::string(staged_folder) + file, seal_keystore(*content, next, Argon2Cost{}, random), IfExists::replace));
+    TRY_VOID(write_durably(std::string(staged_folder) + file, next.seal(*content, random), IfExists::replace));
   }
   return {};
 }

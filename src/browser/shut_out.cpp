@@ -57,7 +57,7 @@ Result<void> enrol_and_switch(std::unique_ptr<Wallet>& wallet) {
   }
   TRY_VOID(enrol_successor(*wallet, next_folder));
   set_flag("/next/code-due", true);
-  SecretBytes passphrase(wallet->passphrase().expose());
+  Passphrase passphrase(wallet->passphrase().text());
   const Language language = wallet->language();
   wallet.reset();
   switch_to_next_folder();
@@ -80,7 +80,7 @@ Result<void> carry_family(const Wallet& old, Wallet& wallet) {
 
 Result<std::vector<std::string>> move_records(Wallet& wallet) {
   if (!old_wallet) {
-    TRY(old_wallet, Wallet::open(old_folder, SecretBytes(wallet.passphrase().expose()), wallet.language()));
+    TRY(old_wallet, Wallet::open(old_folder, wallet.passphrase().text(), wallet.language()));
   }
   old_wallet->speak(wallet.language());
   if (!stored_replacement(wallet)) TRY_VOID(carry_family(*old_wallet, wallet));

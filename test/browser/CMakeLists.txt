@@ -29,3 +29,12 @@ wallet_unit(tests tests
   core/trie/ merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test
   core/roles/ access_log_test letter_test sealed_backup_test
   core/roles/patient/ patient_access_list_test patient_letters_test patient_records_test patient_test)
+
+# The curve's operations alone, for curve_test.mjs and `./dev bench phone`.
+function(curve_module name arithmetic)
+  add_executable(${name} curve.c)
+  target_link_libraries(${name} PRIVATE ${arithmetic})
+  target_link_options(${name} PRIVATE -mexec-model=reactor LINKER:--export=run_job)
+endfunction()
+curve_module(curve port)
+curve_module(portable_curve portable_blst)

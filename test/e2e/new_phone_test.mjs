@@ -13,7 +13,7 @@ import { runWithPhones } from './wallet/phones.mjs';
 import { Tab, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('new_phone'));
-const [few, many] = sized([130, 800], [200, 2000]); // The first page has 100 records, and a later one 512.
+const [few, many] = sized([100, 800], [200, 2000]); // The first page has 100 records, and a later one 512.
 const work = new Map(); // of a sync, by the number of records
 const unlock = (card) => net.attemptOf('dr-chen', 'doctor', 'emergency', 'open', '--page', '--card', card, '--reason', '1', ...net.withPin);
 
@@ -50,7 +50,7 @@ async function idleRows(tab) {
 /** Returns the recovery code. The old device has emptied the mailbox. */
 async function fallIll(wallet, records) {
   const patient = (...args) => net.of(wallet, 'patient', ...args);
-  await patient('visit', '--hospital', 'h1');
+  for (const hospital of ['h1', 'h2', 'h3']) await patient('visit', '--hospital', hospital);
   await patient('emergency', 'card', '--out', net.path(`${wallet}.card`));
   await sendHistory(net, (await patient('status', '--offline')).identity, records);
   await syncAll(wallet, records);
@@ -60,8 +60,13 @@ async function fallIll(wallet, records) {
 /** Returns the records of the first round, and the milliseconds from entering the code until the allergy is shown. */
 async function recover(tab, code, records) {
   await tab.press('I have a recovery code');
-  const began = performance.now();
+  const [began, seenBefore] = [performance.now(), net.seen.length];
   await tab.enterCode(code);
+  // No further round begins while the question about the old phone is open.
+  const { report: first } = await tab.firstCall('sync');
+  assert(first.loading && first.anchored === 0, 'the first round ends after the first page');
+  const requests = net.seen.slice(seenBefore).filter(({ url }) => /relay\?to=(?!ping)/.test(url)).length;
+  assert(requests <= 25, `${requests} requests in a row until the first page`);
   await tab.keepOtherDevices();
   const progress =
     records === many && tab.page.getByText(new RegExp(`Loading your records: .* of (${many}|${many.toLocaleString('en')})`)).waitFor();

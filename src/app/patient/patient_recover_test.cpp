@@ -114,6 +114,71 @@ TEST_F(PatientRecovery, brings_the_same_wallet_back_under_a_new_passphrase) {
   expect_failure(recover(shown.at("qr"), "again"), "somebody has enrolled in");
 }
 
+// Counts runs of Argon2id. The wallet begins as one of release 0.3.0 does: each keystore has the default cost and a salt of its own.
+class PatientKeyDerivations : public PatientRecovery {
+ protected:
+  void SetUp() override {
+    PatientRecovery::SetUp();
+    for (const char* name : {"ann/member.keystore", "ann/account.keystore"}) seal_again(name, "open sesame");
+    if (runs_of("status --offline") == 0) GTEST_SKIP() << "Only ctest loads test/cheap_argon2.c, which counts the runs.";
+  }
+  [[nodiscard]] std::string bytes_in(const std::string& name) const {
+    return std::string(as_text(load_keystore_file(path(name))->expose()));
+  }
+  [[nodiscard]] Checked<SecretBytes> opened(const std::string& name, std::string_view passphrase = "open sesame") const {
+    return open_keystore(as_bytes(bytes_in(name)), SecretBytes(as_bytes(passphrase)));
+  }
+  void seal_again(const std::string& name, std::string_view passphrase) const {
+    SystemRandom random;
+    const Bytes sealed = seal_keystore(opened(name).value(), SecretBytes(as_bytes(passphrase)), Argon2Cost{}, random);
+    ASSERT_TRUE(write_durably(path(name), sealed, IfExists::replace));
+  }
+  // Runs a command that must succeed, and returns its runs at the default cost.
+  [[nodiscard]] int runs_of(const std::string& command, const std::string& folder = "ann",
+                            const std::string& passphrase = "passphrase") const {
+    std::filesystem::remove(path("runs"));
+    const Outcome done = run("env CADUCEUS_ARGON2_LOG=" + path("runs") + " " + program_path() + " patient " + command + " --dir " +
+                             path(folder) + " --passphrase-file " + path(passphrase));
+    EXPECT_EQ(done.status, 0) << done.output;
+    std::ifstream log(path("runs"));
+    int runs = 0;
+    for (std::uint32_t memory = 0; log >> memory;) runs += memory == Argon2Cost{}.memory ? 1 : 0;
+    return runs;
+  }
+};
+
+// A new recovery code needs both keystores, for its backup.
+TEST_F(PatientKeyDerivations, an_older_wallet_takes_two_runs_once_and_keeps_its_keys) {
+  const std::string member = bytes_in("ann/member.keystore");
+  const SecretBytes account = opened("ann/account.keystore").value();
+  EXPECT_EQ(runs_of("recovery --new"), 2);
+  const std::string sealed_again = bytes_in("ann/account.keystore");
+  EXPECT_EQ(runs_of("recovery --new"), 1);
+  EXPECT_EQ(bytes_in("ann/member.keystore"), member);
+  EXPECT_EQ(bytes_in("ann/account.keystore"), sealed_again);
+  EXPECT_TRUE(equal_in_constant_time(opened("ann/account.keystore").value().expose(), account.expose()));
+}
+
+TEST_F(PatientKeyDerivations, a_recovery_takes_one_run_and_so_does_the_next_unlock) {
+  std::ofstream(path("code")) << recovery().at("qr").get<std::string>() << '\n';
+  EXPECT_EQ(runs_of("recover --code-file " + path("code"), "again", "another"), 1);
+  EXPECT_EQ(runs_of("recovery --new", "again", "another"), 1);
+}
+
+TEST_F(PatientKeyDerivations, a_changed_passphrase_takes_one_run) {
+  EXPECT_EQ(runs_of("change-passphrase --new-passphrase-file " + path("another")), 3);
+  EXPECT_EQ(runs_of("recovery --new", "ann", "another"), 1);
+}
+
+TEST_F(PatientKeyDerivations, an_unlock_leaves_an_interrupted_change_of_passphrase_as_it_is) {
+  seal_again("ann/account.keystore", "open barley");
+  const std::string account = bytes_in("ann/account.keystore");
+  EXPECT_NE(patient("recovery").output.find("wrong passphrase"), std::string::npos);
+  EXPECT_EQ(bytes_in("ann/account.keystore"), account);
+  ASSERT_EQ(patient("change-passphrase", " --new-passphrase-file " + path("another")).status, 0);
+  EXPECT_EQ(runs_of("recovery --new", "ann", "another"), 1);
+}
+
 TEST_F(PatientRecovery, says_what_is_wrong_with_the_code) {
   std::string code = recovery().at("code");
   const std::string at = " --at " + port_->address();

@@ -21,7 +21,7 @@ set(of_sodium core/ed25519/ref10/ed25519_ref10 generichash/blake2b/ref/blake2b-c
 list(TRANSFORM of_bearssl REPLACE ".+" ${bearssl}/src/\\0.c)
 list(TRANSFORM of_sodium REPLACE ".+" ${sodium}/crypto_\\0.c)
 
-add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/utils.c ${blst}/src/server.c bulk_memory.c keccak.cpp sodium.c)
+add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/utils.c blst.c bulk_memory.c keccak.cpp sodium.c)
 target_include_directories(port SYSTEM PUBLIC . ${headers} ${bearssl}/inc ${blst}/bindings ${sodium}/include ${sodium}/include/sodium
                                        PRIVATE ${bearssl}/src ${sodium})
 # Their constant time is the compiler's within one source: nothing is optimised across them.
@@ -33,7 +33,12 @@ set_source_files_properties(${of_bearssl} keccak.cpp PROPERTIES COMPILE_OPTIONS 
 file(CONFIGURE OUTPUT ${headers}/emmintrin.h CONTENT "")
 set_source_files_properties(${sodium}/crypto_pwhash/argon2/argon2-fill-block-ssse3.c PROPERTIES COMPILE_OPTIONS "-O2;-msimd128"
   COMPILE_DEFINITIONS "HAVE_EMMINTRIN_H;HAVE_TMMINTRIN_H;sse2_64_32_H;fill_segment_ssse3=fill_segment_ref")
-set_source_files_properties(${blst}/src/server.c PROPERTIES COMPILE_OPTIONS "-Os;-fno-builtin")
+set_source_files_properties(blst.c ${blst}/src/server.c PROPERTIES COMPILE_OPTIONS "-Os;-fno-builtin" INCLUDE_DIRECTORIES ${blst}/src)
+# `./dev bench phone` compares with blst's own arithmetic, which the releases up to 0.3.0 have.
+add_library(portable_blst STATIC EXCLUDE_FROM_ALL ${blst}/src/server.c)
+target_include_directories(portable_blst SYSTEM PUBLIC ${blst}/bindings)
+target_compile_options(portable_blst PRIVATE -w -fno-lto)
+target_compile_definitions(portable_blst PRIVATE __BLST_NO_ASM__ __BLST_NO_CPUID__)
 # sodium.c has functions in place of these.
 set_source_files_properties(${sodium}/crypto_core/ed25519/ref10/ed25519_ref10.c ${sodium}/crypto_pwhash/argon2/argon2.c ${sodium}/sodium/utils.c
   PROPERTIES COMPILE_DEFINITIONS "ge25519_scalarmult_base=unused_base;argon2id_hash_raw=unused_hash")

@@ -40,7 +40,7 @@ Pending make_keys(const Identity& identity, const sup::Authority& authority) {
 
 // Returns the keys that this enrolment began with, or new ones.
 Result<Pending> keys_for(const EnrolmentToken& token, const MemberFolder& folder, const sup::Authority& authority,
-                         const SecretBytes& passphrase, const Speaker& speaker) {
+                         const Passphrase& passphrase, const Speaker& speaker) {
   if (const auto is_right = authority.check(); !is_right) return speaker.refuse(Phrase::authoritys_parameters, is_right.error());
   if (std::filesystem::exists(folder.pending())) {
     TRY(Pending pending, open_file<Pending>(folder.pending(), passphrase));
@@ -75,7 +75,7 @@ Result<MemberSecrets> secrets_of(const EnrolmentToken& token, Pending pending, I
 }
 
 Result<MemberSecrets> ask_authority(AuthorityClient client, const EnrolmentToken& token, const MemberFolder& folder,
-                                    const SecretBytes& passphrase, const Speaker& speaker) {
+                                    const Passphrase& passphrase, const Speaker& speaker) {
   TRY(const sup::Authority authority, client.ask(AskAuthority{}));
   TRY(Pending pending, keys_for(token, folder, authority, passphrase, speaker));
   TRY(Bytes certificate_request, certificate_request(pending.tls.bytes()));
@@ -86,7 +86,7 @@ Result<MemberSecrets> ask_authority(AuthorityClient client, const EnrolmentToken
 }
 
 // Keeps what opens the account of these keys, in the place of what an earlier issuance has left.
-Result<void> keep_account(const MemberFolder& folder, const NetworkId& net, threshold::MemberKeys& issued, const SecretBytes& passphrase) {
+Result<void> keep_account(const MemberFolder& folder, const NetworkId& net, threshold::MemberKeys& issued, const Passphrase& passphrase) {
   const SigningKey& own = issued.keys.signing;
   const EncodedG1 signature = EncodedG1::of(issued.account_signature);
   if (own.identity.role == Role::miner) return {};
@@ -98,7 +98,7 @@ Result<void> keep_account(const MemberFolder& folder, const NetworkId& net, thre
 }
 
 Result<MemberSecrets> ask_hospitals(FrontClient front, const EnrolmentToken& token, const MemberFolder& folder,
-                                    const SecretBytes& passphrase, const Speaker& speaker) {
+                                    const Passphrase& passphrase, const Speaker& speaker) {
   // There is no renewal under the same identity. The certificate is valid for clocks that are behind, too.
   constexpr std::uint64_t backdated = 600'000, life = std::uint64_t{3660} * 86'400'000;
   TRY(const roles::IssuingNetwork network, front.network());
@@ -112,7 +112,7 @@ Result<MemberSecrets> ask_hospitals(FrontClient front, const EnrolmentToken& tok
   return secrets_of(token, std::move(pending), std::move(issued.keys), std::move(certificate), speaker);
 }
 
-Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& folder, const SecretBytes& passphrase,
+Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& folder, const Passphrase& passphrase,
                                const Speaker& speaker) {
   auto client = Client::connect({.address = token.address.value, .self = std::nullopt, .server = token.server}, std::chrono::seconds(15));
   if (!client)
@@ -217,8 +217,7 @@ Enrolment enrolment_in(const MemberFolder& folder) {
   return has_keys || is_pending ? Enrolment::begun : Enrolment::none;
 }
 
-Result<MemberSecrets> enrol(const EnrolmentToken& token, const MemberFolder& folder, const SecretBytes& passphrase,
-                            const Speaker& speaker) {
+Result<MemberSecrets> enrol(const EnrolmentToken& token, const MemberFolder& folder, const Passphrase& passphrase, const Speaker& speaker) {
   const bool is_done = enrolment_in(folder) == Enrolment::done;
   const bool has_keys = std::filesystem::exists(folder.keystore());
   TRY(MemberSecrets secrets, has_keys ? folder.open(passphrase) : get_keys(token, folder, passphrase, speaker));

@@ -81,7 +81,7 @@ enum class Enrolment : std::uint8_t { none, begun, done };
 // new is the folder's from now on. Errors: another identity's enrolment in the folder; another passphrase than it began
 // with; an authority or hospital that does not answer, refuses, or issues wrong keys; a new hospital that waits for the
 // members.
-[[nodiscard]] Result<MemberSecrets> enrol(const EnrolmentToken& token, const MemberFolder& folder, const SecretBytes& passphrase,
+[[nodiscard]] Result<MemberSecrets> enrol(const EnrolmentToken& token, const MemberFolder& folder, const Passphrase& passphrase,
                                           const Speaker& speaker);
 
 }  // namespace caduceus

@@ -2,6 +2,7 @@
 
 #include "core/base/signed_part.h"
 #include "core/door/x509.h"
+#include "host/runtime/sealed_tables.h"
 
 namespace caduceus {
 namespace {
@@ -58,7 +59,7 @@ void renew_certificate(MemberSecrets& member, Time now) {
   member.known.sign(member.keys.signing, fixed);
 }
 
-Result<MemberSecrets> MemberFolder::open(const SecretBytes& passphrase) const {
+Result<MemberSecrets> MemberFolder::open(const Passphrase& passphrase) const {
   if (!std::filesystem::exists(keystore())) {
     return failure("nobody has enrolled in {0}: check --dir. For a new account, use patient start, doctor start or caduceus enrol",
                    {folder_.string()});
@@ -68,7 +69,7 @@ Result<MemberSecrets> MemberFolder::open(const SecretBytes& passphrase) const {
   return secrets;
 }
 
-Result<PatientAccount> MemberFolder::open_account(const NetworkId& net, const SecretBytes& passphrase) const {
+Result<PatientAccount> MemberFolder::open_account(const NetworkId& net, const Passphrase& passphrase) const {
   if (!std::filesystem::exists(account())) {
     return failure("there is no account in {0}: run caduceus register --dir {0} first", {folder_.string()});
   }
@@ -77,28 +78,39 @@ Result<PatientAccount> MemberFolder::open_account(const NetworkId& net, const Se
   return account;
 }
 
-Result<void> MemberFolder::change_passphrase(const SecretBytes& old, const SecretBytes& replacement) const {
-  if (replacement.size() == 0) return failure("the new passphrase is empty: choose a long one that is hard to guess");
+Result<void> MemberFolder::share_salt_with_account(const Passphrase& passphrase) const {
+  TRY(const SecretBytes sealed, load_keystore_file(account()));
+  if (!passphrase.has_other_salt(sealed.expose())) return {};
+  const auto content = passphrase.open(sealed.expose());
+  if (!content) return tl::unexpected(Failure::of(content.error()));
+  SystemRandom random;
+  return write_durably(account(), passphrase.seal(*content, random), IfExists::replace);
+}
+
+Result<void> MemberFolder::change_passphrase(const Passphrase& old, const Passphrase& replacement) const {
+  if (replacement.text().size() == 0) return failure("the new passphrase is empty: choose a long one that is hard to guess");
   if (!std::filesystem::exists(keystore())) return failure("nobody has enrolled in {0}: give another --dir", {folder_.string()});
+  // Without the lock, share_salt_with_account() could put the account back under the old passphrase.
+  TRY(const FileDescriptor lock, std::filesystem::exists(account()) ? lock_folder(folder_, std::chrono::seconds(30)) : FileDescriptor(-1));
   SystemRandom random;
   // The member's own keystore comes last: while it opens by the old passphrase, a command that was interrupted is begun
   // again with it.
   for (const std::filesystem::path& path : {pending(), account(), keystore()}) {
     if (!std::filesystem::exists(path)) continue;
     TRY(const SecretBytes sealed, load_keystore_file(path));
-    const auto content = open_keystore(sealed.expose(), old);
-    if (!content && open_keystore(sealed.expose(), replacement)) continue;
+    const auto content = old.open(sealed.expose());
+    if (!content && replacement.open(sealed.expose())) continue;
     if (!content) return failure("cannot open the keystore {0}: {1}", {path.string(), Failure::of(content.error())});
-    TRY_VOID(write_durably(path, seal_keystore(*content, replacement, Argon2Cost{}, random), IfExists::replace));
+    TRY_VOID(write_durably(path, replacement.seal(*content, random), IfExists::replace));
   }
   return {};
 }
 
-Result<void> MemberFolder::destroy_consensus_key(const SecretBytes& passphrase) const {
+Result<void> MemberFolder::destroy_consensus_key(const Passphrase& passphrase) const {
   TRY(MemberSecrets secrets, open(passphrase));
   secrets.consensus.reset();
   SystemRandom random;
-  return write_durably(keystore(), seal_keystore(encode_secret(secrets), passphrase, Argon2Cost{}, random), IfExists::replace);
+  return write_durably(keystore(), passphrase.seal(encode_secret(secrets), random), IfExists::replace);
 }
 
 Result<Member> load_member(const std::filesystem::path& path) { return load<Member>(path, "a member's public file"); }

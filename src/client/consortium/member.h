@@ -11,7 +11,7 @@
 
 #include "client/consortium/enrolment.h"
 #include "core/base/check.h"
-#include "core/crypto/keystore.h"
+#include "core/crypto/keystore_passphrase.h"
 #include "host/net/certificate.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -37,15 +37,15 @@ struct TlsKey {
 // Keystores of authorities and members are files that hold one encoded value under a passphrase.
 // Writes a file that must not be there yet.
 template <class T>
-[[nodiscard]] Result<void> seal_file(const std::filesystem::path& path, const T& secrets, const SecretBytes& passphrase) {
+[[nodiscard]] Result<void> seal_file(const std::filesystem::path& path, const T& secrets, const Passphrase& passphrase) {
   SystemRandom random;
-  return create_keystore_file(path, seal_keystore(encode_secret(secrets), passphrase, Argon2Cost{}, random));
+  return create_keystore_file(path, passphrase.seal(encode_secret(secrets), random));
 }
 
 // Opens what was read from a keystore. Errors: another passphrase, or something else is in it.
 template <class T>
-[[nodiscard]] Result<T> open_sealed(const std::filesystem::path& path, const SecretBytes& sealed, const SecretBytes& passphrase) {
-  const auto content = open_keystore(sealed.expose(), passphrase);
+[[nodiscard]] Result<T> open_sealed(const std::filesystem::path& path, const SecretBytes& sealed, const Passphrase& passphrase) {
+  const auto content = passphrase.open(sealed.expose());
   if (!content) return failure("cannot open the keystore {0}: {1}", {path.string(), Failure::of(content.error())});
   auto secrets = decode<T>(content->expose());
   if (!secrets) return failure("{0} is a keystore of another kind: {1}", {path.string(), Failure::of(secrets.error())});
@@ -53,7 +53,7 @@ template <class T>
 }
 
 template <class T>
-[[nodiscard]] Result<T> open_file(const std::filesystem::path& path, const SecretBytes& passphrase) {
+[[nodiscard]] Result<T> open_file(const std::filesystem::path& path, const Passphrase& passphrase) {
   TRY(const SecretBytes sealed, load_keystore_file(path));
   return open_sealed<T>(path, sealed, passphrase);
 }
@@ -113,14 +113,18 @@ class MemberFolder {
   [[nodiscard]] std::filesystem::path known() const { return folder_ / "member"; }
 
   // Errors: nobody has enrolled here; another passphrase.
-  [[nodiscard]] Result<MemberSecrets> open(const SecretBytes& passphrase) const;
+  [[nodiscard]] Result<MemberSecrets> open(const Passphrase& passphrase) const;
   // Opens a patient's account on this network. Errors: she has not registered, or on another network.
-  [[nodiscard]] Result<PatientAccount> open_account(const NetworkId& net, const SecretBytes& passphrase) const;
+  [[nodiscard]] Result<PatientAccount> open_account(const NetworkId& net, const Passphrase& passphrase) const;
+  // Seals the account's keystore again if its salt is not that of the member's keystore, as in a wallet of release 0.3.0 or earlier.
+  // One run of Argon2id then opens both. REQUIRES: the passphrase has opened the member's keystore first, and the caller has the folder's
+  // lock. Errors: the passphrase no longer opens the file, or the file cannot be written; it then stays as it is.
+  [[nodiscard]] Result<void> share_salt_with_account(const Passphrase& passphrase) const;
   // Seals all keystores under another passphrase. After a crash some open by the old one and some by the new one, and
-  // the same call goes on. Errors: neither passphrase opens a keystore; the new one is empty.
-  [[nodiscard]] Result<void> change_passphrase(const SecretBytes& old, const SecretBytes& replacement) const;
+  // the same call goes on. Errors: neither passphrase opens a keystore; the new one is empty; a wallet stays in use.
+  [[nodiscard]] Result<void> change_passphrase(const Passphrase& old, const Passphrase& replacement) const;
   // Seals the keystore again without the consensus key. Errors: as open().
-  [[nodiscard]] Result<void> destroy_consensus_key(const SecretBytes& passphrase) const;
+  [[nodiscard]] Result<void> destroy_consensus_key(const Passphrase& passphrase) const;
 
  private:
   std::filesystem::path folder_;

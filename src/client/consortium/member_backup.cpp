@@ -94,10 +94,10 @@ tl::unexpected<Failure> refused(Language language, const std::string& what, Reje
   return failure(say(language, Phrase::refused_in_words, {what, in_words(language, reason)}));
 }
 
-Result<MemberSecrets> member_of(const Backup& backup, const SecretBytes& passphrase, Language language) {
+Result<MemberSecrets> member_of(const Backup& backup, const Passphrase& passphrase, Language language) {
   for (const BackupFile& file : backup.files.items) {
     if (file.name.value != "member.keystore") continue;
-    const auto content = open_keystore(file.bytes.value, passphrase);
+    const auto content = passphrase.open(file.bytes.value);
     if (!content) return refused(language, say(language, Phrase::keys_in_backup), content.error());
     auto member = decode<MemberSecrets>(content->expose());
     if (!member) return refused(language, say(language, Phrase::keys_in_backup), member.error());
@@ -179,17 +179,17 @@ Result<Backup> gather(const BackupSource& source) {
 }
 
 // Puts the keystores in a backup under another passphrase.
-Result<void> seal_keystores_anew(Backup& backup, const SecretBytes& before, const SecretBytes& after, Rng& rng, Language language) {
+Result<void> seal_keystores_anew(Backup& backup, const Passphrase& before, const Passphrase& after, Rng& rng, Language language) {
   for (BackupFile& file : backup.files.items) {
     if (!file.name.value.ends_with(".keystore")) continue;
-    const auto content = open_keystore(file.bytes.value, before);
+    const auto content = before.open(file.bytes.value);
     if (!content) return refused(language, say(language, Phrase::keys_in_backup), content.error());
-    file.bytes.value = seal_keystore(*content, after, Argon2Cost{}, rng);
+    file.bytes.value = after.seal(*content, rng);
   }
   return {};
 }
 
-Result<void> restore(const BackupContents& contents, const Backup& backup, const SecretBytes& passphrase,
+Result<void> restore(const BackupContents& contents, const Backup& backup, const Passphrase& passphrase,
                      const std::filesystem::path& folder, Language language, const AfterRestore& adapt) {
   TRY(const MemberSecrets member, member_of(backup, passphrase, language));
   TRY_VOID(make_folder(folder));
@@ -247,7 +247,7 @@ Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& con
   return seal_backup(backup, passphrase, least_argon2_cost, rng);
 }
 
-Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, const SecretBytes& own,
+Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, const Passphrase& own,
                                const std::filesystem::path& folder, Language language, const AfterRestore& adapt) {
   if (std::filesystem::exists(MemberFolder(folder).keystore())) return failure(say(language, Phrase::enrolled_there, {folder.string()}));
   auto backup = open_backup(contents, packed, passphrase);

@@ -60,7 +60,7 @@ using KeystoreContent = std::function<Result<SecretBytes>(std::string_view name)
 [[nodiscard]] Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& content_of, const SecretKey& key, Rng& rng);
 // Restores such bytes as restore_backup() does. `own` opens the restored folder.
 [[nodiscard]] Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase,
-                                             const SecretBytes& own, const std::filesystem::path& folder, Language language,
+                                             const Passphrase& own, const std::filesystem::path& folder, Language language,
                                              const AfterRestore& adapt = {});
 // Puts the entries of such bytes into a step.
 [[nodiscard]] Result<void> take_over_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase,

@@ -39,7 +39,7 @@ Result<void> ChainReader::init(const std::filesystem::path& folder, const sup::G
   return put_network(folder, known, genesis, network);
 }
 
-Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const SecretBytes& passphrase) {
+Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const Passphrase& passphrase) {
   TRY(MemberSecrets member, MemberFolder(folder).open(passphrase));
   return open(folder, std::move(member));
 }

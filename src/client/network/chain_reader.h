@@ -23,7 +23,7 @@ class ChainReader {
   // Does the same with what was read before.
   [[nodiscard]] static Result<void> init(const std::filesystem::path& folder, const sup::Genesis& genesis, const Network& network);
   // Nothing is connected yet. Failure: not init()ed, another passphrase.
-  [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, const SecretBytes& passphrase);
+  [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, const Passphrase& passphrase);
   [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, MemberSecrets member);
 
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }

@@ -175,7 +175,7 @@ Result<OwnAccount> register_member(const Registrant& registrant, const Speaker& 
   return known.identity.role == Role::patient ? register_patient(registrant, speaker) : register_open(registrant, speaker);
 }
 
-Result<void> join(const StartInvitation& invitation, const std::filesystem::path& folder, const SecretBytes& passphrase,
+Result<void> join(const StartInvitation& invitation, const std::filesystem::path& folder, const Passphrase& passphrase,
                   const Speaker& speaker) {
   const MemberFolder own(folder);
   TRY_VOID(check_folder(invitation, own, speaker));

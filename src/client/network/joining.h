@@ -13,7 +13,7 @@ namespace caduceus {
 struct Registrant {
   const std::filesystem::path& folder;  // in which a patient keeps her account
   const MemberSecrets& member;
-  const SecretBytes& passphrase;
+  const Passphrase& passphrase;
   const std::string& authority;  // "host:port" of the enrolment authority; it is not asked where the hospitals have issued the keys
   const sup::Genesis& genesis;
   SupClient& sup;
@@ -32,7 +32,7 @@ struct OwnAccount {
 // The passphrase is the folder's from now on, or opens what was begun there. Errors: somebody else's folder; an
 // authority, or a hospital, that does not answer or refuses; a network that is not the invitation's; as enrol() and
 // register_member().
-[[nodiscard]] Result<void> join(const StartInvitation& invitation, const std::filesystem::path& folder, const SecretBytes& passphrase,
+[[nodiscard]] Result<void> join(const StartInvitation& invitation, const std::filesystem::path& folder, const Passphrase& passphrase,
                                 const Speaker& speaker);
 
 }  // namespace caduceus

@@ -159,6 +159,14 @@ Result<void> RecordsClient::reach(const Identity& hospital) {
   return admit(hospital, protocol_stated_in(probed));
 }
 
+void RecordsClient::reach_each(std::span<const Identity> hospitals) {
+  std::vector<Call> calls;
+  for (const Identity& one : hospitals) {
+    if (!is_reached(one)) calls.push_back({one, roles::protocol_probe()});
+  }
+  reach_for(calls, connecting);
+}
+
 Result<roles::ProtocolNumber> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
   TRY(NodeClient* const client, client_of(hospital));
   TRY(const auto answer, client->ask<roles::NumberedResponse>(roles::NumberedRequest{0, roles::protocol_probe()}, patience));

@@ -200,6 +200,8 @@ class RecordsClient {
   // Connects and checks the hospital's release, unless is_reached(). Every exchange begins with this.
   // Failure: no node of the hospital answers, or check_release() fails.
   [[nodiscard]] Result<void> reach(const Identity& hospital);
+  // Tries reach() with several hospitals, in as many round trips as with one. is_reached() then says which have answered.
+  void reach_each(std::span<const Identity> hospitals);
   // Says, without asking, whether the hospital has passed that check, and has not failed to answer since.
   [[nodiscard]] bool is_reached(const Identity& hospital) const { return reached_.contains(hospital); }
   // Says, without asking, whether the last attempt to reach the hospital has found that it must be upgraded.

@@ -398,7 +398,8 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   const RecordsClient::Sparing sparing(wallet.hospitals());
   const TableFolder::Work before = wallet.work();
   TRY_VOID(note_device(wallet, input.device));
-  TRY(Synced synced, sync(wallet, {wallet.is_first_round(), input.pages}));
+  TRY(Synced synced, sync(wallet, {std::exchange(wallet.is_first_round, false), input.pages}));
+  wallet.is_first_round = synced.is_first_page;
   const pat::LoadingState loading = pat::loading_state(wallet.step());
   wallet.is_round_short = input.pages.has_value();
   if (!synced.is_first_page) look_after_records(wallet, synced.troubles);

@@ -16,12 +16,16 @@ namespace {
 
 namespace pat = roles::patient;
 
+void keep_order(roles::WriteSet& step, const Identity& hospital, const roles::OwnOrder& order) {
+  pat::queue_records(step, hospital, order);
+  if (!order.lost_periods.items.empty()) step.put(pat::hospital_losses, hospital, order.lost_periods);
+}
+
 Result<void> make_queue(Wallet& wallet, const Identity& hospital) {
   const roles::AskOwnOrder ask{pat::cursor_at(wallet.step(), hospital).after};
   TRY(const auto order, wallet.hospitals().ask(hospital, ask));
   roles::WriteSet step = wallet.step();
-  pat::queue_records(step, hospital, order);
-  if (!order.lost_periods.items.empty()) step.put(pat::hospital_losses, hospital, order.lost_periods);
+  keep_order(step, hospital, order);
   return wallet.commit(step);
 }
 
@@ -48,26 +52,35 @@ Result<void> load_pages(Wallet& wallet, const Identity& hospital, std::uint64_t 
   return {};
 }
 
-// The comparison with each hospital reports what fails here.
+// The comparison with each hospital reports what fails here. Pages are loaded one after the other, because together they could
+// outlast the time limit on a slow line.
 void load_first_pages(Wallet& wallet, Synced& synced) {
   roles::WriteSet step = wallet.step();
   const auto recovery = pat::recovery_of(step);
-  std::vector<Identity> unasked;
+  // A failed comparison long ago makes a hospital a gap in the chart, and due.
+  const auto note_gap = [&](const Identity& hospital) {
+    step.put(pat::hospital_cursors, hospital, pat::HospitalCursor{{}, Time(1), {}, {}});
+  };
+  std::vector<RecordsClient::Call> orders;
   for (const Identity& hospital : pat::visited(step)) {
     if (step.get(pat::hospital_cursors, hospital)) continue;
-    // One that did not answer the recovery is not waited for. A failed comparison long ago makes it a gap in the chart, and due.
+    // One that did not answer the recovery is not waited for.
     if (recovery && std::ranges::count(recovery->to_tell.items, hospital) > 0) {
-      step.put(pat::hospital_cursors, hospital, pat::HospitalCursor{{}, Time(1), {}, {}});
-      continue;
+      note_gap(hospital);
+    } else {
+      orders.push_back({hospital, roles::AskOwnOrder{}});
     }
-    wallet.hospitals().connect_ahead(hospital);
-    unasked.push_back(hospital);
+  }
+  wallet.hospitals().exchange_each(orders);
+  for (const RecordsClient::Call& call : orders) {
+    const auto order = call.result<roles::AskOwnOrder>();
+    order ? keep_order(step, call.hospital, *order) : note_gap(call.hospital);
   }
   if (!wallet.commit(step)) return;
-  for (const Identity& hospital : unasked) {
-    if (wallet.hospitals().reach(hospital)) static_cast<void>(load_pages(wallet, hospital, 1, synced));
+  for (const RecordsClient::Call& call : orders) {
+    if (pat::queue_at(wallet.step(), call.hospital).is_loading()) static_cast<void>(load_pages(wallet, call.hospital, 1, synced));
   }
-  synced.is_first_page = synced.records > 0 && (!step.writes().empty() || pat::is_loading(wallet.step()));
+  synced.is_first_page = synced.records > 0;
 }
 
 void finish_loading(Wallet& wallet, std::vector<std::string>& troubles) {

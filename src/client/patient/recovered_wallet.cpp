@@ -24,6 +24,37 @@ std::string in_words(Language language, const roles::Mistyped& wrong) {
   return say(language, Phrase::recovery_code_wrong);
 }
 
+Result<roles::BackupAnswer> backup_answer_in(const std::string& address, ByteView bytes) {
+  auto answer = decode<roles::BackupAnswer>(bytes);
+  if (!answer) return failure("{0}: {1}", {address, Failure("it sent an unexpected reply")});
+  return *std::move(answer);
+}
+
+// Does ask_about_backup() with anybody at these addresses, in as many round trips as with one.
+std::vector<Result<roles::BackupAnswer>> ask_each_about_backup(std::span<const std::string> addresses,
+                                                               const roles::BackupRequest& request) {
+  std::vector<ClientOptions> servers;
+  for (const std::string& one : addresses) servers.push_back({one, std::nullopt, Anybody{}, roles::most_backup_answer});
+  std::vector<Result<Client>> clients = Client::connect_each(servers, connecting_to_recover);
+  std::vector<Client::Call> calls;
+  for (Result<Client>& client : clients) {
+    if (client) calls.push_back({&*client, encode(request)});
+  }
+  Client::call_each(calls, backup_patience);
+  std::vector<Result<roles::BackupAnswer>> answers;
+  auto call = calls.begin();
+  for (std::size_t i = 0; i < addresses.size(); ++i) {
+    if (!clients[i]) {
+      answers.emplace_back(tl::unexpected(clients[i].error()));
+      continue;
+    }
+    // A call that has failed is made again alone: it may only have waited for another one, and call_each() gives no reason.
+    const Bytes& came = (call++)->answer;
+    answers.push_back(came.empty() ? ask_about_backup(addresses[i], Anybody{}, {}, request) : backup_answer_in(addresses[i], came));
+  }
+  return answers;
+}
+
 // Looks for the newest backup. Whoever answers may name others, and may lie: only what the code opens counts.
 class Search {
  public:
@@ -31,8 +62,14 @@ class Search {
 
   void ask_all(const std::vector<std::string>& addresses) {
     add(addresses);
-    // NOLINTNEXTLINE(modernize-loop-convert): answers add to the list
-    for (std::size_t i = 0; i < addresses_.size(); ++i) ask(std::string(addresses_[i]));
+    // Answers add to the list, and all who are new in it are asked together.
+    for (std::size_t asked = 0; asked < addresses_.size();) {
+      const std::vector<std::string> unasked(addresses_.begin() + static_cast<std::ptrdiff_t>(asked), addresses_.end());
+      asked = addresses_.size();
+      for (const std::string& one : unasked) who_.tell(say(who_.language, Phrase::recovery_asks, {one}));
+      auto answers = ask_each_about_backup(unasked, roles::AskBackup{keys_.locator()});
+      for (std::size_t i = 0; i < unasked.size(); ++i) take(unasked[i], std::move(answers[i]));
+    }
   }
 
   struct Found {
@@ -51,9 +88,7 @@ class Search {
     }
   }
 
-  void ask(const std::string& address) {
-    who_.tell(say(who_.language, Phrase::recovery_asks, {address}));
-    auto answer = ask_about_backup(address, Anybody{}, {}, roles::AskBackup{keys_.locator()});
+  void take(const std::string& address, Result<roles::BackupAnswer> answer) {
     if (const auto* const refusal = answer ? std::get_if<Refusal>(&*answer) : nullptr) {
       silent_.push_back(in_words(who_.language, Failure("{0} refused: {1}", {address, Failure::of(*refusal)})));
       // A hospital that cannot read its copy still names the others when asked for a backup that nobody has.
@@ -116,13 +151,10 @@ Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const E
                                              const roles::BackupRequest& request) {
   TRY(Client client, Client::connect({address, std::nullopt, server, roles::most_backup_answer, trust}, connecting_to_recover));
   TRY(const Bytes bytes, client.call(encode(request), backup_patience));
-  auto answer = decode<roles::BackupAnswer>(bytes);
-  if (!answer) return failure("{0}: {1}", {address, Failure("it sent an unexpected reply")});
-  return *std::move(answer);
+  return backup_answer_in(address, bytes);
 }
 
-Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder,
-                                                       const Recoverer& who) {
+Result<RestoredByCode> restore_by_code(const roles::RecoveryText& text, const std::filesystem::path& folder, const Recoverer& who) {
   const Language language = who.language;
   const auto fail = [&](Phrase phrase, std::initializer_list<std::string> with = {}) { return failure(say(language, phrase, with)); };
   if (std::filesystem::exists(MemberFolder(folder).keystore())) return fail(Phrase::enrolled_there, {folder.string()});
@@ -140,17 +172,24 @@ Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText
   if (search.content().size() == 0) return fail(Phrase::recovery_code_ended);
 
   who.tell(say(language, Phrase::recovery_restores));
-  TRY(const SecretBytes passphrase, who.choose_passphrase());
+  TRY(const SecretBytes chosen, who.choose_passphrase());
+  Passphrase passphrase(chosen);
   const SecretBytes inner(ByteView(keys.passphrase.expose()));
   const auto adapt = [&](const std::filesystem::path& restored, roles::WriteSet& step) { return go_on(*code, search, restored, step); };
   // NOLINTNEXTLINE(readability-suspicious-call-argument): `inner` opens the backup, and her passphrase the new folder
   TRY(const BackedUp done, unpack_backup(wallet_contents, search.content().expose(), inner, passphrase, folder, language, adapt));
+  return RestoredByCode{std::move(passphrase), done.entries, search.silent()};
+}
 
+Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder,
+                                                       const Recoverer& who) {
+  const Language language = who.language;
+  TRY(RestoredByCode done, restore_by_code(text, folder, who));
   Reported<RecoveredWalletOutput> report({folder.string(), done.entries});
   report.say(say(language, Phrase::restored), folder.string()).say(say(language, Phrase::entries), done.entries);
-  report.troubles = search.silent();
+  report.troubles = std::move(done.troubles);
   // The wallet is there from here on: what does not work now is done by its next sync.
-  const auto wallet = Wallet::open(folder, SecretBytes(passphrase.expose()), language);
+  const auto wallet = Wallet::open(folder, std::move(done.passphrase), language);
   if (!wallet) {
     report.troubles.push_back(in_words(language, wallet.error()));
     return report;

@@ -184,19 +184,6 @@ Result<void> renew(Wallet& wallet, std::vector<std::string>& troubles) {
   return {};  // the backup stays due
 }
 
-// Asks hospitals to write to a recovered wallet of her records. One that does not answer is asked again later.
-Result<void> ask_for_records(Wallet& wallet, std::vector<std::string>& troubles) {
-  pat::Recovery recovery = *pat::recovery_of(wallet.step());
-  if (recovery.to_tell.items.empty() || distance(recovery.told, wall_clock()) < ask_every) return {};
-  std::erase_if(recovery.to_tell.items, [&](const Identity& hospital) {
-    if (ask_for_records_again(wallet, hospital)) return true;
-    troubles.push_back(wallet.say(Phrase::recovery_records_wait, {short_name(hospital)}));
-    return false;
-  });
-  recovery.told = wall_clock();
-  return keep(wallet, recovery);
-}
-
 void add_trouble(const Wallet& wallet, std::vector<std::string>& troubles, const Result<void>& done) {
   if (!done) troubles.push_back(wallet.say(done.error()));
 }
@@ -314,10 +301,25 @@ std::string in_words(const Wallet& wallet, const RecoveryStanding& standing) {
   return wallet.say(Phrase::recovery_left_at, {to_text(*standing.left), ShownValue(standing.places).text()});
 }
 
+// A hospital that does not answer is asked again later.
+void ask_for_lost_records(Wallet& wallet, std::vector<std::string>& troubles) {
+  auto recovery = pat::recovery_of(wallet.step());
+  if (!recovery || recovery->to_tell.items.empty() || distance(recovery->told, wall_clock()) < ask_every) return;
+  const RecordsClient::Sparing sparing(wallet.hospitals());  // A silent hospital is waited for only once.
+  wallet.hospitals().reach_each(recovery->to_tell.items);
+  std::erase_if(recovery->to_tell.items, [&](const Identity& hospital) {
+    if (ask_for_records_again(wallet, hospital)) return true;
+    troubles.push_back(wallet.say(Phrase::recovery_records_wait, {short_name(hospital)}));
+    return false;
+  });
+  recovery->told = wall_clock();
+  add_trouble(wallet, troubles, keep(wallet, *recovery));
+}
+
 void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles) {
   const auto recovery = pat::recovery_of(wallet.step());
   if (!recovery) return;
-  add_trouble(wallet, troubles, ask_for_records(wallet, troubles));
+  ask_for_lost_records(wallet, troubles);
   if (wallet.has_changed(wallet.last_round.essentials_at)) wallet.last_round.essentials = pat::essentials_of(wallet.tables());
   if (recovery->is_due(wallet.last_round.essentials, wanted_places(wallet), wall_clock()))
     add_trouble(wallet, troubles, renew(wallet, troubles));

@@ -35,6 +35,9 @@ struct RecoveryStanding {
 // nothing for who has no code. What is to be tried again is a trouble.
 void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles);
 
+// Does only the second part of that, which a recovered wallet needs before it can load any record.
+void ask_for_lost_records(Wallet& wallet, std::vector<std::string>& troubles);
+
 // Takes over what another copy of the wallet has left since, as the program on a computer does when she enrols her eye
 // there. Errors: that copy has replaced the code.
 [[nodiscard]] Result<void> catch_up(Wallet& wallet);
@@ -45,6 +48,16 @@ struct Recoverer {
   std::function<void(const std::string&)> tell;               // hears how far it is
   std::function<Result<SecretBytes>()> choose_passphrase;  // is asked once, when the wallet was found
 };
+
+struct RestoredByCode {
+  Passphrase passphrase;  // opens the folder without another run of Argon2id
+  std::uint64_t entries = 0;
+  std::vector<std::string> troubles;  // of hospitals that did not answer
+};
+
+// Does the first part of recover_wallet(): it finds the newest backup, and restores it. Errors: as there.
+[[nodiscard]] Result<RestoredByCode> restore_by_code(const roles::RecoveryText& text, const std::filesystem::path& folder,
+                                                     const Recoverer& who);
 
 struct RecoveredWalletOutput {
   std::string recovered;  // the folder

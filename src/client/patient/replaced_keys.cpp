@@ -189,7 +189,7 @@ Result<void> enrol_successor(Wallet& old, const std::filesystem::path& folder) {
   const auto invitation = read_invitation(as_text(text.expose()));
   if (!invitation) return old.refused(Phrase::the_invitation, invitation.error());
   old.tell(old.say(Phrase::replace_enrols));
-  TRY_VOID(start_patient(*invitation, folder, SecretBytes(old.passphrase().expose()), Speaker(old.language())));
+  TRY_VOID(start_patient(*invitation, folder, SecretBytes(old.passphrase().text().expose()), Speaker(old.language())));
   std::error_code ignored;  // if the file stays, the next call repeats steps that are idempotent
   std::filesystem::remove(file, ignored);
   return {};

@@ -61,7 +61,7 @@ std::vector<TransactionHash> unfinal_records(const roles::WriteSet& step) {
 
 }  // namespace
 
-Wallet::Wallet(std::filesystem::path folder, SecretBytes passphrase, Language language, ChainReader chains)
+Wallet::Wallet(std::filesystem::path folder, Passphrase passphrase, Language language, ChainReader chains)
     : Session(language),
       folder_(std::move(folder)),
       passphrase_(std::move(passphrase)),
@@ -78,7 +78,7 @@ Wallet::Wallet(std::filesystem::path folder, SecretBytes passphrase, Language la
              .commit = [this](const roles::WriteSet& change) { return commit(change); },
              .shares_mailbox = true}) {}
 
-Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder, SecretBytes passphrase, Language language) {
+Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder, Passphrase passphrase, Language language) {
   TRY(ChainReader chains, ChainReader::open(folder, passphrase));
   const MemberSecrets& member = chains.member();
   if (member.known.identity.role != Role::patient || !member.sealing) {
@@ -121,6 +121,7 @@ Result<void> Wallet::note_mail_read() {
 Result<const PatientAccount*> Wallet::account() {
   if (!account_) {
     TRY(account_, MemberFolder(folder_).open_account(net_, passphrase_));
+    static_cast<void>(MemberFolder(folder_).share_salt_with_account(passphrase_));  // The next unlock tries again.
   }
   return &*account_;
 }

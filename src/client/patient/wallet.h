@@ -41,7 +41,7 @@ class Wallet final : public Session {
   static constexpr Phrase asks_passphrase = Phrase::your_passphrase;
 
   // Errors: no wallet there, another passphrase, another process that does not leave.
-  [[nodiscard]] static Result<std::unique_ptr<Wallet>> open(const std::filesystem::path& folder, SecretBytes passphrase, Language language);
+  [[nodiscard]] static Result<std::unique_ptr<Wallet>> open(const std::filesystem::path& folder, Passphrase passphrase, Language language);
 
   [[nodiscard]] Result<void> enter() override;
   void leave() override {
@@ -62,10 +62,8 @@ class Wallet final : public Session {
   [[nodiscard]] DirectoryCache& directory() { return directory_; }  // whole directories, which only `patient directory` fetches
   [[nodiscard]] std::string display_name(const Identity& who) const override;  // from wallet_names.h
   [[nodiscard]] Rng& rng() { return random_; }
-  [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
-  // Returns true once: for the first round of sync since the wallet was opened.
-  [[nodiscard]] bool is_first_round() { return !std::exchange(has_synced_, true); }
-  // Errors: she has not registered.
+  [[nodiscard]] const Passphrase& passphrase() const { return passphrase_; }
+  // REQUIRES: the folder is taken (enter()). Errors: she has not registered.
   [[nodiscard]] Result<const PatientAccount*> account();
   [[nodiscard]] Result<roles::Card> card() const;
   // Makes her card with this keeper of her mail, once for a relay: those who have it compare it with what they are shown.
@@ -94,6 +92,7 @@ class Wallet final : public Session {
 
   ShownSummary shown;
   RoundMemory last_round;
+  bool is_first_round = true;  // of sync since the wallet was opened; one that ends after the first page does not count
   bool is_round_short = false;  // a screen waits for it, so look_at_records() leaves a long list to later rounds
   Time names_asked;  // when refresh_names() last asked
   Time readings_tried{};  // when renew_readings() last went through all records
@@ -103,10 +102,10 @@ class Wallet final : public Session {
   Time backup_fetched;  // when it last looked for a keyslot or a code that another device has announced
 
  private:
-  Wallet(std::filesystem::path folder, SecretBytes passphrase, Language language, ChainReader chains);
+  Wallet(std::filesystem::path folder, Passphrase passphrase, Language language, ChainReader chains);
 
   std::filesystem::path folder_;
-  SecretBytes passphrase_;
+  Passphrase passphrase_;
   SystemRandom random_;
   ChainReader chains_;
   MedReader med_{folder_, chains_};
@@ -117,7 +116,6 @@ class Wallet final : public Session {
   Post post_;
   std::optional<PatientAccount> account_;
   std::unique_ptr<TableFolder> tables_;
-  bool has_synced_ = false;
 };
 
 // Returns "h2" of a hospital's identity, as commands take and show it, with its key's version when that is not the

@@ -58,7 +58,8 @@ std::vector<PinnedAgreement> pinned_agreements(const roles::WriteSet& step) {
 }
 
 Result<BackedUp> back_up(Wallet& wallet, const std::filesystem::path& out, const SecretBytes* password) {
-  return write_backup(source_of(wallet), wallet.passphrase(), out, IfExists::fail, wall_clock(), wallet.rng(), wallet.language(), password);
+  return write_backup(source_of(wallet), wallet.passphrase().text(), out, IfExists::fail, wall_clock(), wallet.rng(), wallet.language(),
+                      password);
 }
 
 BackupNews keep_backup_current(Wallet& wallet) {
@@ -69,7 +70,7 @@ BackupNews keep_backup_current(Wallet& wallet) {
     const bool has_all = std::ranges::all_of(source.agreements, [&](const Bytes32& one) { return last->has(one); });
     return {has_all ? BackupNews::State::has_all : BackupNews::State::no_place, {}};
   }
-  return keep_backup_current(source, wallet.passphrase(), wall_clock(), wallet.rng(), wallet.language());
+  return keep_backup_current(source, wallet.passphrase().text(), wall_clock(), wallet.rng(), wallet.language());
 }
 
 std::string in_words(const Wallet& wallet, const BackupNews& news) {

@@ -7,8 +7,8 @@ set(crypto_dependencies ${crypto_dependencies} PARENT_SCOPE)  # The C++ library 
 
 caduceus_library(crypto
   HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h catalogue_grant.h certificateless_signature.h ed25519.h emergency.h fuzzy_extractor.h
-          grant.h group.h hash.h key_agreement.h keystore.h multi_signature.h one_time_string.h openssl_check.h point_list.h registration.h
-          sealing_key.h vault.h
+          grant.h group.h hash.h key_agreement.h keystore.h keystore_passphrase.h multi_signature.h one_time_string.h openssl_check.h point_list.h
+          registration.h sealing_key.h vault.h
   SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h catalogue_grant.cpp certificateless_signature.cpp ed25519.cpp
           emergency.cpp fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp
           keccak.cpp key_agreement.cpp keystore.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp point_list.cpp

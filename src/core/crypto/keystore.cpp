@@ -3,8 +3,11 @@
 #include <argon2.h>
 #include <sodium.h>
 
+#include <algorithm>
+
 #include "core/base/check.h"
 #include "core/crypto/aead.h"
+#include "core/crypto/keystore_passphrase.h"
 
 namespace caduceus {
 namespace {
@@ -56,6 +59,16 @@ SecretKey argon2id(const SecretBytes& passphrase, const Header& header) {
   return key;
 }
 
+bool is_default_cost(const Argon2Cost& cost) { return encode(cost) == encode(Argon2Cost{}); }
+
+Bytes keystore_under(const SecretKey& key, const Header& header, const SecretBytes& content, Rng& rng) {
+  Keystore keystore{.header = header, .sealed = {}};
+  const Bytes sealed = seal(key, encode(header), content.expose(), rng);
+  std::copy_n(sealed.begin(), aead_nonce_size, keystore.nonce.begin());
+  keystore.sealed.value.assign(sealed.begin() + aead_nonce_size, sealed.end());
+  return encode(keystore);
+}
+
 }  // namespace
 
 Checked<void> Argon2Cost::check() const {
@@ -66,20 +79,43 @@ Checked<void> Argon2Cost::check() const {
 
 Bytes seal_keystore(const SecretBytes& content, const SecretBytes& passphrase, const Argon2Cost& cost, Rng& rng) {
   CHECK(cost.check().has_value());
-  Keystore keystore{.header = {.format = {}, .cost = cost, .salt = rng.bytes<16>()}, .sealed = {}};
-  const Bytes sealed = seal(argon2id(passphrase, keystore.header), encode(keystore.header), content.expose(), rng);
-  std::copy_n(sealed.begin(), aead_nonce_size, keystore.nonce.begin());
-  keystore.sealed.value.assign(sealed.begin() + aead_nonce_size, sealed.end());
-  return encode(keystore);
+  const Header header{.format = {}, .cost = cost, .salt = rng.bytes<16>()};
+  return keystore_under(argon2id(passphrase, header), header, content, rng);
 }
 
-Checked<SecretBytes> open_keystore(ByteView file, const SecretBytes& passphrase) {
+Checked<SecretBytes> open_keystore(ByteView file, const SecretBytes& passphrase) { return Passphrase(passphrase).open(file); }
+
+const Passphrase::Key* Passphrase::sealing_key() const {
+  const auto found = std::ranges::find(keys_, true, &Key::has_default_cost);
+  return found == keys_.end() ? nullptr : &*found;
+}
+
+Checked<SecretBytes> Passphrase::open(ByteView file) const {
   TRY(const Keystore keystore, decode<Keystore>(file));
   Bytes sealed(keystore.nonce.begin(), keystore.nonce.end());
   sealed.insert(sealed.end(), keystore.sealed.value.begin(), keystore.sealed.value.end());
-  auto content = open(argon2id(passphrase, keystore.header), encode(keystore.header), sealed);
+  const Bytes header = encode(keystore.header);
+  const auto kept = std::ranges::find(keys_, header, &Key::header);
+  SecretKey key = kept == keys_.end() ? argon2id(text_, keystore.header) : kept->value.copy();
+  auto content = caduceus::open(key, header, sealed);
   if (!content) return reject(Reject::keystore_passphrase);
+  if (kept == keys_.end()) keys_.push_back({header, is_default_cost(keystore.header.cost), std::move(key)});
   return content;
+}
+
+// Each keystore has a random nonce of its own, so a key may seal several.
+Bytes Passphrase::seal(const SecretBytes& content, Rng& rng) const {
+  if (sealing_key() == nullptr) {
+    const Header header{.format = {}, .cost = {}, .salt = rng.bytes<16>()};
+    keys_.push_back({encode(header), true, argon2id(text_, header)});
+  }
+  return keystore_under(sealing_key()->value, decode<Header>(sealing_key()->header).value(), content, rng);
+}
+
+bool Passphrase::has_other_salt(ByteView file) const {
+  const auto keystore = decode<Keystore>(file);
+  return keystore && is_default_cost(keystore->header.cost) && sealing_key() != nullptr &&
+         sealing_key()->header != encode(keystore->header);
 }
 
 }  // namespace caduceus

@@ -5,6 +5,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
+#include "core/crypto/keystore_passphrase.h"
 #include "test/vectors.h"
 
 namespace caduceus {
@@ -66,6 +67,47 @@ TEST(keystore, every_changed_byte_is_refused) {
     changed[i] ^= 1;
     EXPECT_FALSE(open_keystore(changed, secret_text("open sesame"))) << i;
   }
+}
+
+TEST(keystore, a_passphrase_seals_and_opens_several_with_one_key) {
+  SeededRng rng(1);
+  const Passphrase sealing(secret_text("open sesame"));
+  const Bytes first = sealing.seal(secret_text("the keys"), rng), second = sealing.seal(secret_text("the keys"), rng);
+  EXPECT_EQ(sealing.kept_keys(), 1U);
+  EXPECT_NE(first, second) << "each has its own nonce";
+  SeededRng same_rng(1);
+  EXPECT_EQ(first, seal_keystore(secret_text("the keys"), secret_text("open sesame"), Argon2Cost{}, same_rng));
+
+  const Passphrase opening(secret_text("open sesame"));
+  for (const Bytes& file : {second, first}) EXPECT_EQ(as_text(opening.open(file).value().expose()), "the keys");
+  EXPECT_EQ(opening.kept_keys(), 1U);
+  EXPECT_FALSE(opening.has_other_salt(first));
+
+  // The salt follows the format and the cost. A weaker keystore is never sealed again, and a stronger one would be weakened.
+  Bytes changed = first;
+  changed[20] ^= 1;
+  EXPECT_TRUE(opening.has_other_salt(changed));
+  ++changed[15];
+  EXPECT_FALSE(opening.has_other_salt(changed));
+  EXPECT_FALSE(opening.has_other_salt(sealed()));
+  changed = first;
+  changed.back() ^= 1;
+  EXPECT_EQ(opening.open(changed).error(), Reject::keystore_passphrase);
+}
+
+TEST(keystore, a_wrong_passphrase_keeps_no_key) {
+  const Passphrase wrong(secret_text("open barley"));
+  EXPECT_EQ(wrong.open(sealed()).error(), Reject::keystore_passphrase);
+  EXPECT_EQ(wrong.kept_keys(), 0U);
+}
+
+TEST(keystore, the_key_of_a_cheap_keystore_seals_nothing) {
+  SeededRng rng(2);
+  const Passphrase passphrase(secret_text("open sesame"));
+  ASSERT_TRUE(passphrase.open(sealed()));
+  const Bytes file = passphrase.seal(secret_text("the keys"), rng);
+  EXPECT_EQ(to_hex(ByteView(file).subspan(8, 12)), to_hex(encode(Argon2Cost{})));
+  EXPECT_EQ(passphrase.kept_keys(), 2U);
 }
 
 TEST(SealingVectors, short_messages) {

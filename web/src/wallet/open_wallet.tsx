@@ -1,20 +1,22 @@
 // One person's open records: what is left of the first run, a desk's code that waits, and then the patient's pages.
-import { ChangePassword } from "./change_password.tsx";
-import { FamilyCover } from "./family_cover.tsx";
-import { say as sayKeys } from "../words/keys.ts";
+
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, Card, Page, useWork, WorkNews } from "../parts/index.ts";
 import type { AccountExtras } from "../patient/account.tsx";
 import * as later from "../patient/later_pages.tsx";
 import { NotificationSettings } from "../patient/notifications.tsx";
+import { useReport } from "../patient/operations.ts";
 import { PatientPages } from "../patient/pages.tsx";
+import { say as sayKeys } from "../words/keys.ts";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
+import { ChangePassword } from "./change_password.tsx";
 import { CodeForWhom } from "./code_for_whom.tsx";
 import { ConnectionNews } from "./connection_news.tsx";
 import { deskCode, setDeskCode } from "./desk_code.ts";
 import { keepSteps, lock, type Person } from "./family.ts";
+import { FamilyCover } from "./family_cover.tsx";
 import { FirstCard } from "./first_card.tsx";
 import { idleMinutes } from "./idle.ts";
 import { ShutOutNotice, ShutOutOthers } from "./lost_phone.tsx";
@@ -47,7 +49,10 @@ function Family({ person }: { person: Person }) {
 
 function accountExtras(person: Person): AccountExtras {
   return {
-    entries: [{ path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> }, { path: "password", icon: "safety", title: sayKeys("change_password"), content: () => <ChangePassword /> }],
+    entries: [
+      { path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> },
+      { path: "password", icon: "safety", title: sayKeys("change_password"), content: () => <ChangePassword /> },
+    ],
     devices: (
       <>
         <ShutOutOthers person={person} />
@@ -69,6 +74,11 @@ function useCodesForOthers() {
   return work;
 }
 
+// Has a recovered device's summary ready for the Health page, which would otherwise wait for the first whole round.
+function useEarlySummary({ status }: Person): void {
+  useReport("summary", status && !status.last_sync && status.records > 0 ? { offline: true } : undefined);
+}
+
 interface Input {
   person: Person;
   frame: (page: ComponentChildren) => ComponentChildren;
@@ -77,6 +87,7 @@ interface Input {
 
 export function OpenWallet({ person, frame, newer }: Input) {
   const adding = useCodesForOthers();
+  useEarlySummary(person);
   const [step, ...rest] = person.steps;
   const next = () => keepSteps(person, rest);
   if (step === "card") return frame(<FirstCard onDone={next} />);

@@ -50,7 +50,8 @@ async function round(person: Person, state: Rounds): Promise<number> {
   try {
     if (!person.waiting) await countWaiting(person); // which needs no network
     await resumeShutOut(person);
-    if (!state.report) await person.worker.ask("catch-up");
+    // A device that has never synced has just got the newest backup, or has made the only one.
+    if (!state.report && person.status?.last_sync) await person.worker.ask("catch-up");
     const input = JSON.stringify({ device: describeDevice(), batches: state.pages });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
     if (!state.report) keepPushCurrent(subscriberOf(person)).catch(() => {}); // the next unlock tries again
@@ -81,6 +82,8 @@ async function round(person: Person, state: Rounds): Promise<number> {
 async function roundIfDue(person: Person): Promise<void> {
   const state: Rounds = rounds.get(person) ?? { report: "", next: 0, pages: 1, isRunning: false };
   rounds.set(person, state);
+  // A round blocks the worker, so the answer about the old phone, and the summary after it, would wait for the rest of the loading.
+  if (state.isLoading && person === family.shown && person.standing.is_question_due) state.next = performance.now() + pauses.loading;
   if (document.hidden || person.state !== "open" || person.fault || state.isRunning || performance.now() < state.next) return;
   Object.assign(state, { isRunning: true, next: Infinity });
   const pause = await round(person, state);
