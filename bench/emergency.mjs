@@ -19,7 +19,7 @@ const usage = `Usage: caduceus-lab bench emergency [OPTIONS]
   --records N        the patient's, at three hospitals: 3 to 100 [100]
   --times N          for each median: 1 to 3, since a hospital may unlock a patient three times a day [3]
   --json             one JSON object a line, which is the only form
-docs/measurements.md says what each row means.`;
+docs/reference/measurements.md says what each row means.`;
 
 function readOptions(args) {
   const text = (value) => ({ type: "string", default: value });
