@@ -21,11 +21,6 @@ target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -fno-sanitize=all)
 target_link_options(cheap_argon2 PRIVATE -fno-sanitize=all)
 add_dependencies(quick_tier cheap_argon2)
 
-add_library(counted_argon2 MODULE counted_argon2.c)
-target_compile_options(counted_argon2 PRIVATE -Wall -Wextra -D_GNU_SOURCE -fno-sanitize=all)
-target_link_options(counted_argon2 PRIVATE -fno-sanitize=all)
-add_dependencies(cheap_argon2 counted_argon2)
-
 add_library(hanging_volume MODULE hanging_volume.c)
 target_compile_options(hanging_volume PRIVATE -Wall -Wextra -D_DEFAULT_SOURCE -fno-sanitize=all)
 target_link_options(hanging_volume PRIVATE -fno-sanitize=all)

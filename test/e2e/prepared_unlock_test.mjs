@@ -1,9 +1,8 @@
 // A running agent prepares an emergency unlock before the doctor confirms it. Nothing is logged or counted until then. Afterwards the
 // allergy takes one Argon2id and eleven round trips, and neither the preparation nor the kept key of the PIN replaces a check.
-//   node prepared_unlock_test.mjs BUILD
+//   LD_PRELOAD=BUILD/test/libcheap_argon2.so node prepared_unlock_test.mjs BUILD    That library counts the runs of Argon2id.
 import assert from 'node:assert/strict';
-import { statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { addEmergencyPatient, confirmEmergency, untilIndexed } from './emergency_patient.mjs';
 import { DoctorApp } from './history/doctor_app.mjs';
@@ -14,15 +13,14 @@ const net = new Devnet(forTest('prepared-unlock'));
 const counter = new RoundTrips();
 const records = 6;
 const runsFile = net.path('argon2-runs');
-const preloaded = [process.env.LD_PRELOAD, join(net.build, 'test', 'libcounted_argon2.so')].filter(Boolean).join(':');
-const withAgent = (doctor, work) => DoctorApp.during(net, doctor, work, { LD_PRELOAD: preloaded, ARGON2_RUNS: runsFile });
+const withAgent = (doctor, work) => DoctorApp.during(net, doctor, work, { CADUCEUS_ARGON2_LOG: runsFile });
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const prepare = async (app, shown) => app.call('emergency-locks', await app.present(shown));
 
 async function argon2RunsOf(work) {
   writeFileSync(runsFile, '');
   await work();
-  return statSync(runsFile).size;
+  return readFileSync(runsFile, 'utf8').split('\n').length - 1;
 }
 
 const emergenciesLogged = async () => (await patient('accesses')).accesses.length;
