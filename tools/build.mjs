@@ -27,7 +27,7 @@ const otherCosts = { unit: 10, kilobyte: 0.33, wallet: 500 };
 export function secondsLeft({ total, done, running, jobs, elapsed, sinceLastStep }) {
   const guess = total / 10;
   const worked = done + running / 2;
-  const pace = (guess / jobs + elapsed - sinceLastStep) / (guess + worked);
+  const pace = (guess / jobs + elapsed - sinceLastStep) / (guess + worked || 1);
   return Math.max((total - worked) * pace - sinceLastStep, 0);
 }
 

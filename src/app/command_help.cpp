@@ -21,9 +21,9 @@ std::string join_names(const std::vector<std::string>& names, std::string_view s
   return text;
 }
 
-std::string released_names(const std::vector<const OptionDescription*>& options) {
+std::string first_names(const std::vector<const OptionDescription*>& options) {
   std::vector<std::string> names(options.size());
-  std::ranges::transform(options, names.begin(), [](const OptionDescription* one) { return one->names.substr(0, one->names.find(',')); });
+  std::ranges::transform(options, names.begin(), [](const OptionDescription* one) { return option_names(*one).front(); });
   return join_names(names, ", ");
 }
 
@@ -67,8 +67,8 @@ std::string option_rules(const OptionDescription& option, Language language) {
   if (option.expected) note("up to {0} values", {std::to_string(option.expected->second)});
   if (option.delimiter) note("separated by '{0}'", {std::string(1, *option.delimiter)});
   if (option.shows_default) note("default: {0}", {default_value(option)});
-  if (!option.needs.empty()) note("needs {0}", {released_names(option.needs)});
-  if (!option.excludes.empty()) note("not with {0}", {released_names(option.excludes)});
+  if (!option.needs.empty()) note("needs {0}", {first_names(option.needs)});
+  if (!option.excludes.empty()) note("not with {0}", {first_names(option.excludes)});
   return rules;
 }
 
@@ -121,7 +121,7 @@ std::string command_sections(const CommandDescription& parent, const std::string
     std::string rows;
     for (const Command& one : group.commands) {
       std::string names = one.description().name;
-      if (const std::string alias = command_alias(command_path(path, names)); !alias.empty()) names += "," + alias;
+      if (const std::string alias = command_alias(command_path(path, names)); !alias.empty()) names.insert(0, alias + ",");
       rows += help_row(names, help_in(language, one.description().description), command_column);
     }
     text += help_section(group.heading, rows, language);

@@ -19,7 +19,7 @@ namespace caduceus {
 // Returns a command's example, without "caduceus". A parent has that of the first command in its help.
 [[nodiscard]] std::string example_of(const CommandDescription& command, const std::string& path);
 
-// Returns an option's names and value: "--relay,--mailbox TEXT REQUIRED". "..." marks one that takes several values.
+// Returns an option's names and value: "--mailbox,--relay TEXT REQUIRED". "..." marks one that takes several values.
 [[nodiscard]] std::string option_syntax(const OptionDescription& option, Language language);
 
 // Returns an option's description and rules: "How many days the licence is valid (1 to 3660; default: 365)".

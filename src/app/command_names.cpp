@@ -131,8 +131,8 @@ std::vector<std::string> option_names(const OptionDescription& option) {
   std::vector<std::string> names;
   for (const std::string& name : split_names(option.names, ',')) {
     if (!name.starts_with('-')) continue;
-    names.push_back(name);
     if (const std::string alias = standard_name(name); !alias.empty()) names.push_back(alias);
+    names.push_back(name);
   }
   return names;
 }

@@ -26,7 +26,7 @@ struct TaskGroup {
 // Returns the other name of the path's last word, or an empty string.
 [[nodiscard]] std::string command_alias(const std::string& path);
 
-// Returns an option's names with dashes, the released one first. Empty for an option that is only positional.
+// Returns an option's names with dashes, the standard one first. Empty for an option that is only positional.
 [[nodiscard]] std::vector<std::string> option_names(const OptionDescription& option);
 
 // Returns the name of an option that can be given by position, or an empty string.

@@ -167,7 +167,7 @@ Result<std::vector<std::string>> config_arguments(const CommandDescription& comm
     if (line.values.empty() || is_among_arguments(*line.option, given)) continue;
     for (const OptionDescription* const needed : line.option->needs) {
       if (std::ranges::count(lines, needed, &ConfigLine::option) > 0 || is_among_arguments(*needed, given)) continue;
-      return at_config_line(line.number, Failure("{0} requires {1}", {line.name, option_names(*needed).back().substr(2)}));
+      return at_config_line(line.number, Failure("{0} requires {1}", {line.name, option_names(*needed).front().substr(2)}));
     }
     for (const std::string& value : line.values) arguments.push_back(("--" + line.name).append("=").append(value));
   }

@@ -26,10 +26,11 @@ const hidden = {
 // Every command that does something, as its help tells: { words, options: [{ name, takes, required }] }.
 async function commands(ask, words = []) {
   const help = await ask([...words, '--help']);
-  const below = /^Usage: .* COMMAND /m.test(help) ? [...help.matchAll(/^ {2}(\w[\w-]*)/gm)].map(([, name]) => name) : [];
+  // Of two names, the last is the released one, by which this file knows commands and options.
+  const below = /^Usage: .* COMMAND /m.test(help) ? [...help.matchAll(/^ {2}(?:\w[\w-]*,)?(\w[\w-]*)/gm)].map(([, name]) => name) : [];
   below.push(...(hidden[words.join(' ')] ?? []));
   if (below.length) return (await Promise.all(below.map((name) => commands(ask, [...words, name])))).flat();
-  const rows = help.matchAll(/^ {2}(--[\w-]+)(?:,--[\w-]+)*(?: (?!REQUIRED)(\S+))?( REQUIRED)?/gm);
+  const rows = help.matchAll(/^ {2}(?:--[\w-]+,)*(--[\w-]+)(?: (?!REQUIRED)(\S+))?( REQUIRED)?/gm);
   // Without --dir, `hospital found` and `join` would set up the machine that runs the test.
   const options = [...rows].map(([, name, takes, required]) => ({ name, takes, required: Boolean(required) || name === '--dir' }));
   return [{ words, options }];
