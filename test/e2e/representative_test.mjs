@@ -47,7 +47,10 @@ async function aCarer() {
   await expectGiver('carer', carers, { name: 'Sam Roe', relationship: 'carer' });
 
   assert.deepEqual(await toSee('h1'), []);
+  assert.equal((await representativeIn('carer')).ended, false);
   await desk('represent', '--patient', patient, '--end');
+  // The carer's wallet has not synced since the end.
+  await assert.rejects(app('carer', 'exclude', '--hospital', 'h2', '--yes'), /representation_ended/);
   assert.deepEqual(await toSee('h1'), [patient]);
   const later = await writeNote(net, 'dr-lee', 'carer', 'later');
   assert.equal((await representativeIn('carer')).ended, true);

@@ -25,8 +25,7 @@ struct LockChange {
 
   static Result<LockChange> begin(Wallet& wallet, ReplaceOption replace) {
     // The patient may be carrying the card, and has no app that would tell of its end.
-    if (own_representation(wallet.step()).has_ended(wall_clock()))
-      return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
+    if (ask_if_representation_ended(wallet)) return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
     TRY(const G1 key, key_for_locks(wallet));
     TRY_VOID(catch_up(wallet));
     TRY(auto locks, newest_locks(wallet));

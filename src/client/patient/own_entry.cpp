@@ -81,6 +81,15 @@ roles::Representation own_representation(const roles::WriteSet& step) {
   return statement ? statement->representation : roles::Representation{};
 }
 
+bool ask_if_representation_ended(Wallet& wallet) {
+  for (const Identity& hospital : roles::patient::visited(wallet.step())) {
+    const roles::Representation known = own_representation(wallet.step());
+    if (known.holders.items.empty() || known.has_ended(wall_clock())) break;
+    static_cast<void>(fetch_own_entry(wallet, hospital));
+  }
+  return own_representation(wallet.step()).has_ended(wall_clock());
+}
+
 bool may_be_parents_wallet(const roles::WriteSet& step) {
   return own_representation(step).ends_at_majority || std::ranges::any_of(registered_names(step), [](const roles::PatientName& one) {
            return wall_clock() < roles::day_of_majority(one.born.value, 18).value_or(Time(0));

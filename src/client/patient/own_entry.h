@@ -17,6 +17,9 @@ void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mai
 [[nodiscard]] std::vector<roles::PatientName> registered_names(const roles::WriteSet& step);
 // Returns the newest decision that the wallet has verified, which has no holders if nobody acts for the patient.
 [[nodiscard]] roles::Representation own_representation(const roles::WriteSet& step);
+// Says whether the representation has ended. While somebody acts for the patient, it asks the hospitals first, because MED would accept a
+// change of the emergency index from a wallet that has not heard of the end yet.
+[[nodiscard]] bool ask_if_representation_ended(Wallet& wallet);
 // Says whether a hospital may keep confidential records from this wallet.
 [[nodiscard]] bool may_be_parents_wallet(const roles::WriteSet& step);
 

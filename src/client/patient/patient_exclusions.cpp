@@ -149,8 +149,8 @@ std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& targe
 
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
 Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
+  if (ask_if_representation_ended(wallet)) return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
   roles::WriteSet step = wallet.step();
-  if (own_representation(step).has_ended(wall_clock())) return wallet.refused(Phrase::choice_not_changed, Reject::representation_ended);
   if (target.record) {
     pat::exclude_record(step, *target.record, is_excluded, wall_clock());
   } else {
