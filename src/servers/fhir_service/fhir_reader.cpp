@@ -185,7 +185,7 @@ class FhirReader {
       warn(
           "not-found",
           Failure(
-              "No patient was found whom this token may read. The patient may not have joined, or may share nothing with this doctor. This does not mean that the patient has no allergies or other records."));
+              "No patient was found whom this token may read, for at least one of the search's values. The patient may not have joined, or may share nothing with this doctor. This does not mean that the patient has no allergies or other records."));
       if (why_nobody_) warn("incomplete", *why_nobody_);
     } else if (!has_warning && !std::ranges::all_of(patients, shares)) {
       warn("incomplete", Failure("The patient shares no records with this doctor, who can read only their own."));

@@ -16,8 +16,8 @@ namespace caduceus {
 
 struct AccountLink {
   Blob<0, 255> subject{};
-  Text<0, 255> account{};   // what the provider calls the user
-  Bytes32 keystore{};       // the SHA-256 of the doctor's own, which changes with the passphrase
+  Text<0, 255> account{};  // what the provider calls the user
+  Bytes32 keystore{};  // the SHA-256 of the doctor's own, which changes with the passphrase
   Blob<0, 1U << 16U> keys{};  // Encrypted. A link that has ended has none, and stays only so that a refusal can name its reason.
 
   [[nodiscard]] std::string subject_text() const { return std::string(as_text(subject.value)); }

@@ -75,7 +75,7 @@ void PortalLaunch::serve(HttpRequest request, WebSite site, Language language, s
 
 bool PortalLaunch::post(const HouseAskerPointer& asker, std::function<void()> work) {
   if (waiting_ >= most_provider_jobs) return false;
-  std::call_once(has_threads_, [this] { threads_.emplace(provider_threads); });
+  std::call_once(has_threads_, [this] { threads_ = std::make_unique<boost::asio::thread_pool>(provider_threads); });
   ++waiting_;
   boost::asio::post(*threads_, [this, asker, work = std::move(work)] {
     try {
@@ -103,7 +103,7 @@ void PortalLaunch::begin(const HouseAskerPointer& asker, const HttpRequest& requ
 }
 
 void PortalLaunch::begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link, std::string page,
-                              std::function<void(Result<HttpResponse>)> then) {
+                              const std::function<void(Result<HttpResponse>)>& then) {
   const std::string from = caller_network(asker->from);
   const bool has_room = [&] {
     const std::scoped_lock lock(mutex_);
@@ -162,7 +162,6 @@ void PortalLaunch::come_back(const HouseAskerPointer& asker, const HttpRequest& 
 
 // Somebody else may be at this browser now, so its earlier single sign-on ends.
 void PortalLaunch::refuse_arrival(const HouseAsker& asker, const Failure& why) {
-  std::cerr << "a sign-in from the EHR or the identity provider was refused: " + one_line(in_words(Language::english, why)) + "\n";
   signed_in_.remove_reader(asker.cookies);
   asker.answer(refusal_page(asker, 403, why));
 }
@@ -270,8 +269,9 @@ std::optional<PortalLaunch::Ticket> PortalLaunch::ticket_named(const std::string
   return found == tickets_.end() ? std::nullopt : std::optional(found->second);
 }
 
-// It has no script, so that nothing of an earlier patient can remain in an EHR's frame.
+// Logs the refusal for the administrator. The page has no script, so that nothing of an earlier patient can remain in an EHR's frame.
 HttpResponse PortalLaunch::refusal_page(const HouseAsker& asker, unsigned status, const Failure& why) const {
+  std::cerr << "a sign-in from the EHR or the identity provider was refused: " + one_line(in_words(Language::english, why)) + "\n";
   const auto text = [&](const Failure& what) { return html_escaped(in_words(asker.language, what)); };
   const std::string title = text(Failure("Caduceus could not be opened"));
   std::string page = std::string("<!doctype html>\n<html lang=\"") + (asker.language == Language::english ? "en" : "zh-CN") +

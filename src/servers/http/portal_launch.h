@@ -66,7 +66,7 @@ class PortalLaunch {
   void begin(const HouseAskerPointer& asker, const HttpRequest& request);
   // Calls `then` on a thread that may wait, with a redirect to the provider that sets the flow's cookie.
   void begin_flow(const HouseAskerPointer& asker, OpenIdClient::Purpose purpose, std::optional<NewLink> link, std::string page,
-                  std::function<void(Result<HttpResponse>)> then);
+                  const std::function<void(Result<HttpResponse>)>& then);
   void come_back(const HouseAskerPointer& asker, const HttpRequest& request);
   [[nodiscard]] Result<std::shared_ptr<Flow>> take_flow(const HouseAsker& asker, const std::string& state);
   void arrive(const HouseAskerPointer& asker, Flow& flow, const OpenIdResult& result);
@@ -92,7 +92,7 @@ class PortalLaunch {
   std::map<std::string, Ticket> tickets_;
   std::atomic<std::size_t> waiting_ = 0;
   std::once_flag has_threads_;
-  std::optional<boost::asio::thread_pool> threads_;  // A slow provider delays no sign-in with a passphrase.
+  std::unique_ptr<boost::asio::thread_pool> threads_;  // A slow provider delays no sign-in with a passphrase.
 };
 
 }  // namespace caduceus

@@ -138,7 +138,7 @@ function Patients({ all }: { all: readonly MetPatient[] }) {
   const mayBeNumber = /\d/.test(folded(text));
   const lookUp = (event: SubmitEvent) => {
     event.preventDefault();
-    if (mayBeNumber) go("number", text.normalize("NFKC").trim());
+    if (mayBeNumber) go("number", text.trim());
   };
   const found = all
     .filter((one) => isFound(one, text))

@@ -38,7 +38,8 @@ export function FindPatient({ ticket, number = "" }: { ticket?: string; number?:
   const find = async () => {
     set({});
     try {
-      const wanted = ticket ? await ask<Search>(`/sign-on/patient?ticket=${encodeURIComponent(ticket)}`, "") : { number: [number] };
+      const typed = { number: [number.normalize("NFKC")] };
+      const wanted = ticket ? await ask<Search>(`/sign-on/patient?ticket=${encodeURIComponent(ticket)}`, "") : typed;
       set(await lookUp(wanted, !!ticket));
     } catch (reason) {
       set({ error: (reason as Error).message });

@@ -1,6 +1,6 @@
 // A patient's chart: the banner that stays, one line on its sources, tabs, and beside them the form that is being filled in.
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ChartAlert, DoctorSummary } from "../../api_types.ts";
 import { formatDay, formatTime } from "../../format.ts";
 import { withPlainDates } from "../../local_time.ts";
@@ -35,14 +35,18 @@ interface Input {
 const tabs = ["summary", "results", "timeline", "all", "access"] as const;
 
 export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news, access }: Input) {
-  const { report, error } = useReport("chart", { ...given.input, brief: true });
+  const { report, error, again } = useReport("chart", { ...given.input, brief: true });
   const chart = error ? undefined : report?.summary;
   const { patient } = given;
   const { isBusy, isAsking, pages } = useReading("case" in given.input ? given.input.case : patient);
   const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy || !!pages), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
   // Until its first answer, a hospital is as unlisted as one that is down.
-  const isFirstListing = isAsking && !("case" in given.input) && chart?.read === 0 && chart.sources.alert?.action === "retry";
+  const [asked, setAsked] = useState("");
+  const isFirstListing = asked !== patient && !("case" in given.input) && chart?.read === 0 && chart.sources.alert?.action === "retry";
+  useEffect(() => {
+    if (isFirstListing && isAsking === false) void again().then(() => setAsked(patient));
+  }, [isFirstListing, isAsking, patient]);
   const content = () => {
     if (tab === "access")
       return (
