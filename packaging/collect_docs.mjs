@@ -12,7 +12,11 @@ const filesIn = (folder) =>
   );
 const manual = filesIn("docs").filter((path) => !path.startsWith("docs/progress/"));
 const atTop = ["README.md", "README.zh-CN.md", "CHANGELOG.md", "packaging/debian/copyright", "packaging/nginx.conf"];
-const installedAs = new Map([...atTop.map((path) => [path, basename(path)]), ...manual.map((path) => [path, path]), ["LICENSE", "copyright"]]);
+const installedAs = new Map([
+  ...atTop.map((path) => [path, basename(path)]),
+  ...manual.map((path) => [path, path]),
+  ["LICENSE", "copyright"],
+]);
 
 // A link to a file that only the source tree has becomes plain text.
 function withInstalledLinks(source, text) {

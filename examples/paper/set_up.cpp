@@ -82,8 +82,9 @@ void overview(Narrator& out) {
           {"The numbers in brackets are sections of the summary from which we worked.", "方括号中是我们所依据的论文笔记的节号。"},
           {"The people are invented, and all secrets come from a seed. Long values are cut to their first 12 bytes.",
            "人物均为虚构，所有秘密值都由随机种子生成。较长的值只显示前 12 个字节。"});
-  out.say({"Caduceus changes some formulas. A paragraph that begins with \"In the paper\" says so, and docs/paper/paper.md gives the reasons.",
-           "Caduceus 改动了一些公式。以“论文中”开头的段落会指出这些改动，原因见 docs/paper/paper.zh.md。"});
+  out.say(
+      {"Caduceus changes some formulas. A paragraph that begins with \"In the paper\" says so, and docs/paper/paper.md gives the reasons.",
+       "Caduceus 改动了一些公式。以“论文中”开头的段落会指出这些改动，原因见 docs/paper/paper.zh.md。"});
   out.say({"Records (EMRs) stay in hospitals. Transactions that can wait go to the public chain MED.",
            "病历（EMR）保存在医院，不上链。对时间不敏感的事务写入公有链 MED；"},
           {"Urgent ones go to the hospitals' chain SUP, which also supervises MED.",

@@ -10,7 +10,14 @@ const filesIn = (part) =>
     one.isDirectory() ? filesIn(join(part, one.name)) : [join(part, one.name)],
   );
 const installed = filesIn('.');
-const required = ['README.md', 'CHANGELOG.md', 'docs/start/tour.md', 'docs/operate/install.md', 'docs/reference/security.md', 'docs/connect/fhir.md'];
+const required = [
+  'README.md',
+  'CHANGELOG.md',
+  'docs/start/tour.md',
+  'docs/operate/install.md',
+  'docs/reference/security.md',
+  'docs/connect/fhir.md',
+];
 for (const name of required) assert.ok(installed.includes(name), `${name} is missing`);
 
 let links = 0;

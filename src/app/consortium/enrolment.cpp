@@ -83,7 +83,7 @@ void add_enrol(const Command& app) {
 void add_register(const Command& app) {
   add_command<RegisterOptions>(
       app, "register", "Register your account on the consortium chain (SUP), and verify it",
-      "register --dir h1 --genesis genesis --pkg pkg.example:7000 --node h1=h1.example:7001 --node h2=h2.example:7001", open_account);
+      "register --dir h1 --genesis genesis --authority pkg.example:7000 --node h1=h1.example:7001 --node h2=h2.example:7001", open_account);
 }
 
 }  // namespace caduceus

@@ -474,7 +474,6 @@ Result<void> back_up_hospital(const BackupOptions& options) {
                       {"on_sup", "", backup.is_stated()},
                       {"pruned", "", backup.upkeep().pruned},
                       {"new_journal", "", backup.upkeep().is_renewed},
-                      {"", backup.upkeep().is_renewed ? options.say(Failure("a new journal has begun")) : "", options.say(Phrase::it_is)},
                       {"is_copy", "", !backup.is_main()},
                       {"main_backup", backup.is_main() ? "" : options.say(Failure("this is a copy; the main backup is in")),
                        backup.main_backup().string()},
@@ -482,6 +481,7 @@ Result<void> back_up_hospital(const BackupOptions& options) {
                       {"shares", "", has_shares},
                       {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
                       {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
+  if (backup.upkeep().is_renewed && !options.json) show(false, {{"", "", options.say(Failure("a new journal has begun"))}});
   TRY_VOID(shares);
   if (!backup.left_out().empty())
     return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});

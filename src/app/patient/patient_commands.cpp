@@ -82,7 +82,7 @@ void add_patient(const Command& app) {
   const Command patient = app.add_group("patient", "Manage a patient's wallet: records, consent and access history");
   add_patient_start(patient);
   add_command<PatientInitOptions>(patient, "init", "Set up the wallet manually, and create the patient card for hospitals and doctors",
-                                  "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init_patient);
+                                  "patient init --dir pat-a --genesis genesis --network network.json --mailbox h1", init_patient);
   static_cast<void>(patient.add_group("biometrics", "Set up emergency access by fingerprint or another biometric scan"));
   static_cast<void>(patient.add_group("document", "Add your own photos, PDFs and records from elsewhere"));
   static_cast<void>(patient.add_group("health-link", "Share a summary with doctors outside the network"));

@@ -25,6 +25,14 @@ std::optional<clinical::SourceReason> gap_of_new_keys(const roles::CaseHospital&
   return hospital.has_unmoved() && !is_settled ? std::optional(clinical::SourceReason::earlier_keys) : std::nullopt;
 }
 
+std::vector<clinical::SourceReason> gaps_of_index(const roles::EmergencyCase& opened, std::span<const roles::agent::Right> rights) {
+  const auto is_any = [&](roles::agent::IndexState state) { return std::ranges::count(rights, state, &roles::agent::Right::index) > 0; };
+  std::vector<clinical::SourceReason> gaps;
+  if (is_any(roles::agent::IndexState::awaited)) gaps.push_back(clinical::SourceReason::index_loading);
+  if (opened.linked().empty() || is_any(roles::agent::IndexState::searched)) gaps.push_back(clinical::SourceReason::index_outdated);
+  return gaps;
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options) {
@@ -87,9 +95,6 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
                                             {name, to_text(as_of), std::to_string(newer.value_or(0))});
     all.push_back({hospital.name.value, state, as_of, std::move(finding), std::move(text)});
   };
-  const auto add_for_index = [&](clinical::SourceReason reason) {
-    all.push_back({"", "not_asked", {}, {reason}, sentence_of(format, {reason})});
-  };
   const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
   const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
@@ -101,9 +106,8 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     add(one.hospital, "no_answer", not_listed);
   }
   for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", not_listed);
-  if (std::ranges::count(rights, roles::agent::IndexState::awaited, &roles::agent::Right::index) > 0) add_for_index(index_loading);
-  if (hospitals.empty() || std::ranges::count(rights, roles::agent::IndexState::searched, &roles::agent::Right::index) > 0)
-    add_for_index(index_outdated);
+  for (const clinical::SourceReason gap : gaps_of_index(opened, rights))
+    all.push_back({"", "not_asked", {}, {gap}, sentence_of(format, {gap})});
   return all;
 }
 

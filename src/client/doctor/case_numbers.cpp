@@ -39,7 +39,7 @@ Result<Reported<LocalCaseNumber>> give_case_number(DoctorSession& session, const
 void add_case_numbers(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "emergency case-number",
                             "Give an emergency access a local case number, which your privacy officer sees",
-                            "doctor emergency case-number --dir dr-lee --case 3f… --number ED-2291", give_case_number));
+                            "doctor emergency case-number --dir dr-lee --access 3f… --number ED-2291", give_case_number));
 }
 
 }  // namespace caduceus

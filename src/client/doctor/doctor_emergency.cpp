@@ -381,9 +381,9 @@ void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::reads, "emergency cases", "List your open emergency accesses and their records",
                             "doctor emergency cases --dir dr-lee", cases));
   table.push_back(operation(Effect::writes, "emergency refresh", "Ask the patient's hospitals again for records that the index lacks",
-                            "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
+                            "doctor emergency refresh --dir dr-lee --access 3f…", refresh_case));
   table.push_back(operation(Effect::writes, "emergency read", "Fetch records from an unlocked index, and show a summary and the files",
-                            "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
+                            "doctor emergency read --dir dr-lee --access 3f… --all --out fetched", read_records));
   add_handovers(table);
   add_case_numbers(table);
   table.push_back(operation(Effect::writes, "emergency accept", "Accept an emergency access that a colleague has handed to you",

@@ -139,7 +139,7 @@ Result<std::vector<Bytes32>> handed_marks(DoctorSession& session, const roles::E
 
 void add_handovers(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "emergency hand-over", "Hand an open emergency access to a colleague at your hospital",
-                            "doctor emergency hand-over --dir dr-lee --case 3f… --to dr-kim.h1", hand_case_over));
+                            "doctor emergency hand-over --dir dr-lee --access 3f… --to dr-kim.h1", hand_case_over));
   table.push_back(operation(Effect::reads, "emergency handovers",
                             "List the emergencies handed to you, and whether colleagues have accepted yours",
                             "doctor emergency handovers --dir dr-kim", list_handovers));

@@ -122,7 +122,7 @@ void add_error_work_list(std::vector<Operation<Desk>>& table) {
                             "hospital error-reports --dir h1", show_error_work_list)
                       .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "answer-report", "Answer a patient's error report",
-                            "hospital answer-report --dir h1 --report 5f3a91c2 --words \"Dr Lee has corrected the note.\"",
+                            "hospital answer-report --dir h1 --report 5f3a91c2 --message \"Dr Lee has corrected the note.\"",
                             answer_patients_report)
                       .open_to(LeastRole::clerk));
 }

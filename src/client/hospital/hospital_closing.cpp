@@ -197,7 +197,7 @@ void add_closing(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::writes, "take-over", "Agree to take over the records of a member that is closing",
                             "hospital take-over --dir h1 --hospital h4", take_over));
   table.push_back(operation(Effect::writes, "close", "Transfer all records to a successor, notify the patients, and leave the consortium",
-                            "hospital close --dir h4 --successor h1 --for-good", close_hospital)
+                            "hospital close --dir h4 --successor h1 --permanently", close_hospital)
                       .open_to(LeastRole::command_line));
 }
 

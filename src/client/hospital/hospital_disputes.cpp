@@ -152,7 +152,7 @@ void add_disputes(std::vector<Operation<Desk>>& table) {
                             "hospital disputes --dir h1", disputes)
                       .open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "answer", "Answer a patient's dispute",
-                            "hospital answer --dir h1 --dispute 5f3a91c2 --words \"The patient was unconscious.\"", answer)
+                            "hospital answer --dir h1 --dispute 5f3a91c2 --message \"The patient was unconscious.\"", answer)
                       .open_to(LeastRole::clerk));
 }
 

@@ -170,7 +170,7 @@ Result<void> fetch_error_reports(Wallet& wallet, const Identity& hospital, Synce
 
 void add_error_reports(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::writes, "error report", "Tell a record's hospital that the record is wrong",
-                            "patient error report h1:1.2 --dir pat-a --words 'It was the left knee.'", report_record_error));
+                            "patient error report h1:1.2 --dir pat-a --message 'It was the left knee.'", report_record_error));
   table.push_back(operation(Effect::reads, "error list", "List your error reports and the hospitals' answers",
                             "patient error list --dir pat-a", list_own_reports));
   table.push_back(operation(Effect::writes, "error seen", "Mark a hospital's answer as read", "patient error seen 5d12ab34 --dir pat-a",

@@ -83,7 +83,7 @@ Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInpu
 
 void add_disputes(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::writes, "dispute", "Dispute an emergency access to your records",
-                            "patient dispute 5d12ab34 --dir pat-a --words 'I was awake.'", dispute));
+                            "patient dispute 5d12ab34 --dir pat-a --message 'I was awake.'", dispute));
 }
 
 Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDispute& dispute) {

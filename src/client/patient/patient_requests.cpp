@@ -253,7 +253,7 @@ void add_requests(std::vector<Operation<Wallet>>& table) {
                             "patient requests --dir pat-a", requests));
   add_proposal(table);
   table.push_back(
-      operation(Effect::writes, "deny", "Decline a consent request", "patient deny 1 --dir pat-a --words 'please call me first'", deny));
+      operation(Effect::writes, "deny", "Decline a consent request", "patient deny 1 --dir pat-a --message 'please call me first'", deny));
 }
 
 }  // namespace caduceus

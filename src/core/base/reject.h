@@ -284,7 +284,7 @@
   X(trie_proof_hash, "not the node that its parent, or the root, names")                                          \
   X(trie_proof_short, "the proof ends before the key does")                                                       \
   X(trie_proof_long, "nodes beyond those that the key leads through")                                             \
-  /* Certificates and frames: docs/reference/formats.md. */                                                                 \
+  /* Certificates and frames: docs/reference/formats.md. */                                                       \
   X(certificate_request, "not a request for an Ed25519 key, signed by that key")                                  \
   X(certificate_encoding, "not an X.509 certificate of at most 4 KiB")                                            \
   X(certificate_name, "not exactly one name, or not one of ours")                                                 \
@@ -329,7 +329,7 @@
   X(scan_proof, "no proof that every position counts once")                                                       \
   X(blinding_proof, "a holder does not know its blinding factor")                                                 \
   X(opening_share, "a holder's part of an unlock that does not match its share")                                  \
-  /* Import of records: docs/reference/commands.md. */                                                                      \
+  /* Import of records: docs/reference/commands.md. */                                                            \
   X(json_structure, "not JSON: a string, a bracket or a member that does not end")                                \
   X(json_depth, "JSON nested deeper than 64")                                                                     \
   X(fhir_resource, "not a FHIR resource: expected an object with a resourceType")                                 \

@@ -112,7 +112,7 @@ TEST_F(PagingWallet, compares_when_only_the_last_record_of_a_batch_is_mailed) {
   change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, Sharing::now, {}}); });
   const auto is_due_after = [&](RecordPlace place) {
     RecordNotice mailed = notice(place, 2);
-    mailed.terms.written = mailed.terms.written + (2 * place.batch) + place.index;
+    mailed.terms.written = mailed.terms.written + (std::uint64_t{2} * place.batch) + place.index;
     change([&](WriteSet& one) { EXPECT_EQ(take_notice(one, hospital_id, mailed), true); });
     return is_catch_up_due(view(), hospital_id, Sharing::now);
   };

@@ -29,7 +29,7 @@ struct MediaType {
 // What the store keeps of a record; sealed, with the record's id as associated data.
 struct KeptRecord {
   std::uint32_t size = 0;  // in the clear
-  Bytes32 hash{};          // hEMR
+  Bytes32 hash{};  // hEMR
   MediaType media_type;
   Secret<Bytes32> salt;
   SecretKey key;  // of the blob
