@@ -1,6 +1,7 @@
 // Follows docs/start/tour.md in Chromium, and makes its pictures. It fails if a step cannot be done as written, if a screen has an amber or red
-// caveat, or if `caduceus try` does not print what README.md quotes.
+// caveat, or if `caduceus try` does not print what the tour and the README quote.
 //   node tools/screenshots.mjs [BUILD] [--check]    --check adds a second run, and saves pictures only to $PICTURES
+//   node tools/screenshots.mjs [BUILD] [--check] --lang zh    follows docs/start/tour.zh.md instead, with no second run
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,13 +12,36 @@ import { desktop, duringDemo, escaped, Reader, screens } from './demo_reader.mjs
 import { portsOfMyOwn } from './devnet/ports.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { values: options, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
+const { values: options, positionals } = parseArgs({
+  options: { check: { type: 'boolean' }, lang: { type: 'string', default: 'en' } },
+  allowPositionals: true,
+});
+const edition = {
+  en: { tour: 'docs/start/tour.md', readme: 'README.md', locale: 'en-GB' },
+  zh: { tour: 'docs/start/tour.zh.md', readme: 'README.zh-CN.md', locale: 'zh-CN' },
+}[options.lang];
+assert(edition, '--lang is en or zh');
 const program = resolve(positionals[0] ?? join(root, 'build/release'), 'caduceus');
 const pictures = options.check ? process.env.PICTURES : join(root, 'docs/start');
 const defaultPort = 7700;
 
-// The phrases that count in a numbered step, and the Reader's method for each.
+const screensInChinese = {
+  起始页: 'start page',
+  手机应用: 'phone app',
+  医生应用: "doctor's app",
+  管理控制台: 'admin console',
+  区块链浏览器: 'chain explorer',
+};
+const anyScreenInChinese = Object.keys(screensInChinese).join('|');
+
+// The phrases that count in a numbered step, and the Reader's method for each. A function rearranges what a phrase has matched.
 const phrases = [
+  [new RegExp(`^在(${anyScreenInChinese})`), 'switchTo', (app) => [screensInChinese[app]]],
+  [/^把 `(.+?)` 填入\*\*(.+?)\*\*/, 'type'],
+  [new RegExp(`^\\*\\*打开(${anyScreenInChinese})\\*\\*`), 'openApp', (app) => [screensInChinese[app], `打开${app}`]],
+  [/^把您自己的文件或示例 `(.+?)` 拖到\*\*(.+?)\*\*/, 'dropFile'],
+  [/^把保存的(两个)?文件拖到\*\*(.+?)\*\*/, 'dropSavedFiles', (both, label) => [both ? 'both saved files' : 'the saved file', label]],
+  [/^患者页面上的\*\*(.+?)\*\*/, 'chooseInChart'],
   [new RegExp(`^[IO]n the (${Object.keys(screens).join('|')})`), 'switchTo'],
   [/^Type `(.+?)` into \*\*(.+?)\*\*/, 'type'],
   [new RegExp(`^\\*\\*Open the (${Object.keys(screens).join('|')})\\*\\*`), 'openApp'],
@@ -32,9 +56,9 @@ const phrases = [
 function actionsOf(step) {
   const actions = [];
   for (let rest = step.replace(/\s+/g, ' '); rest; ) {
-    const [pattern, method] = phrases.find(([one]) => one.test(rest)) ?? [/./];
+    const [pattern, method, rearrange] = phrases.find(([one]) => one.test(rest)) ?? [/./];
     const [matched, ...args] = pattern.exec(rest);
-    if (method) actions.push({ method, args });
+    if (method) actions.push({ method, args: rearrange?.(...args) ?? args });
     rest = rest.slice(matched.length);
   }
   assert(actions.length > 1, `nothing to do or see in: ${step}`);
@@ -42,9 +66,9 @@ function actionsOf(step) {
   return actions;
 }
 
-/** In the README's quotation, … stands for any text within a line. */
-function checkReadme(output, port) {
-  const [, quoted] = /```text\n([^`]+)```/.exec(readFileSync(join(root, 'README.md'), 'utf8'));
+/** In a page's quotation, … stands for any text within a line. */
+function checkQuotation(page, output, port) {
+  const [, quoted] = /```text\n([^`]+)```/.exec(readFileSync(join(root, page), 'utf8'));
   const expected = quoted.replace(/(?<=127\.0\.0\.1:)\d+/g, (shown) => Number(shown) - defaultPort + port);
   assert.match(output, new RegExp(escaped(expected).replaceAll('…', '.*')));
 }
@@ -54,7 +78,7 @@ async function follow(tour, reader) {
     try {
       for (const { method, args } of actionsOf(step)) await reader[method](...args);
     } catch (cause) {
-      throw new Error(`docs/start/tour.md: ${step}\n${await reader.describeScreen()}`, { cause });
+      throw new Error(`${edition.tour}: ${step}\n${await reader.describeScreen()}`, { cause });
     }
     console.log(`ok      ${step}`);
   }
@@ -82,18 +106,18 @@ async function returnInChinese(reader, link) {
   console.log('ok      a second run, in Chinese, replaces the patient on the phone, which also opens twice');
 }
 
-const tour = readFileSync(join(root, 'docs/start/tour.md'), 'utf8');
+const tour = readFileSync(join(root, edition.tour), 'utf8');
 const [, command] = /^ {4}caduceus (.+)$/m.exec(tour);
 const port = portsOfMyOwn();
 const browser = await openBrowser();
 try {
-  const reader = new Reader(await browser.newContext({ locale: 'en-GB', viewport: desktop }), pictures);
+  const reader = new Reader(await browser.newContext({ locale: edition.locale, viewport: desktop }), pictures);
   await duringDemo(program, command, port, async (link, output) => {
-    checkReadme(output, port);
+    for (const page of [edition.readme, edition.tour]) checkQuotation(page, output, port);
     await reader.open(link);
     await follow(tour, reader);
   });
-  if (options.check) await duringDemo(program, 'try --lang zh', port, (link) => returnInChinese(reader, link));
+  if (options.check && options.lang === 'en') await duringDemo(program, 'try --lang zh', port, (link) => returnInChinese(reader, link));
 } finally {
   await browser.close();
 }

@@ -69,7 +69,8 @@ caduceus_check(e2e.own_imports.zh-CN SLICE full
   COMMAND ${CMAKE_COMMAND} -E env LOCALE=zh-CN CADUCEUS_SIZE=full ${NODE} ${here}/own_imports_test.mjs ${CMAKE_BINARY_DIR})
 story(goals.zh-CN SLICE full SCRIPT goals ARGUMENTS zh-CN)
 caduceus_check(e2e.tour SLICE web COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/screenshots.mjs ${CMAKE_BINARY_DIR} --check)
-set_tests_properties(e2e.tour ${heavy})
+caduceus_check(e2e.tour.zh-CN SLICE full COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/screenshots.mjs ${CMAKE_BINARY_DIR} --check --lang zh)
+set_tests_properties(e2e.tour e2e.tour.zh-CN ${heavy})
 
 stories_of(custody break_in devices enrolment hand_over locks vault join)
 stories_of(custody members ${heavy})
