@@ -169,7 +169,7 @@ function drawSharing(rows) {
       'sharing-bytes.svg': barChart(['Bytes sent to share one record', '共享一份病历的通信开销（字节）'], messages, bytes, 0),
     },
     passages: {
-      several: `Under a list grant, ten records take the three parties ${total(10)} ms, and 256 take ${total(256)} ms.`,
+      several: `With a list grant, patient, doctor and hospital together need ${total(10)} ms to share ten records, and ${total(256)} ms to share 256.`,
       machine: `The times on this page are from ${cores} cores of an ${processor}, at a load average of ${load}.`,
     },
   };
