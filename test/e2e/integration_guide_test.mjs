@@ -1,10 +1,12 @@
-// Runs the commands of docs/connect/first-result.md, and looks at the patient's phone. Only ports and paths are replaced.
+// Runs the commands of docs/connect/first-result.md, compares what they print with the guide, and looks at the patient's phone. Only ports
+// and paths are replaced.
 //   node integration_guide_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { ndjson, patientOf, writeFiles } from './import/exports.mjs';
+import { assertQuoted } from './machines/guide.mjs';
 import { openPhone, Tab } from './wallet/town.mjs';
 
 const net = new Devnet(forTest('integration'));
@@ -12,12 +14,14 @@ net.origin = `http://127.0.0.1:${net.port + 48}`;
 const guide = readFileSync(new URL('../../docs/connect/first-result.md', import.meta.url), 'utf8')
   .replace(/\b(7090|2575)\b/g, (port) => net.port + { 7090: 46, 2575: 47 }[port])
   .replace('/srv/export', 'export');
-const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]);
+const blocks = [...guide.matchAll(/^```sh\n(.*?)^```\n```text\n(.*?)^```/gms)].map(([, script, output]) => ({ script, output }));
 
 async function runNextBlock() {
   const setUp = 'cd "$1"; caduceus() { "$0" "$@" --dir h1 --passphrase-fd 3 3<passphrase; }; export no_proxy=127.0.0.1';
-  const { status, out, err } = await run('bash', ['-eo', 'pipefail', '-c', `${setUp}\n${blocks.shift()}`, net.program, net.dir]);
+  const block = blocks.shift();
+  const { status, out, err } = await run('bash', ['-eo', 'pipefail', '-c', `${setUp}\n${block.script}`, net.program, net.dir]);
   assert.equal(status, 0, out + err);
+  assertQuoted(block, out);
   return out;
 }
 
