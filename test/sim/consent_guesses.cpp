@@ -38,7 +38,7 @@ class GuessedHistory {
 
   bool one_in(Id times) { return rng_.below(times) == 0; }
   Topic any_topic() { return one_in(2) ? Topic::problems : Topic::medicines; }
-  Id unused_subject() const { return candidates + model_.records.size(); }
+  [[nodiscard]] Id unused_subject() const { return candidates + model_.records.size(); }
 
   Id store(Record one) {
     one.time = model_.now;

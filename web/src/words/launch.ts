@@ -37,8 +37,8 @@ export const { say, tell, table } = wordsOf({
   ],
   other_spelling: ["Is this the same patient?", "这是同一位患者吗？"],
   other_spelling_next: [
-    "The record number and the date of birth agree, but the names differ. Twins share a date of birth.",
-    "病历号和出生日期一致，但姓名不同。请注意双胞胎的出生日期相同。",
+    "The record number and the date of birth agree, but the names differ or the EHR gave none. Twins share a date of birth.",
+    "病历号和出生日期一致，但姓名不同或电子病历系统未提供姓名。请注意双胞胎的出生日期相同。",
   ],
   same_patient: ["Yes, open the chart", "是，打开病历"],
   not_shared: ["This patient has not shared any records", "该患者尚未共享病历"],
