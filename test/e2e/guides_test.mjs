@@ -1,12 +1,13 @@
-// Follows docs/operate/install.md, first-result.md and backup.md in that order, as root on one machine that has the package. The backup's
-// disk is a file server that takes root for nobody, which a root without the rights to change owners or override modes stands for.
+// Follows docs/operate/install.md, first-result.md, backup.md and restore.md in that order, as root on one machine that has the package.
+// The backup's disk is a file server that takes root for nobody, which a root without the rights to change owners or override modes
+// stands for.
 //   node guides_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { ndjson, patientOf, writeFiles } from './import/exports.mjs';
-import { blocksOf } from './machines/guide.mjs';
+import { assertQuoted, blocksOf } from './machines/guide.mjs';
 import { currentPackage, isolate, Machines } from './machines/machines.mjs';
 
 const { file } = currentPackage(resolve(process.argv[2]));
@@ -18,6 +19,7 @@ const squashed = 'setpriv --bounding-set -chown,-dac_override,-fowner';
 const person = `cd /root; caduceus() {
   case "$1 $2" in
     'hospital found') ${squashed} caduceus "$@" --devnet; return ;;
+    'hospital restore-shares') set -- "$@" --key-file /var/lib/caduceus/paper ;;
     patient*) set -- "$@" --passphrase-file secret ;;
   esac
   command caduceus "$@"
@@ -27,6 +29,15 @@ async function on(name, script) {
   const done = await net.on(name, person + script, { NAME: 'h1' });
   assert.equal(done.status, 0, `on ${name}: ${script}\n${done.out.slice(-1500)}${done.err.slice(-3000)}`);
   return done;
+}
+async function follow(name, blocks) {
+  let screen = '';
+  for (const block of blocks) {
+    const { out, err } = await on(name, block.script);
+    assertQuoted(block, out + err);
+    screen += out;
+  }
+  return screen;
 }
 const status = async () => (await on('h1', 'caduceus hospital status --json')).json;
 
@@ -43,13 +54,15 @@ async function prepareMachines() {
 }
 
 async function operations() {
-  const [founding, joining] = blocksOf(guide('operate/install')).filter((one) => one.pilot === 'first');
-  const refused = await net.on('h1', person + founding.script);
+  const first = blocksOf(guide('operate/install')).filter((one) => one.pilot === 'first');
+  const [founding, joining] = net.names.map((name) => first.filter((one) => one.on.includes(name)));
+  const refused = await net.on('h1', person + founding[0].script);
   assert.match(refused.err, /let the user caduceus own the exported directory.*no_root_squash/);
   assert.deepEqual(readdirSync(net.root('h1', 'srv/caduceus-backup')), []);
   await on('h1', 'chown caduceus /srv/caduceus-backup');
-  await on('h1', founding.script);
-  await on('patient', joining.script);
+  const [, offlineKey] = /^offline key: +(.*)/m.exec(await follow('h1', founding));
+  await on('h1', `echo '${offlineKey}' >paper; install -m 0600 -o caduceus paper /var/lib/caduceus/paper`);
+  await follow('patient', joining);
 }
 
 async function integration() {
@@ -77,9 +90,10 @@ async function integration() {
 }
 
 async function backup() {
-  const [backingUp, restoring, ...others] = blocksOf(guide('operate/backup'));
-  assert.deepEqual(others, []);
-  await on('h1', backingUp.script);
+  const backingUp = blocksOf(guide('operate/backup'));
+  // pilot_guide_test.mjs runs the failover.
+  const restoring = blocksOf(guide('operate/restore')).filter((one) => !one.pilot);
+  await follow('h1', backingUp);
   await on('h1', 'caduceus hospital invite --role patient --out /srv/exchange/late');
   await on('patient', 'caduceus patient start /srv/exchange/late --dir late');
   const { records } = await status();
@@ -89,12 +103,15 @@ async function backup() {
     `systemctl stop caduceus-hospital@h1; rm -r /var/lib/caduceus/h1
     install -d /var/lib/caduceus/h1; install -d -m 0700 /var/lib/caduceus/h1/lost+found`,
   );
-  assert.match((await on('h1', restoring.script)).out, /replayed to its end/);
-  await on('h1', backingUp.script);
+  assert.match(await follow('h1', restoring), /replayed to its end/);
+  await follow('h1', backingUp);
   const restored = await status();
   assert.deepEqual([restored.patients, restored.records, restored.journal.state], [3, records, 'up']);
   await on('patient', 'caduceus patient sync --dir nora');
   assert.match((await on('patient', 'caduceus patient summary --dir nora')).out, /Migraine.*Haemoglobin/s);
+  // Only a founder that has its master secrets back can enrol anybody.
+  await on('h1', 'caduceus hospital invite --role patient --out /srv/exchange/later');
+  await on('patient', 'caduceus patient start /srv/exchange/later --dir later');
 }
 
 try {

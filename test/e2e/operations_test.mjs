@@ -11,7 +11,7 @@ import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 const build = resolve(process.argv[2]);
 const docs = join(dirname(fileURLToPath(import.meta.url)), '../../docs/operate');
 // Blocks with the same `after` run in this order.
-const pages = ['install', '../../test/e2e/machines/joint_founding', 'backup', 'storage', 'upgrading', 'members', 'monitoring'];
+const pages = ['../reference/operations', '../../test/e2e/machines/joint_founding', 'backup', 'restore', 'upgrading', 'members', 'monitoring'];
 const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient', 'h5'];
 const hospitals = names.slice(1, 5);
 

@@ -1,19 +1,21 @@
-// Follows docs/operate/install.md on machines that have the package, and counts each command on each machine. The test itself only
-// supplies what the guide requires (certificates, DNS, the backup's mount), answers prompts, and looks at the results.
+// Follows docs/operate/install.md, and the failover of restore.md, on machines that have the package. It counts each command on each
+// machine, and compares the quoted output. The test itself only supplies what the guide requires (certificates, DNS, the backup's mount),
+// answers prompts, and looks at the results.
 //   node pilot_guide_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { blocksOf } from './machines/guide.mjs';
+import { assertQuoted, blocksOf } from './machines/guide.mjs';
 import { currentPackage, isolate, Machines } from './machines/machines.mjs';
 
 const { file } = currentPackage(resolve(process.argv[2]));
 const hospitals = ['h1', 'h2', 'h3', 'h4'];
 const net = new Machines(isolate(), [...hospitals, 'spare', 'doctor', 'patient']);
-const guide = readFileSync(new URL('../../docs/operate/install.md', import.meta.url), 'utf8');
-const blocks = blocksOf(guide).filter((block) => block.pilot);
+const page = (name) => readFileSync(new URL(`../../docs/operate/${name}.md`, import.meta.url), 'utf8');
+const guide = page('install');
+const blocks = blocksOf(guide + page('restore')).filter((block) => block.pilot);
 const unused = new Set(blocks);
 
 // Gives what a person would type at a prompt, and makes the network's clock fast.
@@ -43,9 +45,9 @@ async function type(name, command) {
   assert.doesNotMatch(command, /[;&|]|\$\(/, 'a line is one command');
   if (command.includes('$ACCESS')) known.ACCESS = (await on(name, `command caduceus ${listAccesses}`)).json.cases[0].case;
   console.log(`${++typed} ${name}: ${command}`);
-  const { out } = await on(name, command);
+  const { out, err } = await on(name, command);
   for (const [key, pattern] of Object.entries(onScreen)) known[key] = pattern.exec(out)?.[1] ?? known[key];
-  return out;
+  return out + err;
 }
 
 async function follow(step, roles = {}) {
@@ -53,7 +55,10 @@ async function follow(step, roles = {}) {
   for (const block of blocks.filter((one) => one.pilot === step)) {
     unused.delete(block);
     for (const name of block.on.flatMap((one) => roles[one] ?? one)) {
-      for (const command of block.script.trim().split(/(?<!\\)\n/)) screen += await type(name, command);
+      let printed = '';
+      for (const command of block.script.trim().split(/(?<!\\)\n/)) printed += await type(name, command);
+      assertQuoted(block, printed);
+      screen += printed;
     }
   }
   return screen;
@@ -81,8 +86,8 @@ async function firstPatient() {
   assert.match(await follow('first'), /Emergency cards and fingerprints do not work/);
   assert.ok(typed <= 5 && guide.includes(`first patient takes ${typed} commands`), `${typed} commands`);
   assert.equal((await look('h1', 'hospital status')).patients, 1);
-  for (const page of ['7004/', '7005/wallet/']) {
-    await on('patient', `curl -fsS --compressed -o /dev/null --cacert /srv/exchange/h1.crt https://h1.example:${page}`);
+  for (const path of ['7004/', '7005/wallet/']) {
+    await on('patient', `curl -fsS --compressed -o /dev/null --cacert /srv/exchange/h1.crt https://h1.example:${path}`);
   }
   assert.equal((await on('h1', 'find /var/lib/caduceus /srv/caduceus-backup/h1 -user root')).out, '');
 }
@@ -127,11 +132,13 @@ try {
   await firstPatient();
   await rehearseRestore();
   await growToFour();
+  const beforeFailover = typed;
   await failOver();
+  const inFailover = typed - beforeFailover;
   assert.match(await follow('emergency'), /Penicillin/);
   assert.ok(existsSync(net.root('doctor', 'root/emergency')));
   assert.equal(unused.size, 0);
-  assert.ok(typed <= 40 && guide.includes(`all of it ${typed}.`), `${typed} commands`);
+  assert.ok(typed <= 40 && guide.includes(`whole guide takes ${typed - inFailover}.`), `${typed} commands`);
 } catch (error) {
   console.error(`FAILED: ${error.stack}`);
   for (const name of net.names) {
