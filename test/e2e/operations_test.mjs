@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eventually } from '../../tools/devnet/patience.mjs';
-import { blocksOf } from './machines/guide.mjs';
+import { assertQuoted, blocksOf } from './machines/guide.mjs';
 import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
@@ -33,13 +33,15 @@ async function on(name, script, status = 0) {
   if (done.status !== status) throw new Error(`on ${name}:\n${script}\n→ ${done.out.slice(-1500)}${done.err.slice(-3000)}`);
   return done;
 }
-async function follow(after) {
+// The manual quotes what a block prints on the last of its machines.
+async function follow(after, { isQuoted = true } = {}) {
   const chosen = blocks.filter((block) => block.after === after);
   expect(chosen.length > 0, `the guide has no block "${after}"`);
   for (const block of chosen) {
     for (const name of block.on) {
       console.log(`${name}: ${block.script.split('\n').find((line) => !line.startsWith('. '))}`);
-      const { out } = await on(name, block.script, block.status);
+      const { out, err } = await on(name, block.script, block.status);
+      if (isQuoted && name === block.on.at(-1)) assertQuoted(block, out + err);
       telephone.FINGERPRINT = /--fingerprint "(.*)"/.exec(out)?.[1] ?? telephone.FINGERPRINT;
       telephone.NETWORK = /^network: +(\w+)/m.exec(out)?.[1] ?? telephone.NETWORK;
     }
@@ -76,7 +78,7 @@ async function main() {
     install -d -m 0700 /etc/caduceus; umask 077; echo '${paper.trim()}' >/etc/caduceus/h2.passphrase`);
   await on('h2', blocks[0].script);
   await on('h2', 'cp /usr/share/caduceus/hospital.conf /etc/caduceus/h2.conf');
-  await follow('lost');
+  await follow('lost', { isQuoted: false }); // h2 has no journal here; guides_test.mjs compares the output.
   const waiting = await status('h2');
   expect(waiting.votes_again > 0 && waiting.publishes_again > 0 && waiting.patients === before.patients, JSON.stringify(waiting));
   await eventually('h2 is back', async () => {
@@ -116,6 +118,7 @@ async function main() {
   await follow('moved');
   await inStep();
   await follow('watch');
+  await follow('rules');
 
   const typed = blocks.filter((one) => one.after === 'joins' && one.on.includes('h5')).flatMap((one) => one.script.trim().split(/(?<!\\)\n/));
   expect(typed.length <= 5, `a new hospital needs ${typed.length} commands`);

@@ -54,12 +54,13 @@ async function follow(step, roles = {}) {
   let screen = '';
   for (const block of blocks.filter((one) => one.pilot === step)) {
     unused.delete(block);
+    let printed;
     for (const name of block.on.flatMap((one) => roles[one] ?? one)) {
-      let printed = '';
+      printed = '';
       for (const command of block.script.trim().split(/(?<!\\)\n/)) printed += await type(name, command);
-      assertQuoted(block, printed);
       screen += printed;
     }
+    assertQuoted(block, printed); // The guide quotes the last machine.
   }
   return screen;
 }

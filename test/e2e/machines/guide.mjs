@@ -25,12 +25,12 @@ export function blocksOf(text) {
 
 /**
  * Checks that the screen has the block's quoted output, in its order. "…" stands for any text, and the manual may break lines anywhere.
- * A word with a digit stands for any word, because ids, times and counts differ between runs.
+ * A word with a digit, or a group of four hex digits, stands for any word, because ids, times and counts differ between runs.
  * @param {{ script: string, output: string }} block
  * @param {string} screen
  */
 export function assertQuoted({ script, output }, screen) {
-  const wordPattern = (word) => (/\d/.test(word) ? '\\S+' : word.replace(/[^\w]/g, '\\$&'));
+  const wordPattern = (word) => (/\d|^[a-f]{4}$/.test(word) ? '\\S+' : word.replace(/[^\w]/g, '\\$&'));
   let rest = screen;
   for (const passage of output.split('…').map((one) => one.trim())) {
     const found = new RegExp(passage.split(/\s+/).map(wordPattern).join('\\s+')).exec(rest);
