@@ -1,4 +1,4 @@
-# caduceus-reader is a separate program, so that caduceus runs without libfprint (docs/operate/readers.md).
+# caduceus-reader is a separate program, so that caduceus runs without libfprint (docs/operate/gateways.md).
 find_package(PkgConfig)
 if(PKG_CONFIG_FOUND)
   pkg_check_modules(FPRINT IMPORTED_TARGET libfprint-2>=1.94)

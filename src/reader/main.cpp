@@ -1,4 +1,4 @@
-// Implements the command line of caduceus-reader (docs/operate/readers.md). Prompts and errors go to standard error.
+// Implements the command line of caduceus-reader (docs/operate/gateways.md). Prompts and errors go to standard error.
 #include <sys/stat.h>
 
 #include <algorithm>

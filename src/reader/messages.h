@@ -9,7 +9,7 @@ namespace caduceus::reader {
 
 using Message = Wording;
 
-// Problem ends the program. Callers rely on its exit status (docs/operate/readers.md).
+// Problem ends the program. Callers rely on its exit status (docs/operate/gateways.md).
 struct Problem {
   int exit_status;
   Message message;
@@ -26,11 +26,11 @@ constexpr Problem cannot_write{1, "The picture cannot be saved. Check the path, 
 constexpr Problem folder_not_empty{1, "The folder is not empty. Choose a new one, so that different fingers are not mixed."_t};
 constexpr Problem bad_option{2, "An option or its value is not valid. See caduceus-reader --help."_t};
 constexpr Problem needs_one_mode{2, "Give one of --out DIR, --stdout and --list. See caduceus-reader --help."_t};
-constexpr Problem no_reader{3, "No fingerprint reader was found. Plug in a supported reader (see readers.md)."_t};
+constexpr Problem no_reader{3, "No fingerprint reader was found. Plug in a supported reader (see gateways.md)."_t};
 constexpr Problem no_pictures{4,
-                              "This reader matches fingers on its own chip and gives no pictures. Use another reader (see readers.md)."_t};
+                              "This reader matches fingers on its own chip and gives no pictures. Use another reader (see gateways.md)."_t};
 constexpr Problem no_finger{5, "No finger was read in time. Try again: touch the reader for a second, then lift the finger."_t};
-constexpr Problem no_permission{6, "You have no permission to use the reader. Ask an administrator to add the udev rule in readers.md."_t};
+constexpr Problem no_permission{6, "You have no permission to use the reader. Ask an administrator to add the udev rule in gateways.md."_t};
 constexpr Problem reader_busy{6, "The reader is busy. Close other programs that use it, such as fprintd, and try again."_t};
 
 constexpr Message first_touch = "Touch the reader for a second, then lift the finger."_t;

@@ -1,5 +1,5 @@
 // Defines `finger touch` for doctors and the front desk: it judges one touch, from a picture or from the USB reader of
-// this computer (docs/operate/readers.md).
+// this computer (docs/operate/gateways.md).
 #pragma once
 
 #include "client/operation/operation.h"

@@ -14,11 +14,13 @@ struct Pilot {
     back_up();
   }
 
+  // NOLINTNEXTLINE(readability-make-member-function-const): it changes the node
   Status start() {
     node->start(destination);
     return node->run(8000);
   }
   // Returns whether the record was acknowledged.
+  // NOLINTNEXTLINE(readability-make-member-function-const): it changes the node
   bool add(Byte n) {
     node->add(n);
     node->run(6000);
@@ -78,7 +80,8 @@ TEST_F(JournalUpkeepTest, ABackupBeginsANewJournalWhereTheEndWasLost) {
   Byte next = 10;
   for (const bool leaves_empty_files : {false, true}) {
     for (const std::size_t entries : {1U, 2U, 99U}) {
-      ASSERT_TRUE(add(++next) && add(++next));
+      ASSERT_TRUE(add(++next));
+      ASSERT_TRUE(add(++next));
       save_head();
       set_back(entries, leaves_empty_files);
       start();
