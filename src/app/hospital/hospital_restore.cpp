@@ -151,7 +151,7 @@ class HospitalRestore {
             "This backup has no chains, and no other hospital has them either: the node cannot serve records. Use a backup that this release has made."));
     } else if (revived == Revived::older || !is_complete_) {
       warn(Failure(
-          "The chains go back to an earlier state, and later enrolments and revocations are lost: see backup.md. If another hospital has joined since, do not start this node: restore again with --members-from."));
+          "The chains go back to an earlier state, and later enrolments and revocations are lost: see restore.md. If another hospital has joined since, do not start this node: restore again with --members-from."));
     } else if (options_.stopped_at.empty()) {
       warn(Failure(
           "No other hospital can confirm that the node stopped on {0}. If it ran on without its journal, restore again with --journal-was-down.",

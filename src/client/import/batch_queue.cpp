@@ -8,9 +8,11 @@
 namespace caduceus::importing {
 
 bool BatchKeys::depends_on(const BatchKeys& earlier) const {
-  return members.contains("") || earlier.members.contains("") ||
-         std::ranges::any_of(members, [&](const std::string& one) { return earlier.members.contains(one); }) ||
-         std::ranges::any_of(shared, [&](std::uint64_t one) { return earlier.introduced.contains(one); });
+  const auto meet = [](const auto& some, const auto& others) {
+    return std::ranges::any_of(some, [&](const auto& one) { return others.contains(one); });
+  };
+  return members.contains("") || earlier.members.contains("") || meet(members, earlier.members) || meet(changed, earlier.changed) ||
+         meet(changed, earlier.read) || meet(read, earlier.changed);
 }
 
 BatchQueue::BatchQueue(std::size_t threads) {

@@ -19,8 +19,9 @@ namespace caduceus::importing {
 // Says what a batch touches at the node.
 struct BatchKeys {
   std::set<std::string> members{};  // An empty one stands for a patient whom only the node can identify, and who may be any member.
-  std::set<std::uint64_t> shared{};  // the serial numbers of its Patients and shared resources
-  std::set<std::uint64_t> introduced{};  // those of them that no earlier batch has
+  // These two hold hashes of resources' names, because one name may stand in the files of several patients.
+  std::set<std::size_t> changed{};
+  std::set<std::size_t> read{};  // It refers to these, or repeats what an earlier batch has under them.
 
   [[nodiscard]] bool depends_on(const BatchKeys& earlier) const;
 };

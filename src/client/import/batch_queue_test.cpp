@@ -37,11 +37,13 @@ struct batch_queue : testing::Test {
   }
 };
 
-TEST_F(batch_queue, a_batch_depends_on_its_patients_and_on_what_introduces_its_shared_resources) {
-  const BatchKeys first{{"nora", "jose"}, {1, 2}, {2}};
+TEST_F(batch_queue, a_batch_depends_on_its_patients_and_on_the_names_that_either_changes) {
+  const BatchKeys first{.members = {"nora", "jose"}, .changed = {2}, .read = {1}};
   EXPECT_TRUE((BatchKeys{{"ida", "jose"}}).depends_on(first));
   EXPECT_TRUE((BatchKeys{{"ida"}, {2}}).depends_on(first));
-  EXPECT_FALSE((BatchKeys{{"ida"}, {1, 3}, {3}}).depends_on(first));
+  EXPECT_TRUE((BatchKeys{{"ida"}, {1}}).depends_on(first));
+  EXPECT_TRUE((BatchKeys{{"ida"}, {}, {2}}).depends_on(first));
+  EXPECT_FALSE((BatchKeys{{"ida"}, {3}, {1, 3}}).depends_on(first));
   EXPECT_TRUE((BatchKeys{{""}}).depends_on(first));
   EXPECT_TRUE(first.depends_on({{""}}));
 }

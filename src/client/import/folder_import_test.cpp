@@ -257,6 +257,35 @@ TEST_F(folder_import, a_batch_waits_only_for_its_patient_and_for_the_shared_reso
   EXPECT_EQ(tally.totals.written, 5105U);
 }
 
+// The third file opens the gate for the first, so a second file that did not wait would be stored before the first.
+TEST_F(folder_import, a_file_waits_for_an_earlier_one_that_has_its_ids_or_what_it_refers_to) {
+  const auto of = [](const std::string& id, const std::string& entries) {
+    return bundle(patient(id, "m" + id), entries + R"(},{"resource":)" + resource("Practitioner", "lee"));
+  };
+  const auto order = [](const std::string& id, const std::string& patient_id, const std::string& medicine) {
+    return resource("MedicationRequest", id,
+                    refers("subject", "Patient/" + patient_id) + refers("medicationReference", medicine) + refers("requester", "Practitioner/lee"));
+  };
+  const std::string insulin = resource("Medication", "insulin", R"(,"identifier":[{"system":"urn:drugs","value":"7"}])");
+  put("0.json", of("z", order("lee-comes-first", "z", "#own")));
+  put("1.json", of("x", order("first", "x", "Medication/insulin") + R"(},{"resource":)" + insulin));
+  put("3.json", of("w", order("free", "w", "#own")));
+  for (const std::string& second : {order("second", "y", "https://ehr.example/Medication/insulin"),
+                                    order("second", "y", "Medication?identifier=urn:drugs%7C7"), order("first", "y", "#own")}) {
+    put("2.json", of("y", second));
+    std::latch gate(1);
+    target = {};
+    target.before_call = [&](const Ids& ids) {
+      if (ids.contains("x")) gate.wait();
+      if (ids.contains("free")) gate.count_down();
+    };
+    ASSERT_TRUE(run_on_threads(2));
+    std::erase_if(target.calls, [](const Ids& ids) { return !ids.contains("x") && !ids.contains("y"); });
+    ASSERT_EQ(target.calls.size(), 2U);
+    EXPECT_TRUE(target.calls.front().contains("x")) << second;
+  }
+}
+
 TEST_F(folder_import, asks_the_node_in_proportion_to_the_members) {
   for (const int members : {20, 200}) {
     put_population(10 * members);

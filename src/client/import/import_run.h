@@ -45,10 +45,9 @@ class Batch {
     return {};
   }
   // Notes that the part needs a Patient or a shared resource. Returns false if the batch has it already.
-  [[nodiscard]] bool share(std::uint64_t serial, bool is_first_use) {
-    if (is_first_use) keys_.introduced.insert(serial);
-    return keys_.shared.insert(serial).second;
-  }
+  [[nodiscard]] bool share(std::uint64_t serial) { return serials_.insert(serial).second; }
+  // Notes that the part changes or reads what the node has under a name.
+  void touch(const std::string& name, bool changes) { (changes ? keys_.changed : keys_.read).insert(std::hash<std::string>()(name)); }
   // An input with an empty `where` has been counted before.
   void add(Input input, std::string where, std::size_t bytes) {
     inputs_.push_back(std::move(input));
@@ -62,6 +61,7 @@ class Batch {
   [[nodiscard]] Result<void> send() {
     if (inputs_.empty()) return {};
     bytes_ = 0;
+    serials_.clear();
     receipt_.percent = 100 * run_.dequeued / std::max(run_.queued, std::uint64_t{1});
     auto job = [&run = run_, inputs = std::exchange(inputs_, {}), receipt = std::exchange(receipt_, {})]() -> Result<BatchQueue::Count> {
       TRY(auto outcomes, run.target.take(std::span<const Input>(inputs)));
@@ -97,6 +97,7 @@ class Batch {
   std::vector<Input> inputs_;
   Receipt receipt_;
   BatchKeys keys_;
+  std::set<std::uint64_t> serials_;
   std::size_t bytes_ = 0;
   std::optional<std::string> last_member_;
   bool is_continuation_ = false;  // the batch begins with the patient with whom the one before it ends

@@ -1,5 +1,6 @@
 #include "client/import/resource_import.h"
 
+#include "client/intake/sent_entries.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/references.h"
@@ -25,6 +26,12 @@ std::string relative_name(const std::string& reference) {
   const std::size_t id = name.rfind('/');
   if (id != std::string::npos && id > 0) name.erase(0, name.rfind('/', id - 1) + 1);
   return name;
+}
+
+// Returns the same text for all spellings of a reference.
+std::string plain_name(const std::string& reference) {
+  const std::size_t query = reference.find('?');
+  return query == std::string::npos ? relative_name(reference) : intake::alias_in(reference.substr(reference.rfind('/', query) + 1));
 }
 
 std::vector<std::string> names_of(const IntakeEntry& entry, const Outline& outline) {
@@ -299,12 +306,16 @@ Result<void> ResourceImport::send_part(const Group& group, Part part) {
   Bytes32 digest = sha256(as_bytes(group.member));
   for (const Located& one : part.resources) digest = hash({digest, sha256(as_bytes(one.entry.resource))});
   TRY(const bool is_done, run_.journal.has(digest));
-  if (!is_done) TRY_VOID(batch_.begin_part(group.member));
+  if (!is_done) {
+    TRY_VOID(batch_.begin_part(group.member));
+    for (const std::string& reference : part.references) batch_.touch(plain_name(reference), false);
+  }
   for (Located& one : part.resources) {
     TRY(const bool counts, is_first_use(one));
     if (is_done) {
       run_.tally.totals.repeated += counts ? 1 : 0;
-    } else if (one.serial == 0 || batch_.share(one.serial, counts)) {
+    } else if (one.serial == 0 || batch_.share(one.serial)) {
+      TRY_VOID(touch_names(one, counts));
       const std::size_t bytes = one.entry.resource.size();
       batch_.add(std::move(one.entry), counts ? std::move(one.where) : "", bytes);
     }
@@ -318,6 +329,24 @@ Result<bool> ResourceImport::is_first_use(const Located& one) {
   TRY(const bool is_first, run_.index.mark("used " + std::to_string(one.serial)));
   if (is_first) --unused_[fhir::type_of(one.entry.resource)];
   return is_first;
+}
+
+// A Patient or a shared resource changes nothing when its text comes again, as it does from the bundles of many patients.
+Result<void> ResourceImport::touch_names(const Located& one, bool is_first) {
+  const Outline outline(one.entry.resource);
+  std::vector<std::string> names = names_of(one.entry, outline);
+  if (!one.entry.target.empty()) names.push_back(one.entry.target);
+  bool changes = is_first;
+  if (one.serial != 0) {
+    std::ranges::move(outline.conditional_names(), std::back_inserter(names));
+    if (is_first) {
+      TRY(changes, run_.index.mark("sent " + to_hex(sha256(as_bytes(one.entry.resource)))));
+    }
+  }
+  for (const std::string& name : names) {
+    if (const std::string plain = plain_name(name); !plain.empty()) batch_.touch(plain, changes);
+  }
+  return {};
 }
 
 }  // namespace caduceus::importing

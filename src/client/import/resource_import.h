@@ -54,6 +54,7 @@ class ResourceImport {
   Result<void> extend(Part& part, const Scope& scope, Located one) const;
   Result<void> send_part(const Group& group, Part part);
   Result<bool> is_first_use(const Located& one);
+  Result<void> touch_names(const Located& one, bool is_first);
 
   Run& run_;
   Batch<IntakeEntry> batch_;
