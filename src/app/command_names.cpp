@@ -29,7 +29,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Backup and recovery", "devices recovery recover backup restore change-passphrase replace-keys"},
     {"patient", "Leaving", "leave close-account"},
     {"doctor", "Getting started", "start serve status sync directory init"},
-    {"doctor", "Patients and consent", "patients meet ask grants fetch"},
+    {"doctor", "Patients and consent", "patients find meet ask grants fetch"},
     {"doctor", "Reading records", "chart results timeline show refresh"},
     {"doctor", "Writing records", "note allergy prescribe stop resolve check write written correct withdraw held release"},
     {"doctor", "Emergency access", "emergency pin linked"},

@@ -209,6 +209,7 @@ TEST_F(OffersToShare, leave_out_the_correction_of_an_unticked_record) {
 TEST_F(OffersToShare, have_a_later_record_that_is_too_long_to_check) {
   must(give(choice_of({arrives().name()})));
   RecordNotice large = notice({2, 1}, 1);
+  large.terms.doctor = author;
   large.media_type = {"application/fhir+json"};
   large.size = RecordNotice::most_inline + 1;
   large.emr.reset();

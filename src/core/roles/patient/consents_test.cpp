@@ -278,6 +278,7 @@ TEST_F(Consents, lack_a_grant_where_records_are_under_earlier_keys) {
 }
 
 TEST_F(Consents, are_not_needed_by_an_author_whose_read_is_listed) {
+  author = doctor_id;
   const auto asked = must(AuthorRequester::begin(world.ppub, world.doctor.signing, world.licence, hospital_id, self.identity(),
                                                  {{arrives().notice.place}}, Sharing::now, world.rng));
   const SignedLogEntry entry =
