@@ -263,8 +263,9 @@ TEST_F(folder_import, a_file_waits_for_an_earlier_one_that_has_its_ids_or_what_i
     return bundle(patient(id, "m" + id), entries + R"(},{"resource":)" + resource("Practitioner", "lee"));
   };
   const auto order = [](const std::string& id, const std::string& patient_id, const std::string& medicine) {
-    return resource("MedicationRequest", id,
-                    refers("subject", "Patient/" + patient_id) + refers("medicationReference", medicine) + refers("requester", "Practitioner/lee"));
+    return resource(
+        "MedicationRequest", id,
+        refers("subject", "Patient/" + patient_id) + refers("medicationReference", medicine) + refers("requester", "Practitioner/lee"));
   };
   const std::string insulin = resource("Medication", "insulin", R"(,"identifier":[{"system":"urn:drugs","value":"7"}])");
   put("0.json", of("z", order("lee-comes-first", "z", "#own")));

@@ -41,9 +41,9 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
   const { isBusy, isAsking, pages } = useReading("case" in given.input ? given.input.case : patient);
   const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy || !!pages), corrections: chart?.corrections };
   const { isKnown } = usePatient(patient);
-  // Until its first answer, a hospital is as unlisted as one that is down.
+  // Until the hospitals' first answer, an empty chart cannot tell whether one of them is down, or a consent is missing.
   const [asked, setAsked] = useState("");
-  const isFirstListing = asked !== patient && !("case" in given.input) && chart?.read === 0 && chart.sources.alert?.action === "retry";
+  const isFirstListing = asked !== patient && !("case" in given.input) && !error && !chart?.read;
   useEffect(() => {
     if (isFirstListing && isAsking === false) void again().then(() => setAsked(patient));
   }, [isFirstListing, isAsking, patient]);
@@ -72,7 +72,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
       {chart && !isFirstListing && <ChartSources of={chart} button={(action) => <AlertButton action={action} scope={scope} />} />}
       {chart && !isFirstListing && <NewRecords of={chart} scope={scope} />}
       <Troubles of={{ error }} />
-      {news}
+      {!isFirstListing && news}
       <div class="toolbar no-print">
         <ul class="tabs" aria-label={say("parts")}>
           {tabs.map((one) => (
