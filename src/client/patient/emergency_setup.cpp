@@ -198,7 +198,7 @@ Result<Reported<EmergencySetupOutput>> cancel_lost_card(Wallet& wallet) {
 }
 
 Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
-  if (own_representation(wallet.step()).has_ended(wall_clock()) && trimmed_id(input.lock) == "card") return cancel_lost_card(wallet);
+  if (trimmed_id(input.lock) == "card" && ask_if_representation_ended(wallet)) return cancel_lost_card(wallet);
   TRY(LockChange change, LockChange::begin(wallet, {}));
   TRY_VOID(change.remove(input.lock));
   TRY_VOID(change.finish());

@@ -52,14 +52,15 @@ Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital) {
 }
 
 void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mail) {
-  const bool is_news =
-      !mail && has_cause(mail.error(), Reject::representation_ended) && !own_representation(wallet.step()).has_ended(wall_clock());
+  const bool knows_end = own_representation(wallet.step()).has_ended(wall_clock());
+  const bool is_news = !mail && has_cause(mail.error(), Reject::representation_ended) && !knows_end;
   const std::vector<Identity> hospitals = roles::patient::visited(wallet.step());
   // The second pass shows the first hospitals what a later one has said.
   for (const bool asks_all : {is_forced || is_news, false}) {
     for (const Identity& hospital : hospitals) {
-      // The comparison of records has just reported a hospital that is down, which is not waited for twice.
-      if (!is_news && !wallet.hospitals().is_reached(hospital)) continue;
+      // The comparison of records has just reported a hospital that is down, which is not waited for twice. After the end nothing is
+      // compared, and the other hospitals still have to hear of it.
+      if (!is_news && !knows_end && !wallet.hospitals().is_reached(hospital)) continue;
       if (asks_all || is_entry_due(wallet.step(), hospital)) static_cast<void>(fetch_own_entry(wallet, hospital));
     }
   }
