@@ -125,10 +125,13 @@ async function searchTimeline(person) {
   await look(person, 'timeline');
   const { records } = await agent('timeline');
   assert.equal(new Set(records.map((one) => one.hospital)).size, 4);
+  // One finding joins a visit's title, and several stand below it.
+  const plain = records.filter((one) => /^Encounter for (symptom|problem)$/.test(one.title));
   assert.deepEqual(
-    records.filter((one) => /^Encounter for (symptom|problem)$/.test(one.title)),
+    plain.filter((one) => !one.contents.includes('; ')),
     [],
   );
+  assert.match(plain.find((one) => one.date === '2021-08-14').contents, /^Acute bronchitis; /);
   await person.fill('Search in the records', '胸痛 PALPITATIONS');
   await person.page.getByRole('heading', { name: '1 record', exact: true }).waitFor();
   await look(person, 'search', false);
