@@ -184,6 +184,8 @@ async function afterADay(newPhone, wrong) {
 }
 
 async function afterALateUndo(phones) {
+  const before = await app('shared', (await app('grants')).grants[0].grant);
+  assert.deepEqual([...new Set(before.records.map((one) => one.record.split(':')[0]))], ['h1']);
   await app('leave', '--hospital', 'h1', '--yes');
   await net.waitForSup(await goToDay(net, 9));
   await until('the hospital is removed', async () => (await app('sync')).standings[0].leave === 'done');
@@ -202,7 +204,7 @@ async function afterALateUndo(phones) {
   }
   assert.equal((await app('status', '--offline')).returns.length, 1);
   const { records } = await app('shared', (await app('grants')).grants[0].grant);
-  assert.deepEqual([...new Set(records.map((one) => one.record.split(':')[0]))], ['h3']);
+  assert.deepEqual(records, [], 'nothing of h1 is shared any more, and a consent does not cover what its doctor wrote at h3');
   for (const { grant, hospital, records } of (await app('offers')).offers)
     await app('extend', grant, ...(records.length > 0 ? ['--records', records.join()] : ['--hospitals', hospital]));
   await until('the offers have brought the allergies back', async () => {
