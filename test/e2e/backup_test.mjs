@@ -93,7 +93,7 @@ async function theJournalLosesNothing() {
   const { complete, portal_doctors } = await restore();
   assert.deepEqual([complete, portal_doctors], [true, 1]);
   for (const name of ['early', 'late', 'dr-new.h2']) assert.ok(await signsIn(name), name);
-  assert.ok(!existsSync(net.path('doctors', 'dr-new.h2', 'restored')));
+  await eventually("the doctor's agent has finished the restore", () => !existsSync(net.path('doctors', 'dr-new.h2', 'restored')));
   assert.deepEqual(names((await hospital('token', 'list')).tokens), ['early', 'late']);
   const chart = await emergencyChart('dr-lee');
   assert.deepEqual([names(chart.allergies), names(chart.medicines), lossesIn(chart)], [['Penicillin', 'Suxamethonium'], [], 0]);

@@ -128,9 +128,6 @@ async function checkMetrics() {
   for (const [, value] of text.matchAll(/(?<!version)="([^"]*)"/g)) assert.match(value, labels);
   const linted = await run('promtool', ['check', 'metrics'], { input: text });
   assert.equal(linted.status, 0, linted.err);
-  const names = text.match(/(?<=^# TYPE )\w+/gm);
-  for (const name of names) assert.ok(source('docs/operate/monitoring.md').includes(`\`${name.replace('caduceus_', '')}\``), name);
-  for (const name of source('packaging/monitoring/alerts.yml').match(/(caduceus|process)_\w+/g)) assert.ok(names.includes(name), name);
   console.log(`a scrape has ${seriesIn(text).length} series in ${text.length} bytes`);
 }
 
@@ -146,14 +143,22 @@ async function checkDashboard() {
 async function checkAlerts() {
   await becomes('ALERTS{alertname="CaduceusBackupOld"}');
   await net.of('h1', 'hospital', 'backup', '--out', net.path('backup'));
+  await checkNames();
   // The test machine's disk and load are not the node's business.
-  await becomes('absent(ALERTS{alertname!~"Caduceus(Disk.*|Overloaded|RequestsUnavailable)"})');
+  await becomes('absent(ALERTS{alertname!~"Caduceus(Disk.*|BackupDiskFilling|Overloaded|RequestsUnavailable)"})');
   for (const rule of (await prometheus('rules')).groups[0].rules) assert.equal(rule.health, 'ok', rule.name);
   await net.daemon('h4').stop();
   await becomes('ALERTS{alertname="CaduceusMemberUnreachable",member="h4"}');
   await becomes('ALERTS{alertname="CaduceusQuorumAtRisk"}');
   await net.daemon('h1').stop();
   await becomes('ALERTS{alertname="CaduceusNodeDown"}');
+}
+
+// Runs after the first backup, since a node without one has no metric of its free space.
+async function checkNames() {
+  const names = (await scrape()).match(/(?<=^# TYPE )\w+/gm);
+  for (const name of names) assert.ok(source('docs/operate/monitoring.md').includes(`\`${name.replace('caduceus_', '')}\``), name);
+  for (const name of source('packaging/monitoring/alerts.yml').match(/(caduceus|process)_\w+/g)) assert.ok(names.includes(name), name);
 }
 
 await runAndReset(net, async () => {

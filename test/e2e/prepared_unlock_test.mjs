@@ -9,7 +9,8 @@ import { DoctorApp } from './history/doctor_app.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
 
-const net = new Devnet(forTest('prepared-unlock'));
+// The network that other stories copy has keystores of the real Argon2id.
+const net = new Devnet({ ...forTest('prepared-unlock'), isCopied: false });
 const counter = new RoundTrips();
 const records = 6;
 const runsFile = net.path('argon2-runs');
