@@ -35,7 +35,8 @@ const sample = "../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_M
 /** Gives each patient some copies of one Synthea history. */
 function writeExport() {
   // Two resources of the sample are not valid R4, and an import that refuses anything fails.
-  const isValid = ({ resource }) => !resource.valueTime && (resource.resourceType !== "Condition" || Array.isArray(resource.category ?? []));
+  const isValid = ({ resource }) =>
+    !resource.valueTime && (resource.resourceType !== "Condition" || Array.isArray(resource.category ?? []));
   const [patient, ...entries] = JSON.parse(readFileSync(new URL(sample, import.meta.url), "utf8")).entry.filter(isValid);
   mkdirSync(exported);
   const write = (resource, names) =>
