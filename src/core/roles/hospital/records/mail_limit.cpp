@@ -66,7 +66,7 @@ void mail_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& 
   if (record.note.value) notify(step, {record.patient, NewNote{htxm}});
 }
 
-// A copy in the mailbox would outlive a restore of the hospital, but so does the export.
+// A mailed record survives a restore of the hospital. An imported one needs no such copy, because the hospital can import it again.
 bool is_mailed_by_batch(const WriteSet& step, const TransactionHash& htxm, const Identity& patient) {
   return step.get(imported_records, htxm) && loads_pages(step, patient);
 }
