@@ -30,6 +30,12 @@ void prefetch_named(const SentEntries& entries, Filing& filing) {
   filing.prefetch(std::vector(names.begin(), names.end()), std::vector(aliases.begin(), aliases.end()));
 }
 
+IntakeOutcome nothing_withdrawn(Language language) {
+  const Failure why(
+      "it is marked as entered in error, but no earlier version was recognised, so nothing was withdrawn: to withdraw one, DELETE the location that it was given");
+  return explained(Status::written, "nothing_withdrawn", why, language);
+}
+
 class EntryWriter {
  public:
   EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, NodeRows& rows, Filing& filing)
@@ -207,9 +213,13 @@ class EntryWriter {
   IntakeOutcome file(std::size_t i) {
     const SentEntry& entry = entries_.all[i];
     if (plans_[i].refusal) return *plans_[i].refusal;
+    const bool withdraws = plans_[i].version.withdraws;
     IntakeOutcome outcome = versions_.take(std::move(plans_[i].version));
     if (outcome.status > Status::repeat) return outcome;
-    const IntakeOutcome warning = follow_links(entry, outcome.location, subjects_.of(i));
+    IntakeOutcome warning = follow_links(entry, outcome.location, subjects_.of(i));
+    // Without a trusted id, the version that the sender means may be in the chart under another name.
+    if (withdraws && !entry.has_trusted_id && outcome.status == Status::written && !outcome.is_update)
+      warning = nothing_withdrawn(filing_.source().language);
     if (outcome.code.empty() || !clinical::is_among(warning.code, {"", "invalid"}))
       std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
     return outcome;

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/base/bounded_json.h"
+#include "core/clinical/terminology.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
@@ -57,6 +58,8 @@ std::string relative(const std::string& reference, const fhir::Accepted& from, c
 }
 
 bool is_in_error(const fhir::Resource& resource) {
+  if (clinical::is_among(resource.type, {"AllergyIntolerance", "Condition"}))
+    return clinical::status_code(clinical::Value::parse(fhir::member_json(resource.text, "verificationStatus"))) == "entered-in-error";
   return clinical::is_among("entered-in-error",
                             {fhir::text_member(resource.text, "status"), fhir::text_member(resource.text, "docStatus")});
 }

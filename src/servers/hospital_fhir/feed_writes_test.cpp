@@ -64,6 +64,23 @@ TEST_F(FeedWritesTest, APatientResourceRecordsADeathAndItsCorrectionWithdrawsIt)
   EXPECT_FALSE(roles::patient_standing(view, nora).note.death.holds());
 }
 
+TEST_F(FeedWritesTest, AWithdrawalThatFindsNoEarlierVersionGivesAWarning) {
+  const std::string in_error = ",'verificationStatus':{'coding':[{'code':'entered-in-error'}]}";
+  const auto post = [&](const std::string& more) { return send("POST", "AllergyIntolerance", latex(to_nora + more)); };
+  EXPECT_EQ(post(",'id':'17'"), "201 written");
+  EXPECT_EQ(post(",'id':'17'" + in_error), "201 written nothing_withdrawn");
+  EXPECT_EQ(post(in_error), "201 written nothing_withdrawn");
+  EXPECT_EQ(charted(), "Latex");
+  send("DELETE", "AllergyIntolerance/17");
+  EXPECT_EQ(charted(), "");
+
+  const std::string numbered = ",'identifier':[{'system':'urn:allergies','value':'18'}]";
+  EXPECT_EQ(post(numbered), "201 written");
+  EXPECT_EQ(post(numbered + in_error), "200 written");
+  EXPECT_EQ(charted(), "");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/19", latex(to_nora + in_error)), "201 written");
+}
+
 TEST_F(FeedWritesTest, AfterLeavingOnlyCorrectionsAreStoredAndARepeatWithdrawsNothing) {
   const auto allergy = [&](const std::string& to) {
     return "{'resourceType':'AllergyIntolerance','code':{'text':'" + to + "'},'patient':" + to_nora + "}";
