@@ -31,6 +31,7 @@ void PassphraseOptions::declare(const Command& command) {
 }
 
 void PassphraseOptions::declare_new(const Command& command) {
+  file_option = "--new-passphrase-file";
   const auto from_file = command.add_option("--new-passphrase-file", file, "Read the new passphrase from the first line of this file");
   command.add_option("--new-passphrase-fd", descriptor, "Read the new passphrase from this file descriptor, instead of prompting twice")
       .not_negative()
@@ -41,7 +42,7 @@ Result<SecretBytes> PassphraseOptions::read(std::string_view prompt, const std::
   if (!file.empty()) return read_passphrase(ReadFromFile{file}, prompt);
   if (descriptor >= 0) return read_passphrase(ReadFromDescriptor{descriptor}, prompt);
   constexpr std::size_t least = 8;  // of what a person chooses; a program's file is taken as it is
-  return read_passphrase(AskOnTerminal{again, again.empty() ? 0 : least}, prompt);
+  return read_passphrase(AskOnTerminal{again, again.empty() ? 0 : least, file_option}, prompt);
 }
 
 void show(bool json, const std::vector<Shown>& all) {

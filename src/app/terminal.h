@@ -28,6 +28,7 @@ struct LanguageOption {
 struct PassphraseOptions {
   std::filesystem::path file;
   int descriptor = -1;
+  std::string file_option = "--passphrase-file";
 
   void declare(const Command& command);
   // Declares --new-passphrase-file and --new-passphrase-fd, for a command that takes a second one.

@@ -116,6 +116,8 @@ class HospitalRestore {
     report_.add({"warnings", "", warnings_});
     return write_unsynced(folder_.restored(), {});
   }
+  // Says whether the backup knows of no other member. REQUIRES: run() has succeeded.
+  [[nodiscard]] bool is_alone() const { return is_alone_; }
 
  private:
   Result<void> restore_files(roles::WriteSet& step, const std::optional<JournalPlace>& journal) {
@@ -137,8 +139,8 @@ class HospitalRestore {
     TRY(CommitteeChain committees, load_epochs(folder_.path(), genesis.committees()));
     TRY(committees, load_epochs(options_.members_from, committees));
     TRY_VOID(keep_epochs(folder_.path(), committees));
-    if (options_.are_all_lost || is_only_member(committees, backup_.manifest.hospital))
-      TRY_VOID(unpack_part(backup_, backup_chains, folder_.path()));
+    is_alone_ = is_only_member(committees, backup_.manifest.hospital);
+    if (options_.are_all_lost || is_alone_) TRY_VOID(unpack_part(backup_, backup_chains, folder_.path()));
     return ChainRevival::open(folder_.path(), genesis.committees());
   }
 
@@ -154,7 +156,7 @@ class HospitalRestore {
           "The chains go back to an earlier state, and later enrolments and revocations are lost: see restore.md. If another hospital has joined since, do not start this node: restore again with --members-from."));
     } else if (options_.stopped_at.empty()) {
       warn(Failure(
-          "No other hospital can confirm that the node stopped on {0}. If it ran on without its journal, restore again with --journal-was-down.",
+          "No other hospital can confirm that the node stopped on {0}. If it did, there is nothing to do. If it ran on while its backup disk was unreachable, restore again with --journal-was-down.",
           {to_text(last_entry)}));
     }
     if (is_founders(folder_.path())) warn(Failure(options_.say(Phrase::warn_authority_locked)));
@@ -188,9 +190,7 @@ class HospitalRestore {
       warn(Failure(
           "The journal was not replayed to its end. If that is a mistake, check --journal, empty the data directory, and restore again from the main backup. If the last backup had --make-main, that is the main one. Otherwise start the node and make a backup, which deletes the rest of the old journal."));
     if (!lost) {
-      report_.say(options_.say(Failure(
-          "The journal was replayed to its end, {0}. If SUP shows a later state or an outage, the node will report a gap. If the old node ran on without both journal and SUP, the audit log may lack its last emergency reads: restore again with --journal-was-down.",
-          {to_text(reached)})));
+      report_.say(options_.say(Failure("The journal was replayed to its end, {0}.", {to_text(reached)})));
       return {};
     }
     warn(Failure(
@@ -207,7 +207,7 @@ class HospitalRestore {
   Time now_;
   Report& report_;
   std::vector<std::string> warnings_;
-  bool is_complete_ = false;
+  bool is_complete_ = false, is_alone_ = false;
 };
 
 Result<void> restore_hospital(const HospitalRestoreOptions& options) {
@@ -232,9 +232,15 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
                 {"identity", options.say(Phrase::hospital), to_string(manifest.hospital)},
                 {"time", options.say(Phrase::backup_made_at), manifest.time},
                 {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count}};
-  TRY_VOID(HospitalRestore(options, backup, place->unfinished(), now, report).run(replay, stopped));
+  HospitalRestore restore(options, backup, place->unfinished(), now, report);
+  TRY_VOID(restore.run(replay, stopped));
   TRY_VOID(place->finish());
-  add_restored_erasures(options, backup.member, report);
+  // A sole hospital's chain comes from the same backup, so it has no later erasures to repeat.
+  if (restore.is_alone()) {
+    report.add({"erasures", "", nlohmann::json()});
+  } else {
+    add_restored_erasures(options, backup.member, report);
+  }
   return show_report(options.json, report);
 }
 

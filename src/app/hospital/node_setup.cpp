@@ -13,6 +13,7 @@
 #include "client/hospital/staff_accounts.h"
 #include "host/net/address.h"
 #include "servers/http/http_tls.h"
+#include "servers/http/listen_address.h"
 
 namespace caduceus {
 namespace {
@@ -68,7 +69,10 @@ bool share_a_disk(const fs::path& one, const fs::path& other) {
 
 void SetupOptions::declare(const Command& command) {
   command.add_option("--host", host, "The host name at which others reach this hospital's node").required();
-  command.add_option("--port", port, "The first of the node's ports: SUP, MED, records, staff portal and gateway")
+  command
+      .add_option(
+          "--port", port,
+          "SUP's port. The next four are for MED, records, the staff portal and the gateway. Metrics use this port plus 8, and a founder's enrolment this port minus 1")
       .range(1, 65'533)
       .shows_default();
   const Option chain = command.add_option(
@@ -208,8 +212,9 @@ Result<void> NodeSetup::write_settings() {
 
 void NodeSetup::say_start(Report& report) const {
   const unsigned last = options_->port + (options_->certificate.empty() ? 2 : gateway_offset);
-  report.say(options_->say(kind_ == Kind::founder ? Phrase::found_start_node : Phrase::join_start_node,
-                           {std::to_string(first_port()), std::to_string(last)}));
+  if (options_->host != "localhost" && !is_loopback_address(options_->host))
+    report.say(options_->say(Phrase::setup_open_ports, {std::to_string(first_port()), std::to_string(last)}));
+  report.say(options_->say(kind_ == Kind::founder ? Phrase::found_start_node : Phrase::join_start_node));
   const fs::path folder = plain_folder(directory_);
   const std::string name = folder.filename().string(), service = "  systemctl enable --now caduceus-hospital@" + name;
   const std::string serve = "  caduceus hospital serve --dir " + quoted_path(folder);

@@ -1,5 +1,8 @@
 #include "app/hospital/sign_on_options.h"
 
+#include <openssl/err.h>
+#include <openssl/x509_vfy.h>
+
 #include <fstream>
 
 #include "app/config_file.h"
@@ -9,6 +12,16 @@
 #include "servers/http/account_links.h"
 
 namespace caduceus {
+namespace {
+
+bool has_certificates(const std::filesystem::path& file) {
+  const std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> store(X509_STORE_new(), X509_STORE_free);
+  const bool is_loaded = store && X509_STORE_load_file(store.get(), file.c_str()) == 1;
+  ERR_clear_error();
+  return is_loaded;
+}
+
+}  // namespace
 
 void SignOnOptions::declare(const Command& command, const Option& doctors) {
   Option issuer =
@@ -55,6 +68,10 @@ Result<void> SignOnOptions::check(const std::filesystem::path& config_file) cons
   for (const auto& [name, file] : {std::pair("oidc-ca", provider.ca), {"oidc-secret-file", secret_file}}) {
     if (!file.empty() && !std::ifstream(file)) return at_setting(config_file, {name}, file.string(), Failure("this file cannot be read"));
   }
+  if (!provider.ca.empty() && !has_certificates(provider.ca))
+    return at_setting(config_file, {"oidc-ca"}, provider.ca.string(), Failure("this file has no certificate in PEM form"));
+  if (!secret_file.empty() && !read_passphrase(ReadFromFile{secret_file}, ""))
+    return at_setting(config_file, {"oidc-secret-file"}, secret_file.string(), Failure("the first line of this file is empty or too long"));
   return {};
 }
 

@@ -29,8 +29,8 @@ Result<void> remember_refusal(DoctorSession& session) {
 
 Result<void> read_pin(const DoctorSession& session, const PinOptions& pin) {
   if (pin.typed) return {};
-  auto typed =
-      pin.file.empty() ? read_passphrase(AskOnTerminal{}, session.say(Phrase::your_pin)) : read_passphrase(ReadFromFile{pin.file}, "");
+  auto typed = pin.file.empty() ? read_passphrase(AskOnTerminal{{}, 0, "--pin-file"}, session.say(Phrase::your_pin))
+                                : read_passphrase(ReadFromFile{pin.file}, "");
   if (!typed) return session.fail(Phrase::no_pin, {session.say(typed.error())});
   pin.typed = *std::move(typed);
   return {};
@@ -180,7 +180,8 @@ void TypedPin::declare(const Command& command) {
 
 Result<SecretBytes> TypedPin::read_new(const DoctorSession& session) const {
   if (!file_.empty()) return read_passphrase(ReadFromFile{file_}, "");
-  if (has_terminal_) return read_passphrase(AskOnTerminal{session.say(Phrase::the_same_again)}, session.say(Phrase::new_pin));
+  if (has_terminal_)
+    return read_passphrase(AskOnTerminal{session.say(Phrase::the_same_again), 0, "--pin-file"}, session.say(Phrase::new_pin));
   return SecretBytes(as_bytes(text_));
 }
 

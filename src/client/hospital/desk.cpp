@@ -43,6 +43,7 @@ Result<CommitteeChain> Desk::committees() const { return load_epochs(folder_.pat
 
 Result<std::unique_ptr<Desk>> Desk::open(const std::filesystem::path& folder, const SecretBytes& passphrase, Language language) {
   HospitalFolder made(folder);
+  TRY_VOID(made.check_is_whole());
   TRY(MemberSecrets member, MemberFolder(folder).open(passphrase));
   sup::Genesis genesis;
   Network network;

@@ -38,9 +38,13 @@ Result<void> HospitalFolder::save_config(const HospitalConfig& config) const {
   return write_durably(folder_ / "hospital.json", as_bytes(json.dump() + "\n"), IfExists::replace);
 }
 
+Result<void> HospitalFolder::check_is_whole() const {
+  if (std::error_code ignored; is_made() || !std::filesystem::exists(folder_ / unfinished_restore, ignored)) return {};
+  return failure("a restore into {0} was interrupted: run caduceus hospital restore again", {folder_.string()});
+}
+
 Result<sup::Genesis> HospitalFolder::genesis(Language language) const {
-  if (std::error_code ignored; !is_made() && std::filesystem::exists(folder_ / unfinished_restore, ignored))
-    return failure("a restore into {0} was interrupted: run caduceus hospital restore again", {folder_.string()});
+  TRY_VOID(check_is_whole());
   if (!is_made()) return failure(say(language, Phrase::no_hospital_node, {folder_.string()}));
   return load<sup::Genesis>(folder_ / "genesis", "a genesis");
 }

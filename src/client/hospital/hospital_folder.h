@@ -62,6 +62,8 @@ class HospitalFolder {
   // Errors: the genesis of another consortium.
   [[nodiscard]] Result<void> make(const sup::Genesis& genesis, const Network& network, const Identity& self,
                                   const HospitalConfig& config) const;
+  // Errors: a restore into the folder was interrupted.
+  [[nodiscard]] Result<void> check_is_whole() const;
   // Errors: the folder is not made yet, or has other files.
   [[nodiscard]] Result<sup::Genesis> genesis(Language language = language_of({})) const;
   [[nodiscard]] Result<Network> network(const sup::Genesis& genesis) const { return load_network(folder_ / "network.json", genesis); }

@@ -84,8 +84,7 @@ class FolderImport {
   }
 
   Result<void> list_file(const fs::path& name) {
-    ++run_.tally.totals.files;
-    tell();
+    run_.tally.tell(Phrase::bulk_listing, {std::to_string(++run_.tally.totals.files)});
     if (std::error_code error; !fs::is_regular_file(run_.root / name, error))
       return skip(name, Failure("{0} is not a file", {name.string()}));
     auto file = InputFile::open(run_.root / name);

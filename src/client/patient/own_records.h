@@ -40,7 +40,7 @@ struct Correction {
 using Corrections = std::map<TransactionHash, Correction>;  // by the htxM of the earlier one
 // Lists what was corrected or withdrawn. No hospital has a say in another one's records.
 [[nodiscard]] Corrections corrections_of(const roles::WriteSet& step);
-// Returns "replaced by h1:3.1", "withdrawn by the doctor", or nothing.
+// Returns "replaced by h1:3.1", "withdrawn by the doctor or hospital", or nothing.
 [[nodiscard]] std::string correction_in_words(Language language, const Corrections& all, const TransactionHash& htxm);
 
 // Returns the usual ending of a media type, ".pdf", or nothing where there is none.

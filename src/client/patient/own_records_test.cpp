@@ -54,7 +54,7 @@ TEST_F(RecordWords, find_what_took_a_records_place) {
   });
   const Corrections corrections = corrections_of(view());
   EXPECT_EQ(correction_in_words(Language::english, corrections, htxm(1)), "replaced by st-mary:1.2");
-  EXPECT_EQ(correction_in_words(Language::english, corrections, htxm(2)), "withdrawn by the doctor");
+  EXPECT_EQ(correction_in_words(Language::english, corrections, htxm(2)), "withdrawn by the doctor or hospital");
   EXPECT_EQ(correction_in_words(Language::english, corrections, htxm(3)), "");
 }
 

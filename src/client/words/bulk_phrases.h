@@ -3,6 +3,7 @@
 
 // clang-format off
 #define CADUCEUS_BULK_PHRASES(X) \
+  X(bulk_listing, "Files found: {0}") \
   X(bulk_reading, "Reading file {0} of {1}; items read: {2}") \
   X(bulk_storing, "Storing: {0}% done; new records: {1}") \
   X(bulk_waiting, "Waiting for the hospital's node") \

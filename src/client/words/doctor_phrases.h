@@ -85,14 +85,14 @@
   X(too_long_for_page, "{0} is too long to be shown on a page: open it in the folder {1}")                                                                                                           \
   X(not_an_import, "{0} was not created by caduceus emr import")                                                                                                                                     \
   X(no_records_in, "{0} has no records")                                                                                                                                                             \
-  X(no_such_number, "{0} has {1} records: there is no {2}")                                                                                                                                          \
+  X(no_such_number, "{0} has no record {2}: its last one is number {1}")                                                                                                                             \
   X(too_many_records, "at most 4,096 records at once: choose with --only")                                                                                                                           \
   X(unreadable, "cannot read {0}: {1}")                                                                                                                                                              \
   X(file_changed, "cannot read {0}, or it changed meanwhile")                                                                                                                                        \
   X(record_too_long, "{0} is too long: a record must be smaller than 4 GiB")                                                                                                                         \
   X(no_signature_now, "cannot sign at the moment")                                                                                                                                                   \
   X(clock_moved, "a new signing epoch has just begun: try again")                                                                                                                                    \
-  X(earlier_delivery, "an earlier delivery, of {0} records: {1}")                                                                                                                                    \
+  X(earlier_delivery, "an earlier delivery (records: {0}): {1}")                                                                                                                                     \
   X(no_index, "the patient has no index on MED")                                                                                                                                                     \
   X(no_biometrics, "the patient has enrolled no biometrics")                                                                                                                                         \
   X(the_entry, "entry {0} of the index")                                                                                                                                                             \

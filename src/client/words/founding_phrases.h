@@ -5,7 +5,8 @@
 #define CADUCEUS_FOUNDING_PHRASES(X) \
   X(found_bad_name, "\"{0}\" cannot name a hospital: use up to 64 of a-z, 0-9, dots and hyphens") \
   X(found_other_member, "{0} already holds another member's keys: choose another directory or name") \
-  X(found_start_node, "Next, open TCP ports {0} to {1} in your firewall, and start the node:") \
+  X(setup_open_ports, "Open TCP ports {0} to {1} in your firewall, so that other machines can reach the node.") \
+  X(found_start_node, "Next, start the node:") \
   X(setup_needs_backup, "with --dir, also give --backup: a directory on another disk") \
   X(setup_port_range, "the node needs ports from one below --port to eight above it: choose another --port") \
   X(setup_port_taken, "cannot listen on {0}: {1}. Check --host, or choose another --port") \

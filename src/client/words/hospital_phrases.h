@@ -9,7 +9,7 @@
   X(the_pin, "the key of your PIN")                                                                                                                                                      \
   X(pin_confirms, "your PIN confirms emergencies")                                                                                                                                       \
   X(pin_too_short, "a PIN must have at least {0} characters")                                                                                                                            \
-  X(no_pin, "a PIN is required for emergency access: {0}; or give it with --pin-file")                                                                                                   \
+  X(no_pin, "a PIN is required for emergency access: {0}")                                                                                                                               \
   X(wrong_pin, "this is not the PIN that you chose")                                                                                                                                     \
   X(choose_pin, "{0}. Choose a PIN: run caduceus doctor pin")                                                                                                                            \
   X(reset_pin, "{0}: caduceus hospital reset-pin --doctor {1}")                                                                                                                          \
@@ -98,7 +98,7 @@
   X(desk_hidden, "(hidden, erasure pending) {0}")                                                                                                                                            \
   X(desk_erased, "(erased)")                                                                                                                                                                 \
   X(desk_of_patient, "of {0}")                                                                                                                                                               \
-  X(desk_patients_records, "{0} records, the newest from {1}")                                                                                                                               \
+  X(desk_patients_records, "records: {0}, the newest from {1}")                                                                                                                              \
   X(desk_none_yet, "no records yet")                                                                                                                                                         \
   X(desk_no_patients, "no patient has records or a name here yet")                                                                                                                           \
   X(desk_bad_day, "\"{0}\" is not a date: write 2026-12-01")                                                                                                                                 \
@@ -187,7 +187,7 @@
   X(warn_not_started,                                                                                                                                                                        \
     "This folder was restored, and its node has not started since. Another node answers at {0}, and these figures come from that node.")                                                     \
   X(warn_restored,                                                                                                                                                                           \
-    "The hospital was restored from a backup, and rejoins at {0}. New records are queued until then. If other hospitals were restored, too, check again in a minute.")                       \
+    "The hospital was restored from a backup, and rejoins at {0}. It serves records meanwhile, but their proofs wait. If other hospitals were restored, too, check again in a minute.")      \
   X(warn_no_backup,                                                                                                                                                                          \
     "No backup was made yet: records that only this hospital has would be lost with its disk. Run caduceus hospital backup, onto another disk.")                                             \
   X(warn_old_backup,                                                                                                                                                                         \
@@ -216,7 +216,7 @@
     "--network-id is not the id of the network that you were invited to. Check the digits; if they are right, do not join, and tell the members")                                                             \
   X(join_needs_files,                                                                                                                                                                                         \
     "this token is from the enrolment authority: get the genesis and the network file from a member, and add --genesis and --network")                                                                        \
-  X(join_start_node, "Step 2 of 3: open TCP ports {0} to {1} in your firewall, and start the node:")                                                                                                          \
+  X(join_start_node, "Step 2 of 3: start the node:")                                                                                                                                                          \
   X(join_second_approval,                                                                                                                                                                                     \
     "Step 3 of 3: send the application to the members, and read them its new fingerprint. A quorum must approve with:")                                                                                       \
   X(join_then_member, "The node then becomes a member by itself. caduceus hospital members shows the progress.")                                                                                              \

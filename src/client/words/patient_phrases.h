@@ -128,15 +128,15 @@
   X(record_on_its_way, "on its way to the chain, which can take a few minutes")                                                                                                    \
   X(record_late, "not on the chain: ask {0} why")                                                                                                                                  \
   X(record_replaced_by, "replaced by {0}")                                                                                                                                         \
-  X(record_withdrawn, "withdrawn by the doctor")                                                                                                                                   \
+  X(record_withdrawn, "withdrawn by the doctor or hospital")                                                                                                                       \
   X(no_records_yet, "you have no records yet: add a hospital, and they will arrive when you sync")                                                                                 \
   X(several_places, "several hospitals have a record {0}: write one of {1}")                                                                                                       \
   X(place_elsewhere, "{0} is a record at {1}, but only records at {2} can be chosen here")                                                                                         \
   X(hospitals_there_are, "there is no hospital {0} here: choose from {1}")                                                                                                         \
   X(read_which, "which record? Give --record 1.2, or --all")                                                                                                                       \
-  X(all_read, "{0} records were written to {1}; {2} were there before")                                                                                                            \
-  X(erased_not_read, "{0} records were erased by their hospitals")                                                                                                                 \
-  X(not_all_read, "{0} records were not received; the same command tries them again:")                                                                                             \
+  X(all_read, "Records written to {1}: {0}; already there: {2}")                                                                                                                   \
+  X(erased_not_read, "Records that their hospitals have erased: {0}")                                                                                                              \
+  X(not_all_read, "Records not received: {0}. The same command tries them again:")                                                                                                 \
   X(so_far_read, "{0} of {1} records are here")                                                                                                                                    \
   X(so_far_received, "{0} of {1} MB received")                                                                                                                                     \
   X(too_long_to_show, "{0} is longer than {1} MB: save it with caduceus patient read --record {0} --out FILE")                                                                     \

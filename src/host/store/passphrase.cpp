@@ -118,7 +118,7 @@ Result<SecretBytes> ask(int terminal, std::string_view prompt) {
 Result<SecretBytes> read_from(const AskOnTerminal& source, std::string_view prompt) {
   const FileDescriptor terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC));
   if (!terminal.is_open())
-    return failure("there is no terminal to ask for the passphrase on: give it with --passphrase-file or --passphrase-fd");
+    return failure("there is no terminal to ask on: put the secret in a file, and name that with {0}", {source.file_option});
   TRY(SecretBytes typed, ask(terminal.get(), prompt));
   if (typed.size() > 0 && typed.size() < source.least) {
     return failure("a passphrase must have at least {0} characters: use several words", {std::to_string(source.least)});

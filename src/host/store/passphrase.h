@@ -14,6 +14,7 @@ namespace caduceus {
 struct AskOnTerminal {
   std::string again;      // a new passphrase is asked for twice, the second time by these words
   std::size_t least = 0;  // how many bytes it has at least
+  std::string file_option = "--passphrase-file";  // what the user is told to give if there is no terminal
 };
 struct ReadFromFile {
   std::filesystem::path path;

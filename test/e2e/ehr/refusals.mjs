@@ -21,6 +21,8 @@ export async function wrongSettings(net) {
     ['oidc-redirect-uri', `${net.portal}/`, /launch\/back/],
     ['ehr-origins', 'https://*.example', /wildcard/],
     ['oidc-secret-file', net.path('none'), /cannot be read/],
+    ['oidc-secret-file', '/dev/null', /first line of this file is empty/],
+    ['oidc-ca', '/dev/null', /no certificate in PEM form/],
     ['oidc-client-id', undefined, /requires oidc-client-id/],
   ]) {
     net.configure({ [name]: value });

@@ -157,7 +157,7 @@ export const { say, tell, table } = wordsOf({
   more_actions: ["More actions", "更多操作"],
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
   lost_by_hospital: ["Lost by the hospital", "医院已丢失"],
-  withdrawn: ["Withdrawn by the doctor", "医生已撤回"],
+  withdrawn: ["Withdrawn by the doctor or hospital", "医生或医院已撤回"],
   erased: ["Erased by the hospital", "医院已删除"],
 
   // Whether anybody could change a record unseen.
