@@ -18,6 +18,8 @@ const author = (...args) => net.of('dr-chen', 'doctor', ...args, ...card);
 const account = (name, ...more) => net.call('hospital', 'clerk', '--dir', net.path('h2'), '--name', name, ...more);
 const addAccount = (name) => account(name, '--new-passphrase-file', net.path('staff-passphrase'));
 const backUp = (to = 'base') => hospital('backup', '--out', net.path(to));
+// Until a restored node's first statement is on SUP, a further loss would be joined with the last one into a single period.
+const untilStated = () => eventually('the node has stated its progress', async () => (await backUp()).on_sup);
 const post = (path, body) =>
   fetch(`http://${portal}/api/v1/house/${path}`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
 const signsIn = async (name) => (await post(`sign-in?name=${name}`, passphrase)).ok;
@@ -110,6 +112,7 @@ async function anOutageLeavesAGap() {
 }
 
 async function aBackupAloneNamesWhatItLacks() {
+  await untilStated();
   await backUp();
   await author('allergy', '--substance', 'Latex');
   await account('early', '--remove');
@@ -128,6 +131,7 @@ async function aBackupAloneNamesWhatItLacks() {
 async function anOldSnapshotIsNoticedAndSpoilsNoBackup() {
   const warnings = async () => (await hospital('status')).warnings.join('\n');
   const backedUp = () => [readdirSync(net.path('base'), { recursive: true }).sort(), readFileSync(net.path('base', 'manifest'), 'utf8')];
+  await untilStated();
   await net.daemon('h2').stop();
   cpSync(net.path('h2'), net.path('snapshot'), { recursive: true });
   await start();

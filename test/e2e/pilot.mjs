@@ -50,7 +50,8 @@ export class Pilot {
     this.token = (await this.hospital('token make --name lab')).token;
     await this.enrol('nora', nora);
     await this.untilTaken();
-    await this.hospital('backup --out nas/h1');
+    // No restore is complete before the node's first statement of progress, which a new network takes only after its first blocks.
+    await eventually('a backup is on SUP', async () => (await this.hospital('backup --out nas/h1')).on_sup);
   }
 
   async enrol(folder, { name, born, number }) {
