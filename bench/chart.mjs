@@ -15,7 +15,7 @@ function compile() {
   const clinical = readdirSync(join(root, "src/core/clinical")).filter((name) => name.endsWith(".cpp") && !name.endsWith("_test.cpp"));
   const sources = [
     ...clinical.map((name) => (name === "unicode.cpp" ? "src/browser/unicode.cpp" : `src/core/clinical/${name}`)),
-    ...["check", "json_limits", "result", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
+    ...["check", "json_limits", "result", "secret", "shown_text"].map((name) => `src/core/base/${name}.cpp`),
     ...["src/client/operation/chart_report.cpp", "src/client/operation/output.cpp", "bench/chart.cpp"],
   ];
   mkdirSync(folder, { recursive: true });

@@ -194,7 +194,7 @@ function drawAggregation(rows) {
   /** @param {string} title @param {string} name @param {(row: Row) => string} figureOf */
   const line = (title, name, figureOf) => [title, ...counts.map((count) => figureOf(row(name, count)))];
   const lines = [
-    ...ways.map(({ label, name }) => line(`${label[0]}: ms`, name, ({ us }) => formatNumber(Number(us) / 1000, 1))),
+    ...ways.map(({ label, name }) => line(`${label[0]}: ms`, name, ({ us }) => formatNumber(Number(us) / 1000, Number(us) < 100 ? 2 : 1))),
     line('ECDSA: bytes', 'ecdsa_p256.verify.N', ({ bytes }) => formatNumber(Number(bytes))),
     line('Aggregate: bytes', 'ibas.verify.N', ({ bytes }) => formatNumber(Number(bytes))),
   ];
