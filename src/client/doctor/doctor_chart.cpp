@@ -293,11 +293,6 @@ clinical::Coverage coverage_with_case(const DoctorSession& session, const Identi
   return coverage;
 }
 
-void note_unverified(DoctorChart& made) {
-  const auto count = std::ranges::count_if(made.records, [](const ReadableRecord& one) { return one.fetched && !one.fetched->is_final(); });
-  if (count > 0) made.chart.coverage.notes.push_back(say(made.chart.language, Phrase::chart_unverified, {std::to_string(count)}));
-}
-
 }  // namespace
 
 std::string cache_key(const ReadableRecord& one) {
@@ -396,7 +391,6 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     }
     made.chart.coverage = std::move(coverage);
     add_hold_notes(made.chart, basis);
-    note_unverified(made);
     made.entries_key = entries_key;
     basis.records = std::vector<roles::agent::ReadableRow>();
     made.basis = std::move(basis);
