@@ -216,7 +216,7 @@ await runAndReset(net, async () => {
   browser = await openBrowser();
   try {
     await step(withThePassphrase);
-    await net.restartWith({ 'single-sign-on': 'yes' });
+    await net.restartWithPipe({ 'single-sign-on': 'yes' });
     for (const work of [linking, oneClick, otherOutcomes]) await step(work);
   } catch (error) {
     for (const page of browser.contexts().flatMap((one) => one.pages()))

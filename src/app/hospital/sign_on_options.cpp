@@ -65,13 +65,16 @@ Result<void> SignOnOptions::check(const std::filesystem::path& config_file) cons
       return at_setting(config_file, {"ehr-origins"}, origin,
                         Failure("give an origin such as https://ehr.example, without a path or a wildcard"));
   }
-  for (const auto& [name, file] : {std::pair("oidc-ca", provider.ca), {"oidc-secret-file", secret_file}}) {
+  // A pipe can be read only once, so the secret in one is left for `apply`.
+  std::error_code ignored;
+  const std::filesystem::path secret = std::filesystem::is_fifo(secret_file, ignored) ? std::filesystem::path() : secret_file;
+  for (const auto& [name, file] : {std::pair("oidc-ca", provider.ca), {"oidc-secret-file", secret}}) {
     if (!file.empty() && !std::ifstream(file)) return at_setting(config_file, {name}, file.string(), Failure("this file cannot be read"));
   }
   if (!provider.ca.empty() && !has_certificates(provider.ca))
     return at_setting(config_file, {"oidc-ca"}, provider.ca.string(), Failure("this file has no certificate in PEM form"));
-  if (!secret_file.empty() && !read_passphrase(ReadFromFile{secret_file}, ""))
-    return at_setting(config_file, {"oidc-secret-file"}, secret_file.string(), Failure("the first line of this file is empty or too long"));
+  if (!secret.empty() && !read_passphrase(ReadFromFile{secret}, ""))
+    return at_setting(config_file, {"oidc-secret-file"}, secret.string(), Failure("the first line of this file is empty or too long"));
   return {};
 }
 

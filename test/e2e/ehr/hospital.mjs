@@ -1,6 +1,8 @@
 // A devnet whose hospital h1 has a staff portal, two doctors there, a clerk, and an EHR with invented patients in every state.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { until } from '../../../tools/devnet/patience.mjs';
 import { Devnet } from '../../../tools/devnet/world.mjs';
 import { TestEhr } from '../../../tools/test_ehr.mjs';
@@ -73,6 +75,13 @@ export class HospitalWithEhr extends Devnet {
     this.configure(changes);
     await this.start('h1');
     await this.waitForSup(Date.now());
+  }
+
+  // The client secret comes through a pipe, which the hospital can read only once.
+  async restartWithPipe(changes) {
+    const pipe = this.path('secret-pipe');
+    execFileSync('mkfifo', ['-m', '600', pipe]);
+    await Promise.all([writeFile(pipe, `${TestEhr.client.client_secret}\n`), this.restartWith({ ...changes, 'oidc-secret-file': pipe })]);
   }
 
   async settle(changes) {
