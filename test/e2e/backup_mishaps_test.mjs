@@ -35,11 +35,13 @@ const entries = () =>
     .filter((name) => name.startsWith('0'.repeat(32)))
     .sort();
 
-function fillBackupDisk(leftFree = 0) {
+function freeBytes() {
   const { bavail, bsize } = statfsSync('nas');
-  writeFileSync(`nas/filler-${randomBytes(4).toString('hex')}`, Buffer.alloc(Math.max(0, bavail * bsize - leftFree - 16 * bsize)));
-  if (leftFree === 0) assert.throws(() => writeFileSync(`nas/filler-${randomBytes(4).toString('hex')}`, Buffer.alloc(mebibyte)), /ENOSPC/);
+  return bavail * bsize;
 }
+const writeFiller = (size) => writeFileSync(`nas/filler-${randomBytes(4).toString('hex')}`, Buffer.alloc(size));
+// The node writes to this disk meanwhile, so only a write that fails is sure to fill it.
+const fillBackupDisk = () => assert.throws(() => writeFiller(freeBytes() + 4 * mebibyte), /ENOSPC/);
 
 async function sendResults(count) {
   for (let i = 0; i < count; ++i) await pilot.untilTaken();
@@ -85,7 +87,7 @@ async function aCopyLeavesTheJournalAlone() {
 }
 
 async function aFillingDiskIsNamedWhileTheJournalIsUp() {
-  fillBackupDisk(2 * mebibyte);
+  writeFiller(freeBytes() - 2 * mebibyte);
   const { journal, backup_free_bytes: free, warnings: all } = await status();
   assert.ok(journal.state === 'up' && free < 3 * mebibyte);
   assert.match(all.join('\n'), /Only [012] MiB are free for the backup and journal at .*nas\/h1.*delete other files and old copies/);
