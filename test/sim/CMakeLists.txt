@@ -50,6 +50,7 @@ caduceus_check(sim.consent.a_suspension_outlasts_an_outage COMMAND ${lab} sim co
 caduceus_check(sim.consent.a_correction_that_waits_for_a_repair_is_counted COMMAND ${lab} sim consent --seed 917520697)
 caduceus_check(sim.consent.a_lost_record_delays_no_other COMMAND ${lab} sim consent --seed 8300069)
 caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} sim consent --seed 8301775)
+caduceus_check(sim.consent.a_repaired_record_is_named_until_every_listing_has_it COMMAND ${lab} sim consent --seed 111489878)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)
 caduceus_check(sim.staff.a_pending_code_ends_with_its_order COMMAND ${lab} sim staff --seed 7024)
 caduceus_check(sim.staff.an_expired_code_ends_with_its_account COMMAND ${lab} sim staff --seed 8069)

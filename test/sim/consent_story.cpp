@@ -355,8 +355,9 @@ class Story {
     for (Id r = 0; r < model_.records.size() && !chart.waits_for_urgent; ++r) {
       const bool is_urgent = at(r).topic != Topic::results && at(r).has_content() && !at(r).is_lost;
       if (!is_urgent || !parties_.is_up(at(r).hospital) || !model_.may_see(reader, r)) continue;
-      const bool is_right =
-          chart.shown.contains(r) ? !model_.is_replaced(r, false) : model_.is_replaced(r, false) || model_.is_replaced(r, true);
+      // The chart names a repaired record as damaged until each right's listing has reached the repair.
+      const bool may_be_absent = model_.is_replaced(r, false) || model_.is_replaced(r, true) || chart.damaged.contains(r);
+      const bool is_right = chart.shown.contains(r) ? !model_.is_replaced(r, false) : may_be_absent;
       expect(is_right, "a partial chart has the right allergies, medicines and problems, or says so", r);
     }
   }
