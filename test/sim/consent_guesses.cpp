@@ -147,10 +147,14 @@ void play_guesses(std::uint64_t seed, std::string_view bug, StoryReport& report)
     }
     return looks;
   };
-  // A random filler tag marks one entry in 4,096 as outdated, whatever was withheld. Only a leak shows again under other keys.
-  const std::set<Id> first = differing_looks(~seed), second = first.empty() ? first : differing_looks(seed);
-  report.expect(std::ranges::none_of(first, [&](Id look) { return second.contains(look); }),
-                "a reader's guesses reveal nothing that the patient has withheld", first.empty() ? 0 : *first.begin());
+  // A random filler tag marks one entry in 4,096 as outdated, whatever was withheld. Only a leak shows under every set of keys.
+  // A story has so many entries that chance alone sometimes does the same under two sets.
+  std::set<Id> looks = differing_looks(~seed);
+  for (std::uint64_t keys = seed; keys < seed + 3 && !looks.empty(); ++keys) {
+    const std::set<Id> again = differing_looks(keys);
+    std::erase_if(looks, [&](Id look) { return !again.contains(look); });
+  }
+  report.expect(looks.empty(), "a reader's guesses reveal nothing that the patient has withheld", looks.empty() ? 0 : *looks.begin());
 }
 
 }  // namespace caduceus::sim::consent
