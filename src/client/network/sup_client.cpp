@@ -1,6 +1,7 @@
 #include "client/network/sup_client.h"
 
 #include <algorithm>
+#include <mutex>
 #include <thread>
 
 #include "host/runtime/epoch_files.h"
@@ -10,6 +11,17 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::seconds longest_wait{60};  // for a block
+
+// Hospitals that have all just started need a moment for their first block. A process waits for that at most once a minute, so that a
+// halted chain or a wrong clock does not delay each of its reads.
+bool may_wait_for_first_block() {
+  static std::mutex mutex;
+  static std::optional<std::chrono::steady_clock::time_point> began;
+  const std::scoped_lock lock(mutex);
+  const auto now = std::chrono::steady_clock::now();
+  if (!began || now - *began > std::chrono::minutes(1)) began = now;
+  return now - *began < std::chrono::seconds(5);
+}
 
 Result<PeerAddress> parse_node(const sup::Genesis& genesis, const std::string& text) {
   const std::size_t at = text.find('=');
@@ -137,8 +149,9 @@ Result<Proven> SupClient::prove(const sup::AskProof& question, Height at_least, 
     if (!proven) {
       troubles.push_back(proven.error());
       nodes_.move_on();
-      if (troubles.size() == nodes_.size()) return tl::unexpected(troubles.front());
-      continue;
+      if (troubles.size() < nodes_.size()) continue;
+      const bool is_old = checked_ && checked_->block.time < since;
+      if (!is_old || !may_wait_for_first_block()) return tl::unexpected(troubles.front());
     }
     troubles.clear();
     if (std::chrono::steady_clock::now() > deadline)
