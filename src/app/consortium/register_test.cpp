@@ -26,6 +26,21 @@ TEST_F(OnSup, members_open_their_accounts_and_a_repeat_does_no_harm) {
   EXPECT_EQ(decode<sup::Account>(*proven->value)->public_point, EncodedG1::of(doctor.public_point));
 }
 
+TEST_F(OnSup, a_client_waits_for_the_next_block_if_all_are_too_old_and_then_says_why) {
+  const sup::AskProof tip{sup::SnapshotTrie::state, {sup::StateKey::tip()}};
+  SupClient asker = client("h1");
+  const auto old = asker.prove(tip, Height(1));
+  ASSERT_TRUE(old) << old.error().message;
+  const auto next = asker.prove(tip, Height(1), old->time + 1);
+  ASSERT_TRUE(next) << next.error().message;
+  EXPECT_GT(next->height, old->height);
+
+  constexpr unsigned hour = 3'600'000;
+  const auto never = asker.prove(tip, Height(1), wall_clock() + hour);
+  ASSERT_FALSE(never);
+  EXPECT_NE(never.error().message.find("its newest block is more than two minutes old"), std::string::npos) << never.error().message;
+}
+
 // R3: an authority that invents another L cannot do so unseen.
 TEST_F(OnSup, an_account_under_another_key_is_found_out) {
   const auto authority = AuthorityFolder(path("authority")).open(SecretBytes(as_bytes("open sesame")));
