@@ -80,12 +80,14 @@ async function onPages(browser) {
   await reader.sees(`${profiles.h3.name} is now one of your hospitals`);
   await reader.look();
 
-  await net.daemon('h3').stop();
+  // The hospital that was just added would not do: until its records have loaded, the page reports that instead.
+  await net.daemon(desk).stop();
   await reader.go('accesses');
   await reader.page.reload();
-  await reader.sees(`${profiles.h3.name} cannot be reached`);
+  await reader.sees('Quay Hospital cannot be reached');
   await reader.look();
-  await net.start('h3');
+  await net.start(desk);
+  await net.waitForSup(Date.now());
   await reader.press('中文');
   await reader.sees(profiles['dr-okafor']['full-name-zh']);
   assert.deepEqual(wrong, []);
