@@ -79,6 +79,10 @@ async function verifyAgain() {
     const nodes = ['sup', 'med'].flatMap((chain) => [`--${chain}-node`, `${name}=${net.network.hospitals[name][chain]}`]);
     return net.attemptOf('dr-chen', 'chain', 'verify', ...nodes);
   };
+  // With two miners, h4 could stop on a block that then loses its race. It would show another chain, which is verified from the start.
+  await net.daemon('m2').stop();
+  const { med_final: raced } = await status('h4');
+  await eventually('the last race is decided', async () => (await status('h4')).med_final > raced + 3);
   await net.daemon('h4').stop();
   const { med_final } = await status('h1');
   // The verifier takes records for settled after 100 blocks. A busy machine mines slowly, so only a lack of progress fails.
@@ -94,12 +98,13 @@ async function verifyAgain() {
   await net.start('h4');
   const lagging = await verify('h4');
   assert.equal(lagging.status, 0, lagging.err);
+  assert.doesNotMatch(lagging.err, /starts over/);
   assert.ok(lagging.json.sup_height < first.sup_height);
   await net.daemon('h4').stop();
   await net.up();
   const { err, json } = await verify('h1');
   const skipped = [...err.matchAll(/verified earlier.* 1 to (\d+)/g)].map((found) => Number(found[1]));
-  assert.deepEqual(skipped, [first.sup_height, first.height - 100]);
+  assert.deepEqual(skipped, [first.sup_height, first.height - 100], err);
   assert.equal(json.records, count);
 }
 
