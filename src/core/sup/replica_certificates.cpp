@@ -172,7 +172,9 @@ void Replica::receive(Place sender, const FetchRequest& request) {
   };
   bool has_room = true;
   for (Height below = request.above; has_room && below < newest; ++below) {
-    const auto block = archive_.at(below + 1);
+    // A block that was just committed reaches the archive only when the host takes the output.
+    const auto fresh = std::ranges::find(output_.committed, below + 1, [](const SupBlock& one) { return one.header.height; });
+    const auto block = fresh != output_.committed.end() ? std::optional(*fresh) : archive_.at(below + 1);
     if (!block) return;
     has_room = add(*block);
   }

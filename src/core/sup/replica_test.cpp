@@ -234,6 +234,22 @@ TEST_F(replica, takes_two_blocks_that_fit_into_no_answer_together) {
   EXPECT_EQ(sent<FetchResponse>()[0].last.value, certify(a.block.header));
 }
 
+TEST_F(replica, gives_a_block_that_it_has_committed_in_the_same_turn) {
+  const Proposal a = propose(View(1), nullptr, genesis_);
+  const Proposal b = propose(View(2), &a.block.header, certify(a.block.header));
+  const Proposal c = propose(View(3), &b.block.header, certify(b.block.header));
+  hear(1, a);
+  hear(2, b);
+  hear(3, c);
+  const auto commits = Verifier(net_, committee_, rules_, [](ByteView) { return Checked<void>(); }).verify(1, certify(c.block.header));
+  ASSERT_TRUE(commits);
+  replica_->step(*commits);  // The output is not taken, so the archive lacks the block.
+  hear(3, FetchRequest{block_hash(c.block.header), {}});
+  ASSERT_EQ(out_.committed, std::vector{a.block});
+  ASSERT_EQ(sent<FetchResponse>().size(), 1);
+  EXPECT_EQ(sent<FetchResponse>()[0].blocks.items, (std::vector{a.block, b.block, c.block}));
+}
+
 TEST_F(replica, goes_on_fetching_where_it_was_though_one_signer_is_off) {
   const Proposal a = propose(View(1), nullptr, genesis_);
   const Proposal b = propose(View(2), &a.block.header, certify(a.block.header));
