@@ -19,9 +19,18 @@ const load = new Load(net, { pause: sized(1000, 0) });
 const began = Date.now();
 const tell = (what) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${what}`);
 const refused = (outcome, why) => expect(outcome.status === 1 && why.test(outcome.err), `not refused for ${why}: ${outcome.err || outcome.out}`);
-const epochAt = async (name) => (await net.of(name, 'sup', 'status', ...nodeOf(name))).epoch;
+const statusAt = (name) => net.of(name, 'sup', 'status', ...nodeOf(name));
 const nodeOf = (name) => ['--genesis', net.path('genesis'), '--node', `${name}=${net.portsOf(name).sup}`];
 let kills = 0;
+
+// A node can know that an epoch has ended before it has committed that epoch's last blocks, so the height counts, too.
+async function catchUp(name, ahead) {
+  const { epoch, height } = await statusAt(ahead);
+  await eventually(`${name} catches up with ${ahead}`, async () => {
+    const status = await statusAt(name);
+    return status.epoch === epoch && status.height >= height;
+  });
+}
 
 // Kills a node at some instant of a change, and starts it again.
 async function withKill(victim, change) {
@@ -78,6 +87,7 @@ async function grow() {
   const application = ['hospital', 'admit', '--application', net.path('h5.application')];
   refused(await net.attemptOf('h1', ...application, '--fingerprint', '0000 0000 0000 0000 0000 0000 0000 0000'), /does not match/);
   for (const member of ['h1', 'h2']) await net.admit(member, 'h5', fingerprint);
+  await catchUp('h3', 'h2');
   const { epoch, motions } = await net.membersAt('h3');
   expect(epoch === 0 && motions.length === 1 && motions[0].approvers.join() === 'h1,h2', JSON.stringify(motions));
   await withKill('h4', async () => {
@@ -133,8 +143,7 @@ async function useOldKeys() {
   renameSync(net.path('h2'), net.path('h2 now'));
   renameSync(net.path('h2 before'), net.path('h2'));
   await net.start('h2');
-  const { epoch } = await net.membersAt('h1');
-  await eventually('the old h2 learns of all epochs', async () => (await epochAt('h2')) === epoch);
+  await catchUp('h2', 'h1');
   const thief = await net.membersAt('h2');
   expect(!thief.votes && /lacks its consensus key/.test(thief.warning) && thief.motions.length === 0, JSON.stringify(thief));
   refused(await net.attemptOf('h2', 'hospital', 'expel', '--hospital', 'h1'), /lacks its consensus key/);
