@@ -40,7 +40,12 @@ export class Person {
 
   reads(english) { return this.words?.[english] ?? (this.words?.Home && translationOf(english)) ?? english; }
   go(...path) { return this.page.goto(`${this.origin}/#/${path.map(encodeURIComponent).join('/')}`); }
-  to(tab) { return this.link(tab === 'Emergency' && this.words?.Home ? '紧急访问' : tab, this.page.getByRole('navigation')).click(); } // a patient's
+  // A click returns before the app has changed the page, so this waits until the tab is the current one.
+  async to(tab) {
+    const link = this.link(tab === 'Emergency' && this.words?.Home ? '紧急访问' : tab, this.page.getByRole('navigation')); // a patient's
+    await link.click();
+    await link.and(this.page.locator('[aria-current]')).waitFor();
+  }
   account(entry) { return this.to('Account').then(() => this.page.locator(`main .menu:has([href$="/devices"]) a[href="#/account/${entry}"]`).click()); }
   button(name, within = this.page) { return within.getByRole('button', { name: this.reads(name) }); }
   link(name, within = this.page) { return within.getByRole('link', { name: this.reads(name) }); }
