@@ -28,12 +28,12 @@ release_ctests() { ctests "$1" release "${CADUCEUS_SEED:+CADUCEUS_SEED=$CADUCEUS
 
 # run_slices SLICE…: one ctest schedules the tests of all of them. Only the sanitizers' slices run apart, since they have builds of their own.
 run_slices() {
-  local name plain=()
+  local name unsanitized=()
   for name; do
     [[ -n $deadline ]] || install_for "$name"
-    [[ $name == *-[at]san ]] || plain+=("$name")
+    [[ $name == *-[at]san ]] || unsanitized+=("$name")
   done
-  ((${#plain[@]} == 0)) || release_ctests "${plain[*]}" -L "$(labels_of "${plain[@]}")"
+  ((${#unsanitized[@]} == 0)) || release_ctests "${unsanitized[*]}" -L "$(labels_of "${unsanitized[@]}")"
   for name; do
     case $name in
       core-asan)

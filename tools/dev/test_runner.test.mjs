@@ -78,3 +78,18 @@ test('what the time budget cuts off is named, and is no failure', (context) => {
   assert.equal(status, 0);
   assert.ok(!existsSync(join(root, 'reached')));
 });
+
+test('./dev test --long takes its slices in order, each under its own name', (context) => {
+  const root = mkdtempSync(join(tmpdir(), 'runner-'));
+  context.after(() => rmSync(root, { recursive: true }));
+  for (const path of ['dev', 'tools/dev']) cpSync(join(checkout, path), join(root, path), { recursive: true });
+  // The whole script is loaded, because its parts share their variables. Only installing, building and testing are left out.
+  const script = `source ./dev help >/dev/null
+    setup() { :; }; install_for() { :; }; built() { :; }; test_programs() { echo made_up; }
+    ctests() { step "$1" true; }; check() { step "$1" true; }
+    run_tests --long`;
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { cwd: root, encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
+  const steps = ['setup', 'mutants', 'core-asan', 'libFuzzer', 'servers-asan', 'ceph', 'servers-tsan', 'full', 'times'];
+  assert.deepEqual(stdout.match(/(?<=^== ).*/gm), steps);
+});
