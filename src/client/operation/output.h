@@ -49,7 +49,7 @@ struct Omittable : std::optional<T> {
 template <class T>
 struct Flattened : T {
   Flattened() = default;
-  Flattened(T value) : T(std::move(value)) {}  // NOLINT(google-explicit-constructor): it is the value
+  Flattened(T shared) : T(std::move(shared)) {}  // NOLINT(google-explicit-constructor): it is the value
 };
 
 namespace output_detail {

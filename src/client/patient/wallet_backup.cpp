@@ -5,6 +5,7 @@
 #include "core/roles/patient/card_details.h"
 #include "core/roles/patient/consents.h"
 #include "core/roles/patient/earlier_logs.h"
+#include "core/roles/patient/late_records.h"
 #include "core/roles/patient/own_links.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"

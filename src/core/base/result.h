@@ -59,13 +59,14 @@ tl::unexpected<Failure> failure(std::string_view pattern, std::vector<Failure::V
 // TRY(auto key, decode<Key>(bytes)); binds the value, or returns the error to the caller.
 #define TRY(declaration, expression) TRY_NAMED(TRY_CAT(try_, __LINE__), declaration, expression)
 // TRY_VOID(check(x)); does the same for a call without a value.
-#define TRY_VOID(expression)                                                                \
-  do {                                                                                      \
-    if (auto tried = (expression); !tried) return tl::unexpected(std::move(tried).error()); \
-  } while (false)
+#define TRY_VOID(expression) TRY_VOID_NAMED(TRY_CAT(try_void_, __LINE__), expression)
 
 #define TRY_CAT(a, b) TRY_CAT_(a, b)
 #define TRY_CAT_(a, b) a##b
+#define TRY_VOID_NAMED(name, expression)                                                 \
+  do {                                                                                   \
+    if (auto name = (expression); !name) return tl::unexpected(std::move(name).error()); \
+  } while (false)
 #define TRY_NAMED(name, declaration, expression)             \
   auto name = (expression);                                  \
   if (!name) return tl::unexpected(std::move(name).error()); \

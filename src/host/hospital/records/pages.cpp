@@ -6,6 +6,7 @@
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/mail_limit.h"
 #include "core/roles/hospital/restore/progress.h"
+#include "host/formats/current_reading.h"
 #include "host/hospital/mail/record_letters.h"
 #include "host/runtime/stored_value.h"
 
