@@ -265,18 +265,18 @@ class InvitationsWithoutNode : public WithoutNode {
 TEST_F(InvitationsWithoutNode, a_patient_starts_and_goes_on_later) {
   const Outcome invited = invite("--role patient --known-as 王小明 --born 1950-03-02 --json --out " + path("bea.token"));
   ASSERT_EQ(invited.status, 0) << invited.output;
-  const auto json = nlohmann::json::parse(invited.output);
-  const auto invitation = read_invitation(json.at("invitation").get<std::string>());
+  const auto printed = nlohmann::json::parse(invited.output);
+  const auto invitation = read_invitation(printed.at("invitation").get<std::string>());
   ASSERT_TRUE(invitation) << invited.output;
-  EXPECT_EQ(to_string(invitation->newcomer), json.at("identity").get<std::string>());
-  EXPECT_EQ(json.at("token"), path("bea.token"));
+  EXPECT_EQ(to_string(invitation->newcomer), printed.at("identity").get<std::string>());
+  EXPECT_EQ(printed.at("token"), path("bea.token"));
   EXPECT_EQ(invitation->records.value, "127.0.0.1:2");
   EXPECT_EQ(invitation->net, genesis_.network());
   EXPECT_EQ(name_of(invitation->newcomer), (roles::PatientName{{"王小明"}, {"1950-03-02"}}));
 
   // Nobody answers at the records port. She is enrolled all the same, and the token is not used twice.
   expect_failure(start("patient", path("bea.token"), "bea"), "will resume from here");
-  expect_failure(start("patient", json.at("invitation"), "bea"), "will resume from here");
+  expect_failure(start("patient", printed.at("invitation"), "bea"), "will resume from here");
   EXPECT_EQ(secrets_of("bea").known.identity, invitation->newcomer);
   expect_failure(start("patient", path("bea.token"), "thief"), "(token_used)");
   expect_failure(start("patient", path("bea.token"), "ann"), to_string(secrets_of("ann").known.identity));
