@@ -105,9 +105,9 @@ TEST_F(patient_matching, the_slot_needs_enough_keepers_and_follows_the_members) 
 TEST_F(patient_matching, the_entries_of_a_quorum_are_one_opening) {
   enrol(hospital_id);
   const auto tell = [&](const IdentityKeys& holder, Byte htxu, MemoryTables& log) {
-    const EmergencyScope scope{self.identity(), holder.signing.identity, {}, {}};
+    const EmergencyScope whose{self.identity(), holder.signing.identity, {}, {}};
     const auto asked =
-        EmergencyRequester::begin(world.ppub, world.doctor, world.licence, EmergencyKind::open, scope, {htxu}, {}, Sharing::now, world.rng);
+        EmergencyRequester::begin(world.ppub, world.doctor, world.licence, EmergencyKind::open, whose, {htxu}, {}, Sharing::now, world.rng);
     WriteSet one(log);
     LogEntry entry = AccessLog(one).add(self.identity(), asked->request(), Sharing::now);
     log.apply(one);
