@@ -39,15 +39,13 @@ function(stories_of slice)
   endforeach()
 endfunction()
 
-# The quick tier's stories: the commands, the phone wallet, and the hospital's FHIR and HL7 v2 feeds.
-story(user)
+# The quick tier's story is the phone wallet. Its generated lives (test/lives) use the commands and the feeds.
 story(wallet.story SCRIPT wallet ARGUMENTS --story)
-story(feeds)
 
 caduceus_check(e2e.demo SLICE commands
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
 set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
-stories_of(commands fhir interop sickest desk_code new_keys orders ordinary_care representative staff_log staff_roles)
+stories_of(commands user fhir interop sickest desk_code new_keys orders ordinary_care representative staff_log staff_roles)
 stories_of(commands chart confirmation devnet identity index large_record night_shift readers reading recovery start writing)
 stories_of(commands bad_input try ${heavy})
 if(TARGET caduceus-reader)

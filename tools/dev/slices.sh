@@ -3,7 +3,7 @@
 
 # ./dev test --long runs these, in this order. ./dev test --all runs every test that is in none of them.
 long_slices=(mutants core-asan servers-asan ceph servers-tsan full)
-slice_names=(units compat web commands custody faults chains package monitoring benchmarks vectors webassembly injected-bugs simulators secrets
+slice_names=(units compat web commands custody faults chains package monitoring benchmarks vectors webassembly injected-bugs simulators lives secrets
   library model "${long_slices[@]}")
 
 # labels_of SLICE…: prints the regular expression that matches their labels in ctest.

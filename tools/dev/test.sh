@@ -211,7 +211,7 @@ test_dev() { if built dev "$1_test"; then ctests "$1" dev "./dev test --dev $1" 
 # use_seed SEED: the simulators and fuzzers begin at it, unless the environment names another.
 use_seed() {
   export CADUCEUS_SEED=${CADUCEUS_SEED:-$1}
-  seed_line="Simulators and fuzzers ran from seed $CADUCEUS_SEED. To repeat that: CADUCEUS_SEED=$CADUCEUS_SEED ./dev test --slice simulators mutants"
+  seed_line="Simulators and fuzzers ran from seed $CADUCEUS_SEED. To repeat that: CADUCEUS_SEED=$CADUCEUS_SEED ./dev test --slice simulators lives mutants"
   echo "CADUCEUS_SEED=$CADUCEUS_SEED"
 }
 

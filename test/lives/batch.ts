@@ -1,0 +1,75 @@
+// Plays several lives at once in one new network. They wait for each other at each change of the network.
+import type { KnownFault } from './known_faults.ts';
+import { Life, type Weights } from './life.ts';
+import { Network, type Programs } from './network.ts';
+import { changeOf, scheduleOf } from './schedule.ts';
+import { type Step, textOf } from './steps.ts';
+
+export interface Setting extends Programs {
+  faults: KnownFault[];
+  /** Keeps the network's directory, and is told where it is. */
+  keep?: (folder: string) => void;
+}
+
+/** Plays a life's events up to the next change of the network, which has this place in the schedule. */
+type Player = (life: Life, period: number) => Promise<void>;
+
+async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
+  const net = new Network(setting);
+  const lives = schedules.map((_, index) => new Life(net, index, setting.faults));
+  const living = () => lives.filter(({ isOver }) => !isOver);
+  // An interrupted run would leave its servers behind, because they have sessions of their own.
+  const interrupt = () => net.close(false).finally(() => process.exit(130));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, interrupt);
+  try {
+    await net.found();
+    await Promise.all(lives.map(({ family }) => family.hireDoctors()));
+    for (let period = 0; ; ++period) {
+      await Promise.all(living().map((life) => play(life, period)));
+      const next = schedules[0]?.[period];
+      if (!next || living().length === 0) return lives;
+      await changeOf(next)?.apply(net, next.args);
+      await Promise.all(living().map((life) => life.play(schedules[life.family.index]?.[period] as Step)));
+    }
+  } finally {
+    for (const signal of ['SIGINT', 'SIGTERM']) process.off(signal, interrupt);
+    await net.close(setting.keep !== undefined);
+    setting.keep?.(net.dir);
+  }
+}
+
+/** Plays the random lives that a seed names. */
+export function playSeed(setting: Setting, seed: number, count: number, length: number, weights: Weights) {
+  const schedule = scheduleOf(seed, length);
+  return playBatch(setting, Array(count).fill(schedule), async (life, period) => {
+    const end = schedule[period]?.id ?? length + 1;
+    for (let id = (schedule[period - 1]?.id ?? 0) + 1; id < end && !life.isOver; ++id) {
+      const step = life.draw(`${seed}.${life.family.index}`, id, weights);
+      if (step) await life.play(step);
+    }
+  });
+}
+
+/** Plays given sequences of steps, and returns their lives in the same order. Those with the same changes of the network share one. */
+export async function playSequences(setting: Setting, sequences: Step[][]): Promise<Life[]> {
+  const scheduleText = (steps: Step[]) =>
+    steps
+      .filter(changeOf)
+      .map((step) => textOf({ ...step, id: 0 }))
+      .join();
+  const lives = new Map<Step[], Life>();
+  for (const text of new Set(sequences.map(scheduleText))) {
+    const group = sequences.filter((steps) => scheduleText(steps) === text);
+    for (let from = 0; from < group.length; from += Network.mostLives) {
+      const batch = group.slice(from, from + Network.mostLives);
+      const schedules = batch.map((steps) => steps.filter(changeOf));
+      const played = await playBatch(setting, schedules, async (life, period) => {
+        const [steps = [], schedule = []] = [batch[life.family.index], schedules[life.family.index]];
+        const isNow = ({ id }: Step) => id > (schedule[period - 1]?.id ?? 0) && id < (schedule[period]?.id ?? Infinity);
+        for (const step of steps.filter(isNow)) if (!life.isOver) await life.play(step);
+      });
+      for (const [index, life] of played.entries()) lives.set(batch[index] as Step[], life);
+    }
+  }
+  return sequences.map((steps) => lives.get(steps) as Life);
+}

@@ -1,0 +1,131 @@
+// The checks accept a right screen, and find each bug that is injected into it.
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import type { ChartSummary } from '../../web/src/api_types.ts';
+import { checkChart, checkCopy } from './checks.ts';
+import { marker, markersIn } from './markers.ts';
+import { PlainFiles } from './plain_files.ts';
+import { Secrets } from './secrets.ts';
+import { type Consent, type Doctor, entryOf, type Fact, type MedicalRecord, type Person, Truth } from './truth.ts';
+
+/** A patient takes an ordinary and a sensitive medicine, and gives a doctor a following consent as the app proposes it. */
+function scene(reader?: 'outsider') {
+  const links: Person['links'] = new Map([['h1', { hasNumber: true, name: 'Nora' }]]);
+  const person: Person = { role: 'adult', name: 'Nora', born: '', home: 'h1', links, app: 'open', keys: 1, hasCard: false, hasScan: false };
+  const doctor: Doctor = { login: 'lee', hospital: 'h2', licensedUntil: 100, isDismissed: false, returnedAt: 0 };
+  const truth = new Truth([person], [doctor]);
+  const record = (id: number, fact: Fact, role: MedicalRecord['role']): MedicalRecord => ({
+    id,
+    fact,
+    role,
+    word: marker(`record ${id}`),
+    hospital: 'h1',
+    author: 'put',
+    state: 'stored',
+    isConfidential: false,
+  });
+  const medicine = (id: number, isSensitive: boolean) => {
+    const fact = {
+      id,
+      person,
+      kind: 'medicine',
+      name: marker(`fact ${id}`),
+      isSensitive,
+      isHidden: false,
+      heldUntil: 0,
+      isDoubtful: false,
+    } as Fact;
+    fact.records = [record(id, fact, 'entry')];
+    truth.facts.push(fact);
+    return fact;
+  };
+  const [ordinary, sensitive] = [medicine(1, false), medicine(2, true)];
+  const consent: Consent = truth.propose(3, person, { reader: reader ?? doctor, follows: !reader, topics: 'summary', until: 10 });
+  truth.consents.push(consent);
+  const add = (fact: Fact, role: MedicalRecord['role']) => fact.records[fact.records.push(record(4, fact, role)) - 1] as MedicalRecord;
+
+  /** The rules that a chart with these current medicines breaks. */
+  const rulesOf = (medicines: object[], source: object = { state: 'current' }) => {
+    const chart = { sections: [{ key: 'medicines' }], medicines, sources: { hospitals: [{ hospital: 'h1', ...source }] } } as ChartSummary;
+    const verdict = (one: MedicalRecord) => truth.forDoctor(doctor, one);
+    const mustLearnOf = (end: MedicalRecord) => truth.mustLearnOf(consent, end);
+    const entitlement = {
+      reader: doctor,
+      verdict,
+      isAllowed: (one: MedicalRecord) => verdict(one) !== 'never',
+      mustLearnOf,
+      isEmergency: false,
+    };
+    return checkChart(truth, person, chart, entitlement, '').map(({ rule }) => rule);
+  };
+  return { truth, doctor, consent, ordinary, sensitive, add, rulesOf };
+}
+
+const line = (fact: Fact, more = {}) => ({ name: fact.name, text: entryOf(fact).word, labels: [], warnings: [], ...more });
+
+test('a chart has each allowed fact once, or names its hospital as missing', () => {
+  const { ordinary, rulesOf } = scene();
+  assert.deepEqual(rulesOf([line(ordinary)]), []);
+  assert.deepEqual(rulesOf([]), ['missing']);
+  assert.deepEqual(rulesOf([line(ordinary, { text: 'another dose' })]), ['missing']);
+  assert.deepEqual(rulesOf([line(ordinary), line(ordinary)]), ['shown twice']);
+  assert.deepEqual(rulesOf([], { state: 'partial', reason: 'damaged' }), []);
+  assert.deepEqual(rulesOf([], { state: 'partial', reason: 'loading' }), ['missing']);
+  assert.deepEqual(rulesOf([], { state: 'until', reason: 'consent_fixed' }), ['missing']);
+});
+
+test('what was stopped or corrected needs a mark, even if the reader does not get the later record', () => {
+  const { ordinary, consent, add, rulesOf } = scene();
+  consent.follows = false;
+  const record = add(ordinary, 'stop');
+  assert.deepEqual(rulesOf([line(ordinary)]), ['looks current']);
+  assert.deepEqual(rulesOf([line(ordinary, { warnings: ['may be outdated'] })]), []);
+  record.role = 'correction';
+  assert.deepEqual(rulesOf([line(ordinary)]), ['missing', 'looks current']);
+  assert.deepEqual(rulesOf([line(ordinary, { text: record.word })]), []);
+});
+
+test('a chart is empty once the consent has expired', () => {
+  const { truth, ordinary, rulesOf } = scene();
+  truth.day = 10;
+  assert.deepEqual(rulesOf([line(ordinary)]), ['still shown']);
+  assert.deepEqual(rulesOf([]), []);
+});
+
+test('a word leaks if it is withheld, repeats what is withheld, was refused, or belongs to another family', () => {
+  const { truth, doctor, ordinary, sensitive, add } = scene();
+  const repeat = add(sensitive, 'repeat');
+  const secrets = new Secrets(truth);
+  secrets.update();
+  const rulesOf = (text: string, reader: Doctor | 'h2' = doctor) =>
+    secrets.check({ reader, command: '', words: markersIn(text) }).map(({ rule }) => rule);
+  assert.deepEqual(rulesOf(`takes ${ordinary.name}`), []);
+  assert.deepEqual(rulesOf(`takes ${sensitive.name.toUpperCase()}`), ['leak']);
+  assert.deepEqual(rulesOf(JSON.stringify({ data: Buffer.from(`a ${repeat.word}`).toString('base64') })), ['leak']);
+  assert.deepEqual(rulesOf(marker('elsewhere')), ['leak']);
+  assert.deepEqual(rulesOf(ordinary.name, 'h2'), ['leak']);
+  for (const record of sensitive.records) record.state = 'refused';
+  assert.deepEqual(rulesOf(sensitive.name), ['done after all']);
+});
+
+test('a copy for an outsider has what was chosen, and nothing else', () => {
+  const { truth, consent, ordinary, sensitive } = scene('outsider');
+  const rulesOf = (text: string) => checkCopy(truth, consent, text, '').map(({ rule }) => rule);
+  assert.deepEqual(rulesOf(ordinary.name), []);
+  assert.deepEqual(rulesOf(''), ['missing']);
+  assert.deepEqual(rulesOf(`${ordinary.name} ${sensitive.name}`), ['leak']);
+});
+
+test('a word is found in a file that has grown since the last search', () => {
+  const [folder, files, word] = [mkdtempSync(join(tmpdir(), 'plain-')), new PlainFiles(), marker('on disk')];
+  writeFileSync(join(folder, 'log'), `${'x'.repeat(100)}${word.slice(0, 5)}`);
+  files.search([folder]);
+  assert.equal(files.found.size, 0);
+  writeFileSync(join(folder, 'log'), word.slice(5), { flag: 'a' });
+  files.search([folder]);
+  rmSync(folder, { recursive: true });
+  assert.deepEqual([...files.found], [[word, join(folder, 'log')]]);
+});

@@ -1,0 +1,123 @@
+// Compares what a reader is shown with the truth. These functions run no program.
+import type { ChartLine, ChartSummary } from '../../web/src/api_types.ts';
+import { markersIn } from './markers.ts';
+import {
+  type Consent,
+  endOf,
+  entryOf,
+  type Fact,
+  type Hospital,
+  isVersion,
+  type MedicalRecord,
+  newestVersionOf,
+  type Person,
+  storedOf,
+  type Truth,
+  type Verdict,
+} from './truth.ts';
+import { describe, nameOf, type Reader, type Violation } from './violation.ts';
+
+/** What the truth says about one reader of one person's chart. */
+export interface Entitlement {
+  reader: Reader;
+  /** The verdict of the rights from which this chart is made. */
+  verdict(record: MedicalRecord): Verdict;
+  /** Whether any right of the reader still allows the record. */
+  isAllowed(record: MedicalRecord): boolean;
+  mustLearnOf(end: MedicalRecord): boolean;
+  /** In an emergency, allergies and medicines have to be right even while their hospital is down. */
+  isEmergency: boolean;
+}
+
+// These reasons say that a chart is loading or was never meant to follow, and not that records are missing.
+const transientReasons = ['loading', 'urgent_loading', 'index_loading', 'unchecked', 'no_consent', 'not_listed', 'unavailable'];
+
+function namesAsMissing(truth: Truth, chart: ChartSummary, hospital: Hospital) {
+  const source = chart.sources.hospitals.find((one) => one.hospital === hospital);
+  if (hospital === truth.down) return source !== undefined && source.state !== 'current';
+  return source?.state === 'partial' && !transientReasons.includes(source.reason);
+}
+
+function currentLines(chart: ChartSummary, { kind, name }: Fact): ChartLine[] {
+  const all = chart.sections.flatMap(({ key }) => chart[key]);
+  const sections = { allergy: chart.allergies, medicine: chart.medicines, problem: chart.problems, result: chart.results };
+  const lines = kind === 'order' ? all.filter((line) => line.is_on_summary) : kind === 'note' || kind === 'upload' ? all : sections[kind];
+  return lines.filter((line) => line.name.includes(name));
+}
+
+const isPlain = (line: ChartLine) => line.warnings.length === 0 && line.labels.length === 0;
+const has = (value: unknown, word: string) => JSON.stringify(value).includes(word);
+
+function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: Entitlement): Omit<Violation, 'reader'>[] {
+  const { verdict, isEmergency, mustLearnOf, isAllowed } = entitlement;
+  const [lines, end, newest] = [currentLines(chart, fact), endOf(fact), newestVersionOf(fact)];
+  const isUrgent = isEmergency && (fact.kind === 'allergy' || fact.kind === 'medicine');
+  const isExcused = ({ hospital }: MedicalRecord) => !(isUrgent && hospital === truth.down) && namesAsMissing(truth, chart, hospital);
+  const found: Omit<Violation, 'reader'>[] = [];
+  const say = (rule: Violation['rule'], record: MedicalRecord, what: string) =>
+    found.push({ rule, record, what: `${what} ${describe(record)}` });
+
+  if (!fact.records.some(isAllowed)) {
+    const isShown = chart.sections.some(({ key }) => chart[key].some((line) => line.name.includes(fact.name)));
+    if (isShown && fact.records.every(({ hospital }) => hospital !== truth.down)) say('still shown', entryOf(fact), 'has no right to');
+    return found;
+  }
+  if (fact.isDoubtful) return found;
+  if (end) {
+    const misleading = isUrgent && end.hospital === truth.down ? lines : lines.filter(isPlain);
+    if (misleading.length > 0 && mustLearnOf(end) && !isExcused(end)) say('looks current', end, 'shows the fact as current despite');
+    else if (
+      end.role === 'stop' &&
+      fact.kind === 'medicine' &&
+      verdict(end) === 'must' &&
+      end.hospital !== truth.down &&
+      !isExcused(end) &&
+      !has(chart, end.word)
+    ) {
+      say('reason missing', end, 'lacks the reason of');
+    }
+    return found;
+  }
+  // A document's text is in its record, and the chart only lists it.
+  const isDocument = fact.kind === 'note' || fact.kind === 'upload';
+  const isShown = isDocument
+    ? has(chart, fact.name)
+    : lines.length > 0 && (has(lines, newest.word) || fact.records.some(({ role }) => role === 'repeat'));
+  if (verdict(newest) === 'must' && !isShown && !isExcused(newest)) say('missing', newest, 'lacks');
+  const isReplaced = (record: MedicalRecord) => isVersion(record) && record !== newest;
+  const isOutdated = storedOf(fact)
+    .filter(isReplaced)
+    .some(({ word }) => lines.some((line) => isPlain(line) && line.text.includes(word)));
+  if (isOutdated && mustLearnOf(newest) && !isExcused(newest)) say('looks current', newest, 'shows the replaced version despite');
+  if (lines.length > 1 && fact.records.every(({ role }) => role !== 'repeat')) say('shown twice', newest, 'has several lines for');
+  return found;
+}
+
+/** A chart has every fact that its reader must get, or names the hospital that is missing. Nothing that has ended looks plainly current. */
+export function checkChart(truth: Truth, person: Person, chart: ChartSummary, entitlement: Entitlement, command: string): Violation[] {
+  const { reader } = entitlement;
+  return truth
+    .factsOf(person)
+    .flatMap((fact) => checkFact(truth, chart, fact, entitlement))
+    .map((one) => ({ ...one, reader, person, command, what: `the chart of ${nameOf(reader)} ${one.what}` }));
+}
+
+/** A summary or a link has what the patient has chosen, with the text of its documents, and no word of anything withheld. */
+export function checkCopy(truth: Truth, consent: Consent, text: string, command: string): Violation[] {
+  const words = markersIn(text);
+  const about = { reader: 'outsider' as const, person: consent.person, command };
+  return truth.factsOf(consent.person).flatMap((fact): Violation[] => {
+    const isWithheld = (record: MedicalRecord) => truth.underConsent(consent, record) === 'never';
+    const leaked =
+      fact.records.find((record) => isWithheld(record) && words.has(record.word)) ??
+      (fact.records.every(isWithheld) && words.has(fact.name) ? entryOf(fact) : undefined);
+    if (leaked)
+      return [{ ...about, rule: 'leak', record: leaked, what: `the copy of step ${consent.id} has a word of ${describe(leaked)}` }];
+    const record = newestVersionOf(fact);
+    const isWanted = consent.ticked.has(record) && !endOf(fact) && truth.underConsent(consent, record) === 'must';
+    const isThere = words.has(fact.kind === 'note' ? record.word : fact.name);
+    return isWanted && !isThere
+      ? [{ ...about, rule: 'missing', record, what: `the copy of step ${consent.id} lacks ${describe(record)}` }]
+      : [];
+  });
+}

@@ -1,0 +1,249 @@
+// The hospitals' systems send records, and correct, stop and withdraw them.
+import { Refused } from '../actor.ts';
+import type { Family } from '../family.ts';
+import { type Acknowledgement, exportAndImport, type Message, send, sendMerge } from '../senders.ts';
+import { endOf, entryOf, type Fact, type Hospital, hospitals, type MedicalRecord, newestVersionOf, type Person } from '../truth.ts';
+import { describe } from '../violation.ts';
+import { choice, type Events, hasMoved, hospitalsOf, when } from './event.ts';
+import { addRecord, changeableFacts, findInList, kindWeights, labelsOf, labelWeights, newFact, noteStored } from './filing.ts';
+
+function messageOf(family: Family, record: MedicalRecord): Message {
+  const first = record.role === 'repeat' ? undefined : family.messages.get(entryOf(record.fact));
+  const subject = family.subject(record.fact.person, record.hospital);
+  const key = first?.key ?? (record.author === 'post' ? `${record.id}` : `${subject.number}-${record.id}`);
+  const message = { record, subject, key, began: first?.began ?? family.net.now, time: family.net.now };
+  family.messages.set(record, message);
+  return message;
+}
+
+async function transmit(family: Family, message: Message): Promise<Acknowledgement> {
+  const { author, hospital } = message.record;
+  if (author === 'import') return exportAndImport(family.operator(hospital), family.newFile('export'), `archive-${family.index}`, message);
+  const acknowledgement = await send(family.net, message);
+  family.commands.push(acknowledgement.command);
+  return acknowledgement;
+}
+
+/** Sends a record of a patient whom the node knows by their number. */
+async function report(family: Family, record: MedicalRecord) {
+  const acknowledgement = await transmit(family, messageOf(family, record));
+  if (acknowledgement.outcome === 'stored') await noteStored(family, record);
+  // A sender whose withdrawal the node cannot follow has to be told so.
+  else if (record.author !== 'post' || record.role !== 'withdrawal') throw new Refused(acknowledgement);
+}
+
+/** Sends a record under a number that the node does not know. */
+async function reportToStranger(family: Family, record: MedicalRecord, subject: Partial<Message['subject']>) {
+  const message = messageOf(family, record);
+  const acknowledgement = await transmit(family, { ...message, subject: { ...message.subject, ...subject } });
+  if (acknowledgement.outcome === 'dropped') record.state = 'dropped';
+  const isDone = acknowledgement.outcome === 'stored';
+  family.expectRefusal({ ...acknowledgement, isDone }, `${describe(record)} was stored without the patient's number`, { record });
+}
+
+const numberedHospitals = (family: Family, person: Person) =>
+  hospitalsOf(family.truth, person).filter((hospital) => person.links.get(hospital)?.hasNumber);
+const temporaryNumber = (family: Family, record: MedicalRecord) => `T${family.index}-${record.id}`;
+
+function reports(vias: ('put' | 'post' | 'hl7' | 'import')[]) {
+  const kindsOf = {
+    put: ['allergy', 'medicine', 'problem', 'result', 'order'],
+    post: ['allergy', 'problem'],
+    hl7: ['medicine', 'result'],
+    import: ['allergy', 'medicine', 'problem'],
+  } as const;
+  return vias.flatMap((via) =>
+    kindsOf[via].flatMap((kind) =>
+      (via === 'put' ? labelsOf(kind) : ['none' as const]).map((label) => ({
+        via,
+        kind,
+        label,
+        weight: kindWeights[kind] * labelWeights[label],
+      })),
+    ),
+  );
+}
+
+function feeds(family: Family, person: Person, vias: Parameters<typeof reports>[0]) {
+  return numberedHospitals(family, person).flatMap((at) =>
+    reports(vias).map(({ weight, ...args }) =>
+      choice(
+        { at, ...args },
+        () => report(family, newFact(family, person, args.kind, args.label, { hospital: at, author: args.via })),
+        weight,
+      ),
+    ),
+  );
+}
+
+function systemChanges(
+  family: Family,
+  person: Person,
+  role: 'correction' | 'stop' | 'withdrawal',
+  canDo: (fact: Fact, via: unknown) => boolean,
+) {
+  const facts = changeableFacts(family, person).filter((fact) => canDo(fact, entryOf(fact).author));
+  return facts.map((fact) => choice({ fact: fact.id }, () => report(family, addRecord(family, fact, role))));
+}
+
+export const feedEvents: Events = {
+  feed: { weight: 9, choices: (family, person) => feeds(family, person, ['put', 'post', 'hl7']) },
+  import: { weight: 2.5, choices: (family, person) => feeds(family, person, ['import']) },
+
+  // A hospital's systems report care under a number that no front desk has registered.
+  feedWithoutNumber: {
+    weight: 3,
+    choices: (family, person) => {
+      const { truth } = family;
+      const isTreating = (at: Hospital) =>
+        truth.emergencies.some((one) => one.person === person && one.doctor.hospital === at && truth.isOpen(one));
+      const places = hospitals.filter((at) => at !== truth.down && !person.links.get(at)?.hasNumber && !truth.hasLeft(person, at));
+      return places
+        .filter((at) => person.links.has(at) || isTreating(at))
+        .map((at) =>
+          choice({ at }, async () => {
+            const record = newFact(family, person, 'allergy', 'none', { hospital: at, author: 'put' });
+            await reportToStranger(family, record, {});
+            record.isOwed = true;
+          }),
+        );
+    },
+  },
+  feedUnidentified: {
+    weight: 0.6,
+    choices: (family, person) =>
+      numberedHospitals(family, person).map((at) =>
+        choice({ at }, async () => {
+          const record = newFact(family, person, 'medicine', 'none', { hospital: at, author: 'hl7' });
+          record.isUnderTemporaryNumber = true;
+          await reportToStranger(family, record, { number: temporaryNumber(family, record), name: 'Patient Unknown', born: '' });
+        }),
+      ),
+  },
+  merge: {
+    weight: 8,
+    choices: (family, person) =>
+      family.truth
+        .recordsOf(person)
+        .filter((record) => record.isUnderTemporaryNumber && numberedHospitals(family, person).includes(record.hospital))
+        .map((record) =>
+          choice({ fact: record.id }, async () => {
+            const answer = await sendMerge(
+              family.net,
+              record.hospital,
+              family.step,
+              family.subject(person, record.hospital),
+              temporaryNumber(family, record),
+            );
+            family.commands.push(answer.command);
+            if (answer.outcome === 'refused') throw new Refused(answer);
+            Object.assign(record, { isUnderTemporaryNumber: false, isOwed: true });
+          }),
+        ),
+  },
+  // The hospital imports what its node has dropped.
+  sendAgain: {
+    weight: 2,
+    choices: (family, person) =>
+      numberedHospitals(family, person).flatMap((at) => {
+        const owed = family.truth
+          .recordsOf(person)
+          .filter((record) => record.hospital === at && record.state === 'dropped' && record.isOwed);
+        return when(owed.length > 0, () => [
+          choice({ at }, async () => {
+            for (const record of owed) {
+              Object.assign(record, { author: 'import', id: family.step });
+              await report(family, record);
+            }
+          }),
+        ]);
+      }),
+  },
+  // An interface engine sends a message twice, or a clerk mistypes a birth date.
+  repeatMessage: {
+    weight: 0.7,
+    choices: (family, person) =>
+      changeableFacts(family, person).flatMap((fact) => {
+        const message = family.messages.get(newestVersionOf(fact));
+        const isSame = message && message.subject.name === family.subject(person, message.record.hospital).name;
+        return when(isSame && ['put', 'hl7'].includes(String(message.record.author)), () => [
+          choice({ fact: fact.id }, async () => {
+            const answer = await transmit(family, message as Message);
+            if (answer.outcome !== 'repeat' && answer.outcome !== 'stored') throw new Refused(answer);
+            family.expectRefusal({ ...answer, isDone: answer.outcome === 'stored' }, `${describe(entryOf(fact))} was stored again`);
+          }),
+        ]);
+      }),
+  },
+  feedContradiction: {
+    weight: 0.4,
+    choices: (family, person) =>
+      numberedHospitals(family, person).map((at) =>
+        choice({ at }, () =>
+          reportToStranger(family, newFact(family, person, 'result', 'none', { hospital: at, author: 'hl7' }), { born: '1999-01-01' }),
+        ),
+      ),
+  },
+  // The sender has filed an entry under the wrong patient, and sends it again for the right one, who has not joined.
+  refile: {
+    weight: 2,
+    choices: (family, person) =>
+      changeableFacts(family, person)
+        .filter((fact) => fact.records.length === 1 && entryOf(fact).author === 'hl7')
+        .map((fact) =>
+          choice({ fact: fact.id }, async () => {
+            const subject = { name: 'Siv Dahl', born: '1975-01-01', number: `9${family.index}-${family.step}` };
+            const answer = await transmit(family, { ...(family.messages.get(entryOf(fact)) as Message), subject, time: family.net.now });
+            if (answer.outcome === 'refused') throw new Refused(answer);
+            // The node writes this withdrawal by itself, and the chart shows whether it has.
+            await findInList(family, addRecord(family, fact, 'withdrawal'));
+          }),
+        ),
+  },
+  // A later record names a medicine or a diagnosis again, without a label.
+  mention: {
+    weight: 5,
+    choices: (family, person) =>
+      family.truth
+        .factsOf(person)
+        .filter((fact) => ['medicine', 'problem'].includes(fact.kind) && !endOf(fact) && !fact.isDoubtful)
+        .filter((fact) => fact.records.every((record) => record.state === 'stored' && !record.isConfidential && !record.erasure))
+        .flatMap((fact) =>
+          numberedHospitals(family, person)
+            .filter((at) => !fact.isSensitive || person.role !== 'child' || hasMoved(person, at))
+            .map((at) =>
+              choice(
+                { fact: fact.id, at },
+                () => report(family, addRecord(family, fact, 'repeat', { hospital: at, author: 'put' })),
+                fact.isSensitive || fact.isHidden ? 4 : 1,
+              ),
+            ),
+        ),
+  },
+
+  feedCorrection: {
+    weight: 2,
+    choices: (family, person) =>
+      systemChanges(family, person, 'correction', ({ kind }, via) => via === 'put' || (via === 'hl7' && kind === 'result')),
+  },
+  feedStop: {
+    weight: 2.5,
+    choices: (family, person) =>
+      systemChanges(
+        family,
+        person,
+        'stop',
+        ({ kind }, via) => (via === 'put' && kind === 'problem') || ((via === 'put' || via === 'hl7') && kind === 'medicine'),
+      ),
+  },
+  feedWithdrawal: {
+    weight: 1.5,
+    choices: (family, person) =>
+      systemChanges(
+        family,
+        person,
+        'withdrawal',
+        ({ kind }, via) => via === 'put' || via === 'post' || (via === 'hl7' && kind === 'result'),
+      ),
+  },
+};

@@ -1,0 +1,66 @@
+import type { Family } from '../family.ts';
+import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person } from '../truth.ts';
+import { describe } from '../violation.ts';
+import { doctorOf, hasMoved, hospitalsOf } from './event.ts';
+
+type Label = 'none' | 'sensitive' | 'held';
+type Source = Pick<MedicalRecord, 'hospital' | 'author'>;
+export const kindWeights: Record<Kind, number> = { medicine: 4, allergy: 2, problem: 2, result: 1.5, note: 1.5, order: 0.7, upload: 1 };
+export const labelWeights: Record<Label, number> = { none: 3, sensitive: 1.3, held: 2 };
+export const labelsOf = (kind: Kind): Label[] => ['none', 'sensitive', ...(kind === 'result' || kind === 'note' ? ['held' as const] : [])];
+
+/** A record counts as refused until the program reports something else. */
+function newRecord(family: Family, fact: Fact, role: MedicalRecord['role'], source: Source): MedicalRecord {
+  const { person } = fact;
+  const isParentsApp = person.parentActsUntil !== undefined || (person.role === 'child' && !hasMoved(person, source.hospital));
+  const isConfidential = fact.isSensitive && isParentsApp;
+  return { id: family.step, fact, role, word: family.marker('record'), state: 'refused', isConfidential, ...source };
+}
+
+export function newFact(family: Family, person: Person, kind: Kind, label: Label, source: Source) {
+  const heldUntil = label === 'held' ? family.truth.day + days.hold : 0;
+  const state = { isSensitive: label === 'sensitive', isHidden: false, heldUntil, isDoubtful: false };
+  const fact = { id: family.step, person, kind, name: family.marker('fact'), ...state } as Fact;
+  fact.records = [newRecord(family, fact, 'entry', source)];
+  family.truth.facts.push(fact);
+  return entryOf(fact);
+}
+
+export function addRecord(family: Family, fact: Fact, role: MedicalRecord['role'], source: Source = entryOf(fact)) {
+  const record = newRecord(family, fact, role, { hospital: source.hospital, author: source.author });
+  fact.records.push(record);
+  return record;
+}
+
+/** Marks a record as stored. Returns whether its hospital lists it. */
+export async function findInList(family: Family, record: MedicalRecord) {
+  record.state = 'stored';
+  // A result that is withdrawn while it waits may be another patient's, so no deadline releases it.
+  if (record.role === 'withdrawal' && family.truth.isHeld(record.fact)) record.fact.heldUntil = Infinity;
+  const identity = family.identityOf(record.fact.person, record.hospital);
+  const { records } = await family.staff(record.hospital, 'officer').do('hospital records', { patient: identity, newest: 8 });
+  const origin = doctorOf(record) ? 'doctor' : record.author === 'patient' ? 'patient' : 'system';
+  const isOfAuthor = (row: (typeof records)[number]) =>
+    row.origin === origin && (origin !== 'system' || row.doctor.includes('hospital-system'));
+  const rows = records.filter((row) => isOfAuthor(row) && !family.listed.has(row.htxm));
+  for (const { htxm } of rows) family.listed.add(htxm);
+  // An import also files the Patient resource.
+  const row = rows.find(({ title }) => title.includes(record.fact.name)) ?? rows[0];
+  if (row) family.filed.set(record, { htxm: row.htxm, place: row.place, identity, title: row.title });
+  return row !== undefined;
+}
+
+/** A record that was reported as stored has to be in its hospital's list. */
+export async function noteStored(family: Family, record: MedicalRecord) {
+  if (await findInList(family, record)) return;
+  family.violations.push({ rule: 'not done', what: `the hospital does not list ${describe(record)}`, record });
+}
+
+/** The facts that are current, have one line of versions, and whose hospital can take a further record about them. */
+export function changeableFacts(family: Family, person: Person) {
+  const isPlain = (record: MedicalRecord) => record.state === 'stored' && record.role !== 'repeat' && !record.erasure;
+  const canWrite = (hospital: Hospital) => hospitalsOf(family.truth, person).includes(hospital);
+  return family.truth
+    .factsOf(person)
+    .filter((fact) => fact.records.every(isPlain) && !endOf(fact) && !fact.isDoubtful && canWrite(entryOf(fact).hospital));
+}

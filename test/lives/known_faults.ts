@@ -1,0 +1,409 @@
+// The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
+// An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
+import type { Step } from './steps.ts';
+import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
+import type { Rule, Violation } from './violation.ts';
+
+/** A violation, with the step after which it appeared and all steps up to that one. */
+export interface Sighting extends Violation {
+  step: Step;
+  steps: Step[];
+  truth: Truth;
+}
+
+export interface KnownFault {
+  id: string;
+  /** What goes wrong. */
+  what: string;
+  /** For each rule that the fault breaks, the pattern that recognises it. */
+  patterns: Partial<Record<Rule, (sighting: Sighting) => unknown>>;
+  /** Makes the truth agree with what the fault has changed, so that the life can go on. */
+  follow?(sighting: Sighting): void;
+  example: string;
+}
+
+type Pattern = (sighting: Sighting) => unknown;
+
+/** A pattern for violations that concern a record. */
+const about =
+  (fits: (record: MedicalRecord, sighting: Sighting) => unknown): Pattern =>
+  (sighting) =>
+    sighting.record && fits(sighting.record, sighting);
+const after =
+  (event: string, words = /./): Pattern =>
+  ({ step, what }) =>
+    step.event === event && words.test(what);
+
+/** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
+const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
+
+const isInEmergency = ({ command = '' }: Sighting) => /doctor emergency|--case|-emergency$/.test(command);
+const isName = ({ word, record }: Sighting) => word === record?.fact.name;
+const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
+  steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
+const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
+const entryChanges = [...newKeys, 'visitDesk', 'rename', 'register', 'endRepresentation', 'mistakeCarer', 'withdrawCarer'];
+const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
+const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
+const hiddenAt = ({ fact }: MedicalRecord, sighting: Sighting) =>
+  stepsOf(sighting, 'hide').findLast(({ args }) => args.fact === fact.id)?.id ?? Infinity;
+const later = ({ fact }: MedicalRecord, role: MedicalRecord['role'], than = 0) =>
+  fact.records.filter((one) => one.role === role && one.id > than);
+const wasReported = ({ truth, reader, person }: Sighting) =>
+  truth.emergencies.some(
+    (one) => one.person === person && one.doctor === reader && truth.day < one.until && (one.report ?? one.handedOverBy?.report),
+  );
+/** The reader's consents that withhold the record's fact, also those that have ended. */
+const withholding = ({ fact }: MedicalRecord, { truth, reader }: Sighting) =>
+  truth.consents.filter(
+    (one) =>
+      (one.reader === reader || (typeof reader === 'object' && one.reader === reader.hospital)) &&
+      one.person === fact.person &&
+      (one.withheld.has(fact) || fact.isSensitive),
+  );
+
+const importedMedicines = (truth: Truth, at?: Hospital) =>
+  truth.facts.filter((fact) => fact.kind === 'medicine' && entryOf(fact).author === 'import' && entryOf(fact).hospital === at);
+const sharesProduct = about(
+  ({ fact, hospital }, { truth }) => importedMedicines(truth, hospital).length > 1 && importedMedicines(truth, hospital).includes(fact),
+);
+
+export const knownFaults: KnownFault[] = [
+  // The chart
+  {
+    id: 'unknown-order',
+    what: 'An order of an unknown kind is not on the Summary, and a consent or a copy of the summary leaves it out.',
+    patterns: { missing: about(({ fact }) => fact.kind === 'order') },
+    example: 'join; feed kind=order label=none',
+  },
+
+  // Emergencies
+  {
+    id: 'emergency-write',
+    what: 'A doctor with an open emergency cannot write.',
+    patterns: { refused: after('writeInEmergency', /check-in code|has not added/) },
+    example: 'join; firstCard; emergency by=staff-h4; writeInEmergency',
+  },
+  {
+    id: 'emergency-outage',
+    what: 'While a hospital is down, an emergency lacks its allergies and medicines, or shows those of an outdated index.',
+    patterns: Object.fromEntries(
+      ['missing', 'looks current'].map((rule) => [
+        rule,
+        about(({ hospital }, sighting) => hospital === sighting.truth.down && isInEmergency(sighting)),
+      ]),
+    ),
+    example: 'join; firstCard app=closes; feed via=put kind=allergy label=none; down at=h1; emergency by=staff-h4',
+  },
+  {
+    id: 'index-names-hidden',
+    what: 'The emergency index gives away the name of a record that the patient has hidden.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          (record.fact.isHidden || record.fact.person.links.get(record.hospital)?.isHidden) && isName(sighting) && isInEmergency(sighting),
+      ),
+    ),
+    example: 'join; feed via=put kind=problem label=none; firstCard; hide app=closes; emergency by=staff-h4',
+  },
+  {
+    id: 'index-names-erased',
+    what: 'The emergency index gives away the name of a record that is hidden for erasure, or erased.',
+    patterns: {
+      leak: about(({ erasure }, sighting) => erasure && isName(sighting) && isInEmergency(sighting)),
+      'still shown': about(({ erasure }, sighting) => erasure && isInEmergency(sighting)),
+    },
+    example: 'join; feed via=put kind=allergy label=none; firstCard; erase by=clerk; emergency by=staff-h4',
+  },
+  {
+    id: 'fingers-lock-card',
+    what: 'Earlier attempts of the same day lock out the right card.',
+    patterns: { refused: after('emergency', /emergency_limit/) },
+    example: 'join; firstCard; enrolScan; wrongScan by=locum-h1 times=6; emergency by=staff-h1 with=card',
+  },
+  {
+    id: 'reported-reads-on',
+    what: 'A reported doctor goes on reading, and can unlock again.',
+    patterns: { accepted: after('emergency', /after a report/), 'still shown': wasReported, leak: wasReported },
+    example: 'join; firstCard; emergency by=staff-h4; report words=text; feed via=put kind=problem label=sensitive',
+  },
+  {
+    id: 'merged-notice',
+    what: 'An unlock after a report gets no notice of its own, and cannot be reported.',
+    patterns: { 'no notice': () => true },
+    example: 'join; firstCard; emergency by=staff-h4; report words=text; newCard old=used; emergency by=staff-h4',
+  },
+  {
+    id: 'care-before-link',
+    what: 'A hospital is called up to date, although it has dropped what it did in an emergency before the patient added it.',
+    patterns: {
+      missing: about(
+        ({ state, id, hospital }, sighting) =>
+          state === 'dropped' && stepsOf(sighting, 'addHospital').some((step) => step.id > id && step.args.at === hospital),
+      ),
+    },
+    example: 'join; firstCard; emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk',
+  },
+  {
+    id: 'care-before-merge',
+    what: 'A hospital is called up to date, although it has dropped what it did under a temporary number.',
+    patterns: { missing: about(({ state, author }) => state === 'dropped' && author === 'hl7') },
+    example: 'join; feedUnidentified; merge',
+  },
+
+  // What the patient hides
+  {
+    id: 'hidden-stop',
+    what: 'The stop of a medicine or diagnosis that is hidden from emergencies discloses it there.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          record.fact.isHidden && isInEmergency(sighting) && later(record, 'stop', hiddenAt(record, sighting)).length > 0,
+      ),
+    ),
+    example: 'join; write by=staff-h1 kind=medicine label=none; hide; firstCard; stop by=staff-h1; emergency by=staff-h4',
+  },
+  {
+    id: 'hidden-repeat',
+    what: 'A later record that repeats what is hidden from emergencies discloses it there.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          record.fact.isHidden && isInEmergency(sighting) && later(record, 'repeat', hiddenAt(record, sighting)).length > 0,
+      ),
+    ),
+    example: 'join; feed via=put kind=medicine label=none; hide; firstCard; mention; emergency by=staff-h4',
+  },
+  {
+    id: 'proposed-repeat',
+    what: 'The app proposes an unlabelled record that repeats something sensitive or hidden.',
+    patterns: disclosure(
+      about((record, sighting) => withholding(record, sighting).some(({ id }) => later(record, 'repeat').some((repeat) => repeat.id < id))),
+    ),
+    example:
+      'join; feed via=put kind=medicine label=sensitive; mention; feed via=put kind=allergy label=none; consent to=staff-h2 follows=no',
+  },
+  {
+    id: 'repeat-elsewhere',
+    what: 'A following consent passes on what the patient has withheld at one hospital, when another hospital repeats it.',
+    patterns: disclosure(
+      about((record, sighting) =>
+        withholding(record, sighting).some(
+          ({ id, follows }) => follows && later(record, 'repeat', id).some(({ hospital }) => hospital !== entryOf(record.fact).hospital),
+        ),
+      ),
+    ),
+    example:
+      'join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=sensitive; consent to=staff-h3 follows=yes; mention at=h1',
+  },
+  {
+    id: 'withheld-stop',
+    what: 'A consent or a summary has the stop of a medicine that it withholds.',
+    patterns: disclosure(
+      about((record, sighting) => withholding(record, sighting).length > 0 && later(record, 'stop').some(({ author }) => author !== 'put')),
+    ),
+    example: 'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
+  },
+  {
+    id: 'stop-elsewhere',
+    what: 'A consent for existing records does not learn of a stop at a hospital from which nothing was chosen.',
+    patterns: {
+      'looks current': about(
+        ({ role, hospital, fact }, { truth, reader }) =>
+          role === 'stop' &&
+          hospital !== entryOf(fact).hospital &&
+          truth.consents.some(
+            (one) => one.reader === reader && !one.follows && ![...one.ticked].some((record) => record.hospital === hospital),
+          ),
+      ),
+    },
+    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; consent to=staff-h3 follows=no;
+      consent to=staff-h2 follows=no; stop by=staff-h2`,
+  },
+  {
+    id: 'plain-while-waiting',
+    what: "A doctor's unsent record, and the body of a FHIR request, wait on the disk in plain text.",
+    patterns: { 'plain on disk': ({ what }) => /\/(unsent|fhir-bodies)\//.test(what) },
+    example: 'join; down at=h1; write by=staff-h1 kind=medicine label=sensitive',
+  },
+
+  // New keys, and ended rights
+  {
+    id: 'search-after-new-keys',
+    what: "After new keys, the privacy officer's search for the patient lacks the earlier reads.",
+    patterns: { 'not in search': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
+    example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; signOutOthers from=phone',
+  },
+  {
+    id: 'titles-after-new-keys',
+    what: 'After new keys, the earlier entries of the audit log lose their titles.',
+    patterns: { 'no title in log': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
+    example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; restoreAccess',
+  },
+  {
+    id: 'export-after-new-keys',
+    what: "After new keys, the export for a parent lists the read of a child's confidential record.",
+    patterns: { 'read exported': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
+    example: `join who=child; write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4;
+      restoreAccess who=child`,
+  },
+  {
+    id: 'answer-after-new-keys',
+    what: 'The answer to a report does not reach a patient whose access the front desk has restored.',
+    patterns: {
+      'not done': (sighting) =>
+        /the answer about/.test(sighting.what) && hasNewKeysSince(sighting.emergency?.report?.id ?? Infinity, sighting),
+    },
+    example: 'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
+  },
+  {
+    id: 'card-details-lost',
+    what: "New keys drop the emergency card's details.",
+    patterns: {
+      changed: (sighting) => /card's details/.test(sighting.what) && keyChanges(sighting).includes(sighting.steps.at(-1) as Step),
+    },
+    follow: ({ person }) => Object.assign(person ?? {}, { contact: undefined }),
+    example: 'join; firstCard; cardDetails; signOutOthers from=phone',
+  },
+  {
+    id: 'lapsed-is-staff',
+    what: 'A doctor whose licence has run out, also after a dismissal, can release a held result, and the app stops showing the dismissal.',
+    patterns: {
+      accepted: ({ step, reader, truth }) => step.event === 'release' && typeof reader === 'object' && truth.day >= reader.licensedUntil,
+      changed: ({ what, reader, truth }) => /is dismissed/.test(what) && typeof reader === 'object' && truth.day >= reader.licensedUntil,
+    },
+    example: 'join; days count=12; feed via=put kind=result label=held; release by=locum-h1',
+  },
+  {
+    id: 'representation-returns',
+    what: "A parent whose representation has ended comes back through a second hospital, and the child's own keys end at majority.",
+    patterns: { changed: (sighting) => /names The parent/.test(sighting.what) && stepsOf(sighting, 'endRepresentation').length > 0 },
+    follow: ({ person }) => Object.assign(person ?? {}, { parentActsUntil: days.untilMajority }),
+    example: `join who=child; addHospital who=child at=h2 how=desk app=closes; endRepresentation who=child; comeOfAge who=child;
+      visitDesk who=child`,
+  },
+  {
+    id: 'foreign-lockout',
+    what: 'A hospital that has not admitted an adult can lock them out of the others, by recording and ending a carer.',
+    patterns: { refused: ({ what }) => /refuses the patient after a mistake/.test(what) },
+    example: 'join; addHospital at=h2 how=desk; mistakeCarer at=h2',
+  },
+  {
+    id: 'consent-not-resumed',
+    what: "After a mistaken end of a representation is withdrawn, the doctor's program still calls the consent revoked.",
+    patterns: {
+      disagreement: (sighting) =>
+        /revoked/.test(sighting.what) && stepsOf(sighting, 'withdrawCarer').some(({ id }) => id > (sighting.consent?.id ?? Infinity)),
+    },
+    follow: ({ consent, truth }) =>
+      Object.assign(consent ?? {}, { ticked: new Set(), hospitals: new Set(), undecided: new Set(truth.facts) }),
+    example: 'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
+  },
+  {
+    id: 'cancelled-doctor-stays',
+    what: 'A doctor whose invitation was cancelled is listed as licensed.',
+    patterns: { 'not done': after('cancelInvitation', /listed with a licence/) },
+    example: 'join; cancelInvitation',
+  },
+  {
+    id: 'erased-stop',
+    what: 'A medicine or diagnosis whose stop was erased looks plainly current again.',
+    patterns: { 'looks current': about(({ role, erasure }) => role === 'stop' && erasure) },
+    example:
+      'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
+  },
+  {
+    id: 'erasure-at-once',
+    what: "An operator's erasure destroys the record at once, and cannot be undone.",
+    patterns: { refused: about(({ erasure }, { step }) => step.event === 'undoErasure' && !erasure?.byClerk) },
+    example: 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
+  },
+  {
+    id: 'erasure-lapses',
+    what: 'A corrected name, a changed representative or new keys end an erasure that waits for approval.',
+    patterns: {
+      changed: about(({ erasure }, { step }) => !erasure?.isApproved && entryChanges.includes(step.event)),
+    },
+    follow: ({ record }) => {
+      Object.assign(record ?? {}, { erasure: undefined });
+      Object.assign(record?.fact ?? {}, { isDoubtful: true });
+    },
+    example: 'join; feed via=put kind=allergy label=none; erase by=clerk; rename',
+  },
+  {
+    id: 'namesake-invited',
+    what: 'A registered patient is invited as a new one without a confirmation.',
+    patterns: { accepted: after('inviteTwice') },
+    example: 'join; inviteTwice',
+  },
+  {
+    id: 'second-answer',
+    what: 'A second answer to a report is taken as done, and discarded.',
+    patterns: { accepted: after('answerReport') },
+    example: 'join; firstCard; emergency by=staff-h4; report words=text; answerReport; answerReport',
+  },
+
+  // The hospitals' systems
+  {
+    id: 'link-without-number',
+    what: 'A hospital that the patient has added in the app drops their data, and is called up to date.',
+    patterns: {
+      missing: about(
+        ({ state, id, hospital }, sighting) =>
+          state === 'dropped' &&
+          stepsOf(sighting, 'addHospital').some((step) => step.id < id && step.args.at === hospital && step.args.how === 'app'),
+      ),
+    },
+    example: 'join; addHospital at=h2 how=app; feedWithoutNumber at=h2',
+  },
+  {
+    id: 'misfiled-prescription',
+    what: "A prescription that is sent again for the right patient stays in the wrong patient's chart.",
+    patterns: { 'looks current': about(({ role, author, fact }) => role === 'withdrawal' && author === 'hl7' && fact.kind === 'medicine') },
+    example: 'join; feed via=hl7 kind=medicine; refile',
+  },
+  {
+    id: 'import-shares-product',
+    what: 'An imported order gets the medicine of an earlier bundle that has used the same address for another one.',
+    patterns: { missing: sharesProduct, 'shown twice': sharesProduct, ...disclosure(sharesProduct) },
+    follow: ({ record, truth }) => {
+      for (const fact of importedMedicines(truth, record?.hospital)) fact.isDoubtful = true;
+    },
+    example: 'join; import kind=medicine; import kind=medicine',
+  },
+  {
+    id: 'short-id-withdrawal',
+    what: 'A withdrawal that is posted under a short id is acknowledged, and withdraws nothing.',
+    patterns: {
+      'looks current': about(({ role, author }) => role === 'withdrawal' && author === 'post'),
+      ...disclosure(about((record) => later(record, 'withdrawal').some(({ author }) => author === 'post'))),
+    },
+    example: 'join; feed via=post kind=allergy; feedWithdrawal',
+  },
+
+  // The apps
+  {
+    id: 'file-replaces-entry',
+    what: 'A file can replace a typed allergy or medicine, which then leaves every chart.',
+    patterns: { accepted: after('correct', /a file has replaced/) },
+    example: 'join; write by=staff-h1 kind=allergy label=none; correct',
+  },
+  {
+    id: 'withdrawal-reason',
+    what: 'Other doctors do not see why a record was withdrawn.',
+    patterns: { 'reason missing': about(({ role }) => role === 'withdrawal') },
+    example: 'join; write by=staff-h1 kind=allergy label=none; consent to=staff-h2 follows=yes; withdraw',
+  },
+  {
+    id: 'copy-lacks-document',
+    what: 'A link or a summary lacks the documents that were ticked for it.',
+    patterns: { missing: about(({ fact }, { reader }) => reader === 'outsider' && (fact.kind === 'note' || fact.kind === 'upload')) },
+    example: 'join; write by=staff-h1 kind=note label=none; link add=2',
+  },
+  {
+    id: 'blank-report',
+    what: 'A report without words is sent, and uses up the one report.',
+    patterns: { accepted: after('report', /without words/) },
+    example: 'join; firstCard; emergency by=staff-h4; report words=blank',
+  },
+];

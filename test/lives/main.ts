@@ -1,0 +1,242 @@
+// ./dev sim --what lives. docs/reference/testing.md explains the lives, and `usage` below has the options.
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { playSeed, playSequences, type Setting } from './batch.ts';
+import { events, topics } from './events/index.ts';
+import { knownFaults } from './known_faults.ts';
+import type { Life, Weights } from './life.ts';
+import { Network } from './network.ts';
+import { changeOf, faultOfSchedule } from './schedule.ts';
+import { shrink } from './shrink.ts';
+import { parseSteps, type Step, textOf } from './steps.ts';
+
+const usage = `usage: ./dev sim [LIVES] --what lives [OPTIONS]
+Plays the lives of families on real hospitals, and compares what everybody sees with the truth after each event.
+  --seed N            the first seed (1); each seed names a batch of ${Network.mostLives} lives, which share a network and its outages
+  --events N          the length of a life (60)
+  --weight NAME=N     makes an event, or the events of a topic, N times as likely; may be repeated
+                      topics: ${Object.keys(topics).join(', ')}; --list shows their events
+  --resume FILE       keeps the progress in this file, and goes on from there when the same command runs again
+  --shrink-minutes N  how long to shorten the first failing life (10); with 0 it is printed whole
+  --replay STEPS      plays these steps, as a failure prints them, and shows their commands
+  --examples          plays the example of each known fault, and fails if one no longer shows its fault
+  --unlist ID         treats this known fault as a failure, which gives its shortest sequence; may be repeated
+  --keep              keeps the directory of each stopped network
+  --program FILE      the program caduceus to test, such as a released one`;
+
+class UsageError extends Error {}
+
+function numberOf(option: string, text: string) {
+  if (!/^\d{1,15}(\.\d+)?$/.test(text)) throw new UsageError(`${option} takes a number such as 0, 0.5 or 3, and not "${text}".`);
+  return Number(text);
+}
+
+function countOf(option: string, text: string, least = 1) {
+  if (!/^\d{1,15}$/.test(text) || Number(text) < least)
+    throw new UsageError(`${option} takes a whole number from ${least} on, and not "${text}".`);
+  return Number(text);
+}
+
+function weightsOf(options: string[]): Weights {
+  const pairs = options.map((option) => {
+    const [name = '', factor = ''] = option.split('=');
+    if (!Object.hasOwn(events, name) && !Object.hasOwn(topics, name))
+      throw new UsageError(`There is no event or topic "${name}". --list shows them.`);
+    return [name, numberOf(`--weight ${name}`, factor)];
+  });
+  return Object.fromEntries(pairs);
+}
+
+function stepsOf(text: string) {
+  try {
+    const steps = parseSteps(text);
+    const unknown = steps.find((step) => !Object.hasOwn(events, step.event) && !changeOf(step));
+    const fault = unknown ? `There is no event "${unknown.event}". --list shows them.` : faultOfSchedule(steps);
+    if (fault || steps.length === 0) throw new Error(fault ?? '--replay needs at least one step.');
+    return steps;
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
+
+function printFailures(life: Life) {
+  for (const { kind, what, command } of life.failures) console.log(`  ${kind} ${what}${command ? `\n    shown by: ${command}` : ''}`);
+}
+
+function printCommands(life: Life) {
+  for (const { step, commands } of life.played) console.log([`# ${textOf(step)}`, ...commands].join('\n    '));
+}
+
+const replayCommand = (steps: Step[], again: string) =>
+  `./dev sim --what lives${again} --replay '\n${steps.map((step) => `  ${textOf(step)}`).join('\n')}'`;
+
+async function replay(setting: Setting, steps: Step[]) {
+  const [life] = (await playSequences(setting, [steps])) as [Life];
+  printCommands(life);
+  const last = life.isOver ? (life.steps.at(-1)?.id ?? 0) : Infinity;
+  const skipped = steps.filter(({ id }) => id < last && !life.steps.some((played) => played.id === id));
+  for (const step of skipped) console.log(`Not played, because it cannot happen at that point: ${textOf(step)}`);
+  if (life.met.size > 0) console.log(`Known faults: ${[...life.met].join(', ')}`);
+  console.log(life.failures.length > 0 ? 'FAILED' : skipped.length > 0 ? 'Not every step was played.' : 'All checks hold.');
+  printFailures(life);
+  return life.failures.length === 0 && skipped.length === 0;
+}
+
+async function playExamples(setting: Setting) {
+  const lives = await playSequences(
+    setting,
+    setting.faults.map(({ example }) => parseSteps(example)),
+  );
+  const stale = setting.faults.filter(({ id }, index) => {
+    const life = lives[index] as Life;
+    const isShown = life.met.has(id) && life.failures.length === 0;
+    console.log(`${isShown ? 'ok    ' : 'FAILED'}  ${id}`);
+    if (!life.met.has(id)) console.log('  It no longer appears. If it is fixed, delete its entry in test/lives/known_faults.ts.');
+    if (!isShown) console.log(`  played: ${life.steps.map(textOf).join('; ')}`);
+    printFailures(life);
+    return !isShown;
+  });
+  return stale.length === 0;
+}
+
+interface Progress {
+  /** The options that decide which lives are played. */
+  run: string;
+  lives: number;
+  seconds: number;
+  events: Record<string, number>;
+  met: Record<string, number>;
+  failed: string[];
+}
+
+function readProgress(file: string | undefined, run: string): Progress {
+  if (!file || !existsSync(file)) return { run, lives: 0, seconds: 0, events: {}, met: {}, failed: [] };
+  const progress: Progress = JSON.parse(readFileSync(file, 'utf8'));
+  if (progress.run !== run)
+    throw new UsageError(`${file} belongs to another run (${progress.run}). Repeat those options, or name another file.`);
+  console.log(`Going on after ${progress.lives} lives.`);
+  return progress;
+}
+
+function printSummary({ lives, seconds, events: counts, met, failed }: Progress, setting: Setting) {
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const list = (title: string, items: string[]) => items.length > 0 && console.log(`${title}: ${items.join(', ')}`);
+  console.log(
+    `\n${lives} lives with ${total} events in ${Math.round(seconds)} s, which is ${Math.round((3600 * lives) / seconds)} lives an hour.`,
+  );
+  list(
+    'Events that did not happen',
+    Object.keys(events).filter((event) => !counts[event]),
+  );
+  list(
+    'Known faults, with the number of lives that met them',
+    Object.entries(met)
+      .sort()
+      .map(([id, count]) => `${id} ${count}`),
+  );
+  list(
+    'Known faults that no life met',
+    setting.faults.map(({ id }) => id).filter((id) => !met[id]),
+  );
+  console.log(failed.length > 0 ? `FAILED: ${failed.length} of the lives` : 'No life has failed.');
+  for (const line of failed) console.log(`  ${line}`);
+}
+
+async function explain(setting: Setting, life: Life, minutes: number, again: string) {
+  const [end, kind] = [performance.now() + 60_000 * minutes, life.failures[0]?.kind];
+  let shortest = life;
+  if (minutes > 0) console.log(`Shortening its ${life.steps.length} steps, for about ${minutes} minutes at most …`);
+  const trial = async (candidates: Step[][]) => {
+    const lives = await playSequences({ ...setting, keep: undefined }, candidates);
+    const failing = lives.filter((one) => one.failures.some((failure) => failure.kind === kind));
+    for (const one of failing) if (one.steps.length < shortest.steps.length) shortest = one;
+    console.log(`  ${shortest.steps.length} steps`);
+    return lives.map((one) => (failing.includes(one) ? one.steps : undefined));
+  };
+  await shrink(life.steps, trial, () => performance.now() < end);
+  if (shortest !== life) {
+    printCommands(shortest);
+    printFailures(shortest);
+  }
+  console.log(`To play it again:\n${replayCommand(shortest.steps, again)}\n`);
+}
+
+async function main() {
+  const text = { type: 'string' } as const;
+  const flag = { type: 'boolean' } as const;
+  const options = {
+    lives: text,
+    seed: text,
+    events: text,
+    resume: text,
+    'shrink-minutes': text,
+    replay: text,
+    program: text,
+    examples: flag,
+    keep: flag,
+    list: flag,
+    help: flag,
+  };
+  const [build = '', ...args] = process.argv.slice(2);
+  const { values } = parseArgs({ args, options: { ...options, weight: { ...text, multiple: true }, unlist: { ...text, multiple: true } } });
+  if (values.help) return console.log(usage);
+  if (values.list)
+    return console.log(
+      Object.entries(topics)
+        .map(([topic, own]) => `${topic}: ${Object.keys(own).join(', ')}`)
+        .join('\n'),
+    );
+
+  const unlisted = values.unlist ?? [];
+  const unknown = unlisted.find((id) => !knownFaults.some((fault) => fault.id === id));
+  if (unknown) throw new UsageError(`There is no known fault "${unknown}" in test/lives/known_faults.ts.`);
+  const setting: Setting = {
+    build: resolve(build),
+    program: resolve(values.program ?? join(build, 'caduceus')),
+    faults: knownFaults.filter(({ id }) => !unlisted.includes(id)),
+    keep: values.keep ? (folder) => console.log(`The network's files are in ${folder}.`) : undefined,
+  };
+  if (!existsSync(setting.program)) throw new UsageError(`There is no program ${setting.program}.`);
+  if (values.replay !== undefined) return replay(setting, stepsOf(values.replay));
+  if (values.examples) return playExamples(setting);
+
+  const [count, firstSeed] = [countOf('LIVES', values.lives ?? '12'), countOf('--seed', values.seed ?? '1', 0)];
+  const [length, weights] = [countOf('--events', values.events ?? '60'), weightsOf(values.weight ?? [])];
+  const minutes = numberOf('--shrink-minutes', values['shrink-minutes'] ?? '10');
+  const again = [...(values.program ? [` --program ${values.program}`] : []), ...unlisted.map((id) => ` --unlist ${id}`)].join('');
+  const run = `--events ${length}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
+  const progress = readProgress(values.resume, `--seed ${firstSeed} ${run}`);
+  while (progress.lives < count) {
+    const [seed, began] = [firstSeed + Math.ceil(progress.lives / Network.mostLives), performance.now()];
+    const lives = await playSeed(setting, seed, Math.min(Network.mostLives, count - progress.lives), length, weights);
+    progress.seconds += (performance.now() - began) / 1000;
+    progress.lives += lives.length;
+    for (const { event } of lives.flatMap((life) => life.steps)) progress.events[event] = (progress.events[event] ?? 0) + 1;
+    for (const id of lives.flatMap((life) => [...life.met])) progress.met[id] = (progress.met[id] ?? 0) + 1;
+    console.log(`Seed ${seed}: ${progress.lives} of ${count} lives played, after ${Math.round(progress.seconds)} s.`);
+    for (const life of lives.filter(({ failures }) => failures.length > 0)) {
+      const batch = `./dev sim ${lives.length} --what lives --seed ${seed} ${run}`;
+      console.log(`\nFAILED: life ${life.family.index + 1} of seed ${seed} (${batch})`);
+      printFailures(life);
+      await explain(setting, life, progress.failed.length === 0 ? minutes : 0, again);
+      progress.failed.push(
+        `seed ${seed}, life ${life.family.index + 1}: ${life.failures[0]?.kind} ${life.failures[0]?.what.split('\n')[0]}`,
+      );
+    }
+    if (values.resume) {
+      writeFileSync(`${values.resume}.new`, JSON.stringify(progress, null, 2));
+      renameSync(`${values.resume}.new`, values.resume);
+    }
+  }
+  printSummary(progress, setting);
+  return progress.failed.length === 0;
+}
+
+try {
+  process.exitCode = (await main()) === false ? 3 : 0;
+} catch (error) {
+  if (!(error instanceof UsageError) && !String((error as NodeJS.ErrnoException).code).startsWith('ERR_PARSE_ARGS')) throw error;
+  console.error(`lives: ${(error as Error).message}\n./dev sim --what lives --help lists the options.`);
+  process.exitCode = 2;
+}

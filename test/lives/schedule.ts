@@ -1,0 +1,72 @@
+// What happens to the whole network between the events of its lives: outages, restores and the passing of days.
+import { deliverQueued } from './events/entries.ts';
+import type { Family } from './family.ts';
+import type { Network } from './network.ts';
+import { Random } from './random.ts';
+import type { Step } from './steps.ts';
+import { days, type Hospital, hospitals } from './truth.ts';
+
+interface Change {
+  /** Changes the network, once for the whole batch. */
+  apply(net: Network, args: Step['args']): Promise<void>;
+  /** Tells one family's truth. */
+  note(family: Family, args: Step['args']): unknown;
+}
+
+const changes: Record<string, Change> = {
+  down: {
+    apply: (net, { at }) => net.switchOff(at as Hospital),
+    note: ({ truth }, { at }) => Object.assign(truth, { down: at }),
+  },
+  up: {
+    apply: (net, { at }) => net.switchOn(at as Hospital),
+    note: (family) => {
+      family.truth.down = undefined;
+      return deliverQueued(family);
+    },
+  },
+  days: {
+    apply: (net, { count }) => net.passDays(Number(count)),
+    note: ({ truth }, { count }) => Object.assign(truth, { day: truth.day + Number(count) }),
+  },
+  restore: {
+    apply: (net, { at }) => net.restore(at as Hospital),
+    // A restore cancels the erasures that wait, since it may have lost an objection.
+    note: ({ truth }, { at }) => {
+      for (const record of truth.facts.flatMap((fact) => fact.records)) {
+        if (record.hospital !== at || !record.erasure || truth.day >= record.erasure.day + days.undo) continue;
+        record.erasure = undefined;
+        record.fact.isDoubtful = true;
+      }
+    },
+  },
+};
+
+export const changeOf = (step: Step): Change | undefined => (Object.hasOwn(changes, step.event) ? changes[step.event] : undefined);
+
+/** Says what is wrong with the changes among these steps. At most one hospital is down at a time, and nothing else changes meanwhile. */
+export function faultOfSchedule(steps: Step[]): string | undefined {
+  let down: unknown;
+  for (const { id, event, args } of steps.filter(changeOf)) {
+    const isValid = event === 'days' ? Number(args.count) > 0 && Number(args.count) % 2 === 0 : hospitals.some((one) => one === args.at);
+    if (!isValid) return `Step ${id} needs ${event === 'days' ? 'an even number of days, as in count=8' : 'a hospital, as in at=h2'}.`;
+    if (down !== (event === 'up' ? args.at : undefined))
+      return `Step ${id} does not fit: each "down" is followed by the "up" of that hospital.`;
+    down = event === 'down' ? args.at : undefined;
+  }
+  return undefined;
+}
+
+/** Spreads a seed's changes over a life of so many events. The first comes when the family has had time to join. */
+export function scheduleOf(seed: number, length: number): Step[] {
+  const random = new Random(`schedule ${seed}`);
+  const steps: Step[] = [];
+  const pause = (least: number, spread: number) => (steps.at(-1)?.id ?? 6) + least + Math.floor(random.next() * spread);
+  for (let id = pause(6, 10); id < length - 2; id = pause(6, 10)) {
+    const [event] = random.pickBy(Object.entries({ days: 5, down: 3, restore: 1.3 }), ([, weight]) => weight);
+    const at = random.pick(hospitals);
+    steps.push({ id, event, args: event === 'days' ? { count: random.pick([2, 2, 8, 8, 12, 16, 32, 92]) } : { at } });
+    if (event === 'down') steps.push({ id: Math.min(pause(5, 4), length), event: 'up', args: { at } });
+  }
+  return steps;
+}

@@ -1,0 +1,320 @@
+// The truth of one family's life: what has happened to each person, what each has chosen, and who may therefore see what.
+// It states what users are promised, and not what the program does today. It shares no code with the product.
+
+export const hospitals = ['h1', 'h2', 'h3', 'h4'] as const;
+export type Hospital = (typeof hospitals)[number];
+export type Role = 'adult' | 'child' | 'elder';
+export type Kind = 'allergy' | 'medicine' | 'problem' | 'result' | 'order' | 'note' | 'upload';
+
+/** A reader must get a record, must never get it, or the promises leave that open. */
+export type Verdict = 'must' | 'may' | 'never';
+
+/** The deadlines in days. A clock only jumps by even numbers of days, so that a run which passes midnight reaches none of them early. */
+export const days = { emergency: 1, undo: 7, locumLicence: 10, hold: 14, untilMajority: 24, bar: 30, licence: 1000 };
+
+/** A hospital that a person has added. Its systems find the person only if its front desk has registered a record number. */
+export interface Link {
+  hasNumber: boolean;
+  name: string;
+  /** The records there are still under earlier keys, until the person visits that front desk. */
+  waitsForVisit?: boolean;
+  isHidden?: boolean;
+  leftOn?: number;
+  isDeathRecorded?: boolean;
+}
+
+export interface Person {
+  role: Role;
+  name: string;
+  born: string;
+  /** The hospital that admitted the person, and keeps their messages. */
+  home?: Hospital;
+  links: Map<Hospital, Link>;
+  app: 'none' | 'open' | 'closed';
+  /** Counts the person's sets of keys. A device with earlier keys learns nothing more. */
+  keys: number;
+  /** The day from which the parent who holds the app no longer acts for the child. */
+  parentActsUntil?: number;
+  /** A front desk has recorded and ended a carer by mistake, and has not yet withdrawn that. */
+  mistakenCarerAt?: Hospital;
+  hasCard: boolean;
+  hasScan: boolean;
+  contact?: string;
+}
+
+export interface Doctor {
+  login: string;
+  hospital: Hospital;
+  licensedUntil: number;
+  isDismissed: boolean;
+  /** The step at which the doctor last got back a standing that had ended. */
+  returnedAt: number;
+}
+
+/** One thing about a person, such as a medicine. Its name is a marker word, which all of its records have. */
+export interface Fact {
+  id: number;
+  person: Person;
+  kind: Kind;
+  name: string;
+  records: [MedicalRecord, ...MedicalRecord[]];
+  isSensitive: boolean;
+  isHidden: boolean;
+  /** The patient gets the fact only on this day, unless a doctor releases it. */
+  heldUntil: number;
+  /** Something has happened to the fact about whose effect nothing is promised. */
+  isDoubtful: boolean;
+}
+
+export interface MedicalRecord {
+  /** The step that wrote the record. */
+  id: number;
+  fact: Fact;
+  role: 'entry' | 'correction' | 'repeat' | 'stop' | 'withdrawal';
+  /** The marker word that only this record has: a dose, a value, a text or a reason. */
+  word: string;
+  hospital: Hospital;
+  author: Doctor | 'put' | 'post' | 'hl7' | 'import' | 'patient';
+  /** A `dropped` record is care that the hospital's system reported, and the node answered that it knows no such member. */
+  state: 'stored' | 'queued' | 'dropped' | 'refused';
+  /** The hospital could know that it lacks this dropped record, so its charts may not be called up to date. */
+  isOwed?: boolean;
+  isUnderTemporaryNumber?: boolean;
+  isConfidential: boolean;
+  erasure?: { day: number; isApproved: boolean; byClerk: boolean };
+}
+
+/** What a patient has chosen to share, with a doctor, a hospital's care team or somebody outside Caduceus. */
+export interface Consent {
+  id: number;
+  person: Person;
+  reader: Doctor | Hospital | 'outsider';
+  follows: boolean;
+  topics: 'summary' | 'all';
+  until: number;
+  isEnded: boolean;
+  /** The hospitals that the patient had added, and those of them whose records were under earlier keys. */
+  hospitals: Set<Hospital>;
+  unmoved: Set<Hospital>;
+  ticked: Set<MedicalRecord>;
+  withheld: Set<Fact>;
+  /** The app may remember earlier choices about these, or the patient could not see them yet. */
+  undecided: Set<Fact>;
+}
+
+export interface Emergency {
+  id: number;
+  person: Person;
+  doctor: Doctor;
+  until: number;
+  handedOverBy?: Emergency;
+  isEnded: boolean;
+  /** The patient has new keys from a front desk, which ends the access only where the records have moved. */
+  isDoubtful: boolean;
+  report?: { id: number; day: number; answer?: string };
+}
+
+const best = (verdicts: Verdict[]): Verdict => (verdicts.includes('must') ? 'must' : verdicts.includes('may') ? 'may' : 'never');
+const atMostMay = (verdict: Verdict): Verdict => (verdict === 'must' ? 'may' : verdict);
+const isDocument = (fact: Fact) => fact.kind === 'note' || fact.kind === 'upload';
+
+export const entryOf = (fact: Fact) => fact.records[0];
+export const storedOf = (fact: Fact) => fact.records.filter((record) => record.state === 'stored');
+export const isVersion = (record: MedicalRecord) => record.role === 'entry' || record.role === 'correction';
+export const endOf = (fact: Fact) => storedOf(fact).find((record) => record.role === 'stop' || record.role === 'withdrawal');
+export const newestVersionOf = (fact: Fact) => storedOf(fact).findLast(isVersion) ?? entryOf(fact);
+
+export class Truth {
+  day = 0;
+  down?: Hospital;
+  facts: Fact[] = [];
+  consents: Consent[] = [];
+  emergencies: Emergency[] = [];
+
+  constructor(
+    readonly people: Person[],
+    readonly doctors: Doctor[],
+  ) {}
+
+  factsOf(person: Person) {
+    return this.facts.filter((fact) => fact.person === person);
+  }
+  recordsOf(person: Person) {
+    return this.factsOf(person).flatMap((fact) => fact.records);
+  }
+
+  // Standing
+
+  /** A dismissed doctor, or one whose licence has run out, is served nothing. Only a reinstatement or a renewal changes that. */
+  isInStanding(doctor: Doctor) {
+    return !doctor.isDismissed && this.day < doctor.licensedUntil;
+  }
+  /** The keys of a parent end with the representation. */
+  isShutOut(person: Person) {
+    return this.day >= (person.parentActsUntil ?? Infinity);
+  }
+  hasLeft(person: Person, hospital: Hospital) {
+    return this.day >= (person.links.get(hospital)?.leftOn ?? Infinity) + days.undo;
+  }
+  isHeld(fact: Fact) {
+    return this.day < fact.heldUntil;
+  }
+  /** An erasure hides its record at once. After seven days it destroys the record if it was approved, and otherwise ends. */
+  isErased({ erasure }: MedicalRecord) {
+    return erasure !== undefined && (erasure.isApproved || this.day < erasure.day + days.undo);
+  }
+  /** A reported doctor may not unlock that patient's records for 30 days. */
+  isBarred(doctor: Doctor, person: Person) {
+    return this.emergencies.some(
+      (one) => one.doctor === doctor && one.person === person && one.report && this.day < one.report.day + days.bar,
+    );
+  }
+
+  // Rights
+
+  isInForce(consent: Consent) {
+    return !consent.isEnded && this.day < consent.until && !this.isShutOut(consent.person);
+  }
+  /** A report ends the access of that doctor, and of the colleagues to whom they handed over. */
+  isOpen(emergency: Emergency): boolean {
+    const isReported = (one?: Emergency): boolean => one !== undefined && (one.report !== undefined || isReported(one.handedOverBy));
+    return !emergency.isEnded && this.day < emergency.until && !isReported(emergency);
+  }
+  consentsOf(doctor: Doctor, person: Person) {
+    const isFor = ({ reader }: Consent) => reader === doctor || reader === doctor.hospital;
+    return this.consents.filter((one) => one.person === person && isFor(one) && this.isInForce(one));
+  }
+  emergenciesOf(doctor: Doctor, person: Person) {
+    return this.emergencies.filter((one) => one.person === person && one.doctor === doctor && this.isOpen(one));
+  }
+
+  /** What the app proposes: the records that the patient can see, unless they give away something sensitive or hidden. */
+  propose(id: number, person: Person, terms: Pick<Consent, 'reader' | 'follows' | 'topics' | 'until'>): Consent {
+    const links = [...person.links.keys()];
+    const consent: Consent = {
+      ...terms,
+      id,
+      person,
+      isEnded: false,
+      hospitals: new Set(links),
+      unmoved: new Set(links.filter((hospital) => person.links.get(hospital)?.waitsForVisit)),
+      ticked: new Set(),
+      withheld: new Set(),
+      undecided: new Set(),
+    };
+    const earlier = this.consents.filter((one) => one.person === person && one.reader === terms.reader && one.reader !== 'outsider');
+    for (const fact of this.factsOf(person)) {
+      const stored = storedOf(fact);
+      const isPartlyUnseen = stored.some((record) => this.forPatient(record) !== 'must' || person.links.get(record.hospital)?.isHidden);
+      if (entryOf(fact).author === terms.reader) consent.undecided.add(fact);
+      else if (fact.isSensitive || fact.isHidden) consent.withheld.add(fact);
+      else if (isPartlyUnseen || earlier.some((one) => one.withheld.has(fact))) consent.undecided.add(fact);
+      else if (terms.topics === 'all' || !isDocument(fact)) for (const record of stored) consent.ticked.add(record);
+    }
+    return consent;
+  }
+
+  // Who may see a record
+
+  /** Patients read all of their own records, except those that wait for a doctor and a child's confidential ones. */
+  forPatient(record: MedicalRecord): Verdict {
+    const { person } = record.fact;
+    if (record.isConfidential || this.isHeld(record.fact)) return 'never';
+    // A representation that ends early may not be known to the other hospitals.
+    if (this.isShutOut(person)) return record.hospital === person.home || this.day >= days.untilMajority ? 'never' : 'may';
+    const isAway = person.links.get(record.hospital)?.waitsForVisit || person.mistakenCarerAt !== undefined;
+    return this.ifStored(record, isAway || record.erasure ? 'may' : 'must');
+  }
+
+  /** A hospital's staff see the titles of the records that it stores, except those that the patient may not see either. */
+  forStaff(hospital: Hospital, record: MedicalRecord): Verdict {
+    return record.hospital !== hospital || record.isConfidential || this.isHeld(record.fact) ? 'never' : this.ifStored(record, 'may');
+  }
+
+  underConsent(consent: Consent, record: MedicalRecord): Verdict {
+    const { fact, hospital } = record;
+    const link = fact.person.links.get(hospital);
+    const isPaused = link?.leftOn !== undefined || link?.isDeathRecorded;
+    if (!this.isInForce(consent) || record.isConfidential) return 'never';
+    // An outsider has a copy from the patient's app, which no hospital can pause or erase.
+    if ((isPaused || this.isErased(record)) && consent.reader !== 'outsider') return 'never';
+    const verdict = this.ifStored(record, this.chosen(consent, record));
+    // One hospital's mistake about a carer affects only itself, unless it has admitted the patient.
+    const isDisturbed = [hospital, fact.person.home].some((one) => one === fact.person.mistakenCarerAt);
+    return isDisturbed ? atMostMay(verdict) : verdict;
+  }
+
+  private chosen(consent: Consent, record: MedicalRecord): Verdict {
+    const { fact, hospital } = record;
+    if (consent.ticked.has(record)) return 'must';
+    // Whatever names a withheld fact is withheld with it, at every hospital.
+    if (consent.withheld.has(fact)) return 'never';
+    // Records that move to new keys are history, which waits for the patient.
+    if (record.id < consent.id && consent.unmoved.has(hospital)) return 'never';
+    if (consent.undecided.has(fact) || record.id < consent.id) return 'may';
+    if (consent.reader === 'outsider') return 'never';
+    const isProtected = fact.isSensitive || fact.isHidden || fact.kind === 'upload';
+    const isShared = fact.records.some((one) => consent.ticked.has(one));
+    if (record.role === 'correction' || record.role === 'withdrawal') {
+      const verdict = this.chosen(consent, entryOf(fact));
+      return isProtected || fact.person.links.get(hospital)?.isHidden ? atMostMay(verdict) : verdict;
+    }
+    // A system's stop can be a new version of its own entry, which goes wherever the entry has gone.
+    const mayBeVersion = record.role === 'stop' && typeof record.author === 'string' && isShared;
+    if (!consent.follows) return mayBeVersion ? 'may' : 'never';
+    // A record that is hidden after its arrival may have reached the reader already. What the reader wrote is no secret from them.
+    if (isProtected)
+      return isShared || !(fact.isSensitive || fact.kind === 'upload') || entryOf(fact).author === consent.reader ? 'may' : 'never';
+    // A patient who withholds something decides for each hospital whether it shares new records. Imported history waits for the patient.
+    const isFollowed = consent.hospitals.has(hospital) && !consent.unmoved.has(hospital) && !fact.person.links.get(hospital)?.isHidden;
+    const isPlain = consent.withheld.size === 0 && consent.undecided.size === 0 && record.author !== 'import';
+    if (!isFollowed || !isPlain) return 'may';
+    return record.role === 'entry' || this.chosen(consent, entryOf(fact)) === 'must' ? 'must' : 'may';
+  }
+
+  /** In an emergency, only what the patient has hidden from emergencies is withheld. A label alone hides nothing. */
+  inEmergency(emergency: Emergency, record: MedicalRecord): Verdict {
+    const { fact } = record;
+    const { person } = fact;
+    const isHiddenAt = (hospital: Hospital) => person.links.get(hospital)?.isHidden;
+    if (!this.isOpen(emergency) || this.isErased(record) || fact.isHidden || this.hasLeft(person, record.hospital)) return 'never';
+    if (isHiddenAt(record.hospital) || isHiddenAt(entryOf(fact).hospital)) return 'never';
+    // A doctor's own hospital endorses each read.
+    const isInReach = !person.links.get(record.hospital)?.waitsForVisit && !emergency.isDoubtful && this.down !== emergency.doctor.hospital;
+    return this.ifStored(record, isInReach ? 'must' : 'may');
+  }
+
+  /** The verdict of all of a doctor's rights together, or of only some of them. An author can go on reading their own record. */
+  forDoctor(doctor: Doctor, record: MedicalRecord, rights = this.rightsOf(doctor, record.fact.person)): Verdict {
+    const own = record.author === doctor ? 'may' : 'never';
+    if (!this.isInStanding(doctor)) return own;
+    const verdicts = rights.map((right) => {
+      const verdict = 'reader' in right ? this.underConsent(right, record) : this.inEmergency(right, record);
+      return right.id < doctor.returnedAt && !('reader' in right) ? atMostMay(verdict) : verdict;
+    });
+    return best([own, ...verdicts]);
+  }
+  rightsOf(doctor: Doctor, person: Person): (Consent | Emergency)[] {
+    return [...this.consentsOf(doctor, person), ...this.emergenciesOf(doctor, person)];
+  }
+
+  /**
+   * Whether a reader has to learn that a fact has ended, even without getting the record that ends it. Nobody may rely on a medicine
+   * because its stop came later than the consent, was held back or was erased.
+   */
+  mustLearnOf(right: Consent | Emergency, end: MedicalRecord) {
+    const { person } = right;
+    const link = person.links.get(end.hospital);
+    const isOutOfReach = link?.waitsForVisit || link?.leftOn !== undefined || link?.isDeathRecorded || link?.isHidden;
+    if (isOutOfReach || end.isConfidential || end.fact.isDoubtful || person.mistakenCarerAt) return false;
+    if (!('reader' in right)) return !right.isDoubtful && this.down !== right.doctor.hospital && !end.fact.isHidden;
+    return right.hospitals.has(end.hospital) && !right.unmoved.has(end.hospital);
+  }
+
+  /** What was refused or still waits reaches nobody. Care that a hospital owes counts once the patient has added that hospital. */
+  private ifStored(record: MedicalRecord, verdict: Verdict): Verdict {
+    if (record.state === 'stored') return record.fact.isDoubtful ? atMostMay(verdict) : verdict;
+    const isOwed = record.state === 'dropped' && record.isOwed && record.fact.person.links.has(record.hospital);
+    return isOwed && verdict === 'must' ? 'must' : 'never';
+  }
+}
