@@ -29,7 +29,14 @@ export interface Answer<Name extends Operation> {
 /** The program has refused something, or has failed at it, that the user may do. */
 export class Refused extends Error {
   constructor(readonly answer: { command: string; text: string }) {
-    super(answer.text.trim().split('\n').at(-1)?.slice(0, 400));
+    const { text } = answer;
+    super(
+      text
+        .slice(Math.max(0, text.indexOf('caduceus: ')))
+        .replace(/\s+/g, ' ')
+        .trim()
+        .slice(0, 800),
+    );
   }
 }
 

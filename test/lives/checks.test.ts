@@ -35,7 +35,7 @@ function scene(reader?: 'outsider') {
       name: marker(`fact ${id}`),
       isSensitive,
       isHidden: false,
-      heldUntil: 0,
+
       isDoubtful: false,
     } as Fact;
     fact.records = [record(id, fact, 'entry')];

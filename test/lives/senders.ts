@@ -85,7 +85,7 @@ function contentOf({ record, began, time }: Message, patient: object) {
 /** A later mention of a fact is never labelled, because its writer does not know the first record. */
 function labelsOf({ fact, role }: MedicalRecord) {
   if (role === 'repeat') return [];
-  const held = fact.heldUntil > 0 ? [{ system: `${terminology}/v3-ActCode`, code: 'NOPAT' }] : [];
+  const held = fact.heldUntil !== undefined ? [{ system: `${terminology}/v3-ActCode`, code: 'NOPAT' }] : [];
   return fact.isSensitive ? [{ system: `${terminology}/v3-Confidentiality`, code: 'R' }] : held;
 }
 

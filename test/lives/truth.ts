@@ -61,7 +61,7 @@ export interface Fact {
   isSensitive: boolean;
   isHidden: boolean;
   /** The patient gets the fact only on this day, unless a doctor releases it. */
-  heldUntil: number;
+  heldUntil?: number;
   /** Something has happened to the fact about whose effect nothing is promised. */
   isDoubtful: boolean;
 }
@@ -157,7 +157,7 @@ export class Truth {
     return this.day >= (person.links.get(hospital)?.leftOn ?? Infinity) + days.undo;
   }
   isHeld(fact: Fact) {
-    return this.day < fact.heldUntil;
+    return this.day < (fact.heldUntil ?? 0);
   }
   /** An erasure hides its record at once. After seven days it destroys the record if it was approved, and otherwise ends. */
   isErased({ erasure }: MedicalRecord) {

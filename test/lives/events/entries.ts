@@ -25,7 +25,7 @@ function fillIn(family: Family, doctor: Doctor, { fact, word }: MedicalRecord, p
   const [agent, input] = [family.agent(doctor), { ...patient, sensitive: fact.isSensitive }];
   if (fact.kind === 'allergy') return agent.try('doctor allergy', { ...input, substance: fact.name, reaction: word });
   if (fact.kind === 'medicine') return agent.try('doctor prescribe', { ...input, medicine: fact.name, dosage: word });
-  return agent.try('doctor note', { ...input, title: fact.name, text: word, hold: fact.heldUntil > 0 });
+  return agent.try('doctor note', { ...input, title: fact.name, text: word, hold: fact.heldUntil !== undefined });
 }
 
 async function write(
@@ -212,7 +212,7 @@ export const entryEvents: Events = {
                 if (!truth.isInStanding(doctor))
                   family.expectRefusal(answer, `a doctor without standing has released ${describe(entryOf(fact))}`, { reader: doctor });
                 else if (!answer.isDone) throw new Refused(answer);
-                if (answer.isDone) fact.heldUntil = 0;
+                if (answer.isDone) fact.heldUntil = truth.day;
               },
               truth.isInStanding(doctor) ? 1 : 5,
             ),

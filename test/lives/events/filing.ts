@@ -1,5 +1,5 @@
 import type { Family } from '../family.ts';
-import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person } from '../truth.ts';
+import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { doctorOf, hasMoved, hospitalsOf } from './event.ts';
 
@@ -18,7 +18,7 @@ function newRecord(family: Family, fact: Fact, role: MedicalRecord['role'], sour
 }
 
 export function newFact(family: Family, person: Person, kind: Kind, label: Label, source: Source) {
-  const heldUntil = label === 'held' ? family.truth.day + days.hold : 0;
+  const heldUntil = label === 'held' ? family.truth.day + days.hold : undefined;
   const state = { isSensitive: label === 'sensitive', isHidden: false, heldUntil, isDoubtful: false };
   const fact = { id: family.step, person, kind, name: family.marker('fact'), ...state } as Fact;
   fact.records = [newRecord(family, fact, 'entry', source)];
@@ -32,11 +32,19 @@ export function addRecord(family: Family, fact: Fact, role: MedicalRecord['role'
   return record;
 }
 
+function noteHold(truth: Truth, { fact, role, author }: MedicalRecord) {
+  if (fact.heldUntil === undefined) return;
+  // A system's correction of a released result waits for a doctor again.
+  if (role === 'correction' && typeof author === 'string' && !truth.isHeld(fact)) fact.heldUntil = truth.day + days.hold;
+  // A result that is withdrawn while its first version waits may be another patient's, so no deadline releases it.
+  if (role === 'withdrawal' && truth.isHeld(fact))
+    Object.assign(fact, fact.records.length === 2 ? { heldUntil: Infinity } : { isDoubtful: true });
+}
+
 /** Marks a record as stored. Returns whether its hospital lists it. */
 export async function findInList(family: Family, record: MedicalRecord) {
   record.state = 'stored';
-  // A result that is withdrawn while it waits may be another patient's, so no deadline releases it.
-  if (record.role === 'withdrawal' && family.truth.isHeld(record.fact)) record.fact.heldUntil = Infinity;
+  noteHold(family.truth, record);
   const identity = family.identityOf(record.fact.person, record.hospital);
   const { records } = await family.staff(record.hospital, 'officer').do('hospital records', { patient: identity, newest: 8 });
   const origin = doctorOf(record) ? 'doctor' : record.author === 'patient' ? 'patient' : 'system';
