@@ -42,7 +42,9 @@ const isName = ({ word, record }: Sighting) => word === record?.fact.name;
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
-const entryChanges = [...newKeys, 'visitDesk', 'rename', 'register', 'endRepresentation', 'mistakeCarer', 'withdrawCarer'];
+const carerChanges = ['endRepresentation', 'mistakeCarer', 'withdrawCarer'];
+const changesEntry = ({ event, args }: Step) =>
+  [...newKeys, ...carerChanges, 'visitDesk', 'rename', 'register'].includes(event) || (event === 'addHospital' && args.how === 'desk');
 const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
 const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
 const hiddenAt = ({ fact }: MedicalRecord, sighting: Sighting) =>
@@ -53,6 +55,12 @@ const wasReported = ({ truth, reader, person }: Sighting) =>
   truth.emergencies.some(
     (one) => one.person === person && one.doctor === reader && truth.day < one.until && (one.report ?? one.handedOverBy?.report),
   );
+function isAddedInEmergency({ hospital }: MedicalRecord, sighting: Sighting) {
+  const { truth, reader, person } = sighting;
+  const added = stepsOf(sighting, 'addHospital').findLast(({ args }) => args.at === hospital)?.id ?? 0;
+  const open = truth.emergencies.filter((one) => one.person === person && one.doctor === reader && truth.isOpen(one));
+  return isInEmergency(sighting) && open.some((one) => (one.handedOverBy ?? one).id < added);
+}
 /** The reader's consents that withhold the record's fact, also those that have ended. */
 const withholding = ({ fact }: MedicalRecord, { truth, reader }: Sighting) =>
   truth.consents.filter(
@@ -94,6 +102,12 @@ export const knownFaults: KnownFault[] = [
       ]),
     ),
     example: 'join; firstCard app=closes; feed via=put kind=allergy label=none; down at=h1; emergency by=staff-h4',
+  },
+  {
+    id: 'emergency-added-hospital',
+    what: 'An open emergency neither reads nor names a hospital that the patient adds after the unlock.',
+    patterns: Object.fromEntries(['missing', 'looks current', 'reason missing'].map((rule) => [rule, about(isAddedInEmergency)])),
+    example: 'join; firstCard; emergency by=staff-h4; addHospital at=h2 how=desk; feed at=h2 via=put kind=allergy label=none',
   },
   {
     id: 'index-names-hidden',
@@ -320,9 +334,9 @@ export const knownFaults: KnownFault[] = [
   },
   {
     id: 'erasure-lapses',
-    what: 'A corrected name, a changed representative or new keys end an erasure that waits for approval.',
+    what: 'A corrected name, a new registration, a changed representative or new keys end an erasure that waits for approval.',
     patterns: {
-      changed: about(({ erasure }, { step }) => !erasure?.isApproved && entryChanges.includes(step.event)),
+      changed: about(({ erasure }, { step }) => !erasure?.isApproved && changesEntry(step)),
     },
     follow: ({ record }) => {
       Object.assign(record ?? {}, { erasure: undefined });
