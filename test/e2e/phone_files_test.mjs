@@ -114,7 +114,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await tab.page.context().close();
   console.log("ok      a phone's backup opens on a computer, with the file's own password");
 
-  for (const release of ['799fa5b', '4e68490', '3e897c2', 'cdfc479']) {
+  for (const release of ['799fa5b', '4e68490', '3e897c2', 'cdfc479', '60a13e8']) {
     const stored = (name) =>
       execFileSync('tar', ['-xOf', inTree(`test/compat/${release}/net.tar.zst`), `net/${name}`], { maxBuffer: 1 << 26 });
     const old = await openRestorePage(await newPhone(), wrong);
